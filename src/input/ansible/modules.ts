@@ -157,8 +157,6 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
     const name = toText(resolve(key, lookup));
     let value = resolve(written, lookup);
     if (value instanceof Unknown) value = value.assignedTo(name);
-    if (task.body.kind === 'scalar' && typeof value === 'string' && /^(?:true|false)$/i.test(value))
-      value = isYes(value);
     return [name, certainValue(task, scope, name, value)] as const;
   });
   for (const host of hosts) for (const [name, value] of facts) host.setFacts.set(name, value);

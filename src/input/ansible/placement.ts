@@ -60,7 +60,11 @@ function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<s
       );
     if (known.has(host)) continue;
     if (isListed)
-      refuse(line.at, `no task that was followed writes a server's config on the master ${host}`, COPY_HINT);
+      refuse(
+        line.at,
+        `no task that was followed writes a server's config on the master ${host}, or it is empty`,
+        COPY_HINT,
+      );
     refuse(
       line.at,
       `the master ${host} is no host of the inventory`,

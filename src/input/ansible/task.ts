@@ -100,8 +100,13 @@ export function openFile(scope: Scope, from: Position, part: string, name: strin
       name.replace(resolvePath(scope.walk.project.root), ''),
     );
   const opened = readText(file);
-  if ('error' in opened || isEncrypted(opened.text))
-    throw storedValue(`the file ${name}, which cannot be read`, scope.walk.project.files.textOf(file));
+  if ('error' in opened || isEncrypted(opened.text)) {
+    const reason = 'error' in opened ? opened.error : 'it is encrypted';
+    throw storedValue(
+      `the file ${name}, which cannot be read (${reason})`,
+      scope.walk.project.files.textOf(file),
+    );
+  }
   return opened;
 }
 

@@ -85,8 +85,13 @@ export function pairsIn(words: readonly string[]): [string, string][] {
 }
 
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
-function withSecretHandled(name: string, value: Value): Value {
-  if (!SECRET_NAME.test(name) || value instanceof Undefined) return value;
+function withSecretHandled(name: string, value: Value, written: Value): Value {
+  if (!SECRET_NAME.test(name)) return value;
+  if (value instanceof Undefined) {
+    // Braces within a password make a part of it look like a variable.
+    const hasOwnText = typeof written === 'string' && !/^\{[{%].*[%}]\}$/s.test(written.trim());
+    return hasOwnText ? new Undefined(`an undefined variable in ${name}`, name) : value;
+  }
   if (value instanceof Unknown) return placeholderFor(value.assignedTo(name));
   if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
     rememberPasswords([value]);
@@ -99,7 +104,7 @@ export function resolve(value: Value, lookup: Lookup): Value {
   if (typeof value === 'string') return attempt(() => nested(() => renderValue(value, lookup)));
   if (Array.isArray(value)) return value.map((each) => resolve(each, lookup));
   if (!(value instanceof Map)) return value;
-  return new Map([...value].map(([key, each]) => [key, withSecretHandled(key, resolve(each, lookup))]));
+  return new Map([...value].map(([key, each]) => [key, withSecretHandled(key, resolve(each, lookup), each)]));
 }
 
 /** A later layer overrides an earlier one. */
@@ -118,7 +123,7 @@ export function lookupOf(layers: readonly Layer[]): Lookup {
     ) {
       value = value instanceof Undefined ? new Undefined(value.subject, name) : value.assignedTo(name);
     }
-    resolved.set(name, withSecretHandled(value instanceof TaskResult ? '' : name, value));
+    resolved.set(name, withSecretHandled(value instanceof TaskResult ? '' : name, value, written));
     return resolved.get(name);
   };
   return lookup;

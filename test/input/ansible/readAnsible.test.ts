@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { LIMITS } from '../../../src/util/limits.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
@@ -312,4 +313,36 @@ test('Sentinels that each monitor their own host are not told to add Sentinels',
     message: expect.stringContaining('monitors c1-redis'),
     fix: expect.stringContaining('the same address for m'),
   });
+});
+
+test.each([
+  ['secret', 'secret: "a{{tulip}}b"', /undefined variable in secret/],
+  ['db.pass', 'db: { pass: "a{{tulip}}" }', /undefined variable in pass/],
+  ['secret', 'secret: "{{ vault_secret }}"', /undefined variable vault_secret/],
+])('braces within the password %s reveal no part of it: %s', (name, variables, reason) => {
+  const notes = JSON.stringify(load({ redis: PASSWORDS.replaceAll('secret', name), variables }).notes);
+  expect(notes).not.toContain('tulip');
+  expect(notes).toMatch(reason);
+});
+
+test('set_fact flag=false gives a text, and a condition on it asks for the variable', () => {
+  const parts = {
+    tasks:
+      '- set_fact: flag=false\n- lineinfile: path=/etc/redis/redis.conf line="maxclients 9"\n  when: not flag',
+  };
+  expect(JSON.stringify(load(parts).notes)).toContain('--set flag=VALUE');
+  expect(uncheckedOf(load(parts, { set: [{ key: 'flag', value: 'false' }] }))).toEqual([]);
+});
+
+test.each(["'1' in [1, '1']", "not ('False' | default(true, true) | bool)"])('%s holds', (condition) => {
+  expect(patienceOf(load({ variables: `patience: "{{ 7 if ${condition} else 8 }}"` }))).toBe(7);
+});
+
+test('a template that cannot be read is refused with the reason', () => {
+  expect(refusalOf({ redis: '#'.repeat(LIMITS.configFileBytes) }).message).toContain('too large');
+});
+
+test("the refusal of a master's empty config says that it may be empty", () => {
+  const template = '{% if ansible_host != first %}replicaof {{ first }} 6379{% endif %}';
+  expect(refusalOf({ files: { 'roles/redis/templates/redis.j2': template } }).message).toContain('is empty');
 });

@@ -135,7 +135,7 @@ export const applyTest = table('test', {
   sameas: (value, other) => known(value) === known(other),
   true: (value) => known(value) === true,
   false: (value) => known(value) === false,
-  truthy: isTrue,
+  truthy: (value) => isTrue(value),
   falsy: (value) => !isTrue(value),
   even: (value) => toNumber(value) % 2 === 0,
   odd: (value) => toNumber(value) % 2 !== 0,
@@ -222,8 +222,10 @@ const TEXT_FUNCTIONS: Record<string, Builtin> = {
 
 const applyPlainFilter = table('filter', {
   ...TEXT_FUNCTIONS,
-  'default d(default_value boolean)': (value, fallback = '', ifFalse = false) =>
-    !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value,
+  'default d(default_value boolean)': (value, fallback = '', ifFalse = false) => {
+    if (typeof value === 'string' && value !== '') return value;
+    return !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value;
+  },
   'mandatory safe(msg)': known,
   bool: isYes,
   string: toText,

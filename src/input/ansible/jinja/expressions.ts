@@ -29,6 +29,7 @@ export const tryEvaluate = (node: Node, lookup: Lookup): Value => attempt(() => 
 
 /** `a and b` is false if either is, even if the other is unknown. */
 export function decide(node: Node, lookup: Lookup): boolean | Unknown {
+  if (node.type === 'Identifier') return attempt(() => isTrue(evaluate(node, lookup), node.value));
   if (node.type !== 'BinaryExpression' || !['and', 'or'].includes(node.operator.value))
     return attempt(() => isTrue(evaluate(node, lookup)));
   const decisive = node.operator.value === 'or';

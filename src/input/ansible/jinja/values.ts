@@ -96,9 +96,10 @@ export function unsupported(subject: string): never {
   throw new Unknown(`${subject} that sentinelsim does not evaluate`);
 }
 
-export function isTrue(value: Value | undefined): boolean {
-  if (value === 'False')
-    throw new Unknown('the text False, which older versions of Ansible may make a boolean');
+/** `variable` is the one that has the value. */
+export function isTrue(value: Value | undefined, variable?: string): boolean {
+  if (typeof value === 'string' && /^false$/i.test(value))
+    throw new Unknown('the text False, which older versions of Ansible may make a boolean', variable);
   if (Array.isArray(value)) return value.length > 0;
   if (value instanceof Map) return value.size > 0;
   return Boolean(value instanceof Float ? value.value : known(value ?? null));
@@ -176,7 +177,9 @@ export function contains(container: Value | undefined, item: Value): boolean {
   if (typeof container === 'string') return container.includes(toText(item));
   if (container instanceof Map) return container.has(toText(item));
   if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
-  return toList(container).some((each) => areEqual(each, item));
+  const items = toList(container);
+  if (typeof item !== 'object' && items.includes(item)) return true;
+  return items.some((each) => areEqual(each, item));
 }
 
 export function memberOf(object: Value, key: Value): Value {
