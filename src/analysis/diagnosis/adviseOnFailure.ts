@@ -22,7 +22,7 @@ import { deploymentSource, Revision } from '../repair/revision.ts';
 import { RepairSelector } from '../repair/selection.ts';
 import { startErrorsOf } from '../repair/startErrors.ts';
 import { failedChecksOf, Trials } from '../repair/trials.ts';
-import { missedFiguresOfCheck } from '../search/checkAdvice.ts';
+import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import { filesOf } from '../verdict/filesOf.ts';
@@ -128,7 +128,7 @@ function accountOfWorstRun({ summary }: RecordedSearch, hasDefect: boolean): Run
   if (!worst?.counterexample) return undefined;
   const { prepared, seed } = worst.counterexample;
   if (startFailuresOf(prepared.scenario.deployment).length > 0) return undefined;
-  const [run, missed] = [replay(prepared, seed), missedFiguresOfCheck(worst.check)];
+  const [run, missed] = [replay(prepared, seed), [figureOfCheck(worst.check) ?? []].flat()];
   const cause = hasDefect ? observedCauseOf(run, missed) : causeOf(run, { missed });
   if (!cause.harm?.needsFix) return undefined;
   return {

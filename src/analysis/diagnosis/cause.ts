@@ -8,7 +8,7 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
-import { type FigureName, LOSS_FIGURES, type MissedFigure } from '../explain/figures.ts';
+import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
 import { notSimulated } from '../explain/fixText.ts';
 import { outputLimitFix } from '../explain/outputLimitFix.ts';
 import { FixSearch } from './fixes/findFixes.ts';
@@ -42,7 +42,7 @@ export type Problem = PermanentProblem & Partial<Pick<LikelyCause, 'losesData' |
 
 export interface CauseInput {
   /** The figures whose thresholds the run misses. */
-  readonly missed?: readonly MissedFigure[];
+  readonly missed?: readonly FigureName[];
   /** Needed only for a suspect that edits a file. */
   readonly reload?: Reload;
   /** The finding of `check` that fits the run, if the caller has looked for it. */
@@ -50,7 +50,7 @@ export interface CauseInput {
 }
 
 /** No ideal part concerns these. */
-const LESSER_HARMS: readonly FigureName[] = ['falseFailovers', 'fullResyncs', 'readDowntimeMs'];
+const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
 
 export function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
   // A change would apply to the old version of a rollout.
@@ -75,20 +75,12 @@ function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause
 }
 
 /** What the run itself shows: everything but the defect. */
-export function observedCauseOf(run: Replay, missed: readonly MissedFigure[] = []): RunCause {
-  const harms = harmsOf(
-    run,
-    missed.map((each) => (each === 'failoverMs' ? 'downtimeMs' : each)),
-  );
+export function observedCauseOf(run: Replay, missed: readonly FigureName[] = []): RunCause {
+  const harms = harmsOf(run, missed);
   const [harm] = harms;
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
-  const isSlowFailover =
-    harm.figure === 'downtimeMs' && missed.includes('failoverMs') && !missed.includes('downtimeMs');
-  const reasons = [
-    earlier ?? [],
-    harmReasonOf(isSlowFailover ? 'failoverMs' : harm.figure, run) ?? [],
-  ].flat();
+  const reasons = [earlier ?? [], harmReasonOf(harm.figure, run) ?? []].flat();
   const trigger = harm.figure === 'failedSteps' ? undefined : triggerOf(harm.figure, run);
   return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, run) };
 }

@@ -1,15 +1,18 @@
 /** What `run` and `explain` both find out about one run. */
 
+import { lookUp } from '../../../models/lookUp.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
-import type { MissedFigure } from '../explain/figures.ts';
+import type { FigureName } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { missedFiguresFor } from '../search/checkAdvice.ts';
+import { CHECK_FIGURES } from '../search/checkAdvice.ts';
+import { independentFailuresOfRun } from '../verdict/unknownValues.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { causeOf, type RunCause } from './cause.ts';
 import type { Reload } from './fixes/fix.ts';
@@ -38,12 +41,14 @@ export interface RunDiagnosis {
   otherEndings(): OtherEndings | null;
 }
 
-function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocument): MissedFigure[] {
-  return scenario.expect
-    .filter(({ text }) =>
-      expectations.some(({ expect, held, needs }) => expect === text && !held && needs === undefined),
-    )
-    .flatMap((each) => missedFiguresFor(each.kind === 'check' ? each.name : each.kind));
+/** A threshold that fails whatever an unknown directive is decides the verdict, so the others give way to it. */
+function missedFiguresOf(prepared: PreparedRun, document: RunDocument): FigureName[] {
+  const failed = runChecksOf(document, []).filter(({ status }) => status === 'failed');
+  const independent = independentFailuresOfRun({ prepared, namedRuns: [] }, document.seed, failed);
+  const texts = independent?.length ? independent : failed.map(({ text }) => text);
+  return prepared.scenario.expect
+    .filter(({ text }) => texts.includes(text))
+    .flatMap((each) => lookUp(CHECK_FIGURES, each.kind === 'check' ? each.name : each.kind) ?? []);
 }
 
 function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boolean {

@@ -45,6 +45,7 @@ function ownerOf(
   const fitOf = ({ kind, subject, at, until }: Finding): number => {
     if (LOSS_FIGURES.includes(aim)) return ['lost-writes', 'lost-dataset', 'cause'].indexOf(kind);
     if (aim === 'fullResyncs' || aim === 'unsyncedReplicas') return Number(kind === 'replication');
+    if (aim === 'failoverMs') return Number(kind === 'failover');
     const overlapMs = Math.max(1, Math.min(to, until ?? to) - Math.max(from, at));
     if (kind === 'failover' || kind === 'no-failover') return client ? 0 : overlapMs + CLIENT_DELAY_MS;
     return kind !== 'lost-writes' && subject === (client ?? downtime?.client.name) ? overlapMs : 0;

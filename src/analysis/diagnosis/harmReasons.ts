@@ -6,12 +6,12 @@ import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyn
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
-import { FAILOVER_CONDITIONS } from '../../simulation/conditions/failoverConditions.ts';
 import { runningVersionOf } from '../../simulation/conditions/governingSetting.ts';
 import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
-import { type FigureName, figuresOf, LOSS_FIGURES, type MissedFigure, sizeOf } from '../explain/figures.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { separateFailoverPartOf } from './failoverPart.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
@@ -50,16 +50,13 @@ function lossReason(figure: FigureName, run: Replay): Reason | undefined {
   return { text: joinSentences([part.reason, stranded]), setting: part.setting?.name, eventsAtMs: [] };
 }
 
-const isOfFailover = ({ condition }: DowntimePart): boolean =>
-  FAILOVER_CONDITIONS.some(({ name }) => name === condition);
-
-function downtimeReason(figure: 'downtimeMs' | 'failoverMs', run: Replay): Reason | undefined {
-  const breakdown = run.breakdown();
-  if (breakdown === null) return undefined;
-  // Writes that do not resume are graver than a slow failover.
-  const part = figure === 'failoverMs' && !breakdown.isOpen ? breakdown.parts.find(isOfFailover) : undefined;
-  const { reason, setting, eventsAtMs = [], masterFaultAtMs } = part ?? mainPartOf(breakdown);
+function reasonOfPart({ reason, setting, eventsAtMs = [], masterFaultAtMs }: DowntimePart): Reason {
   return { text: reason, setting: setting?.name, eventsAtMs, masterFaultAtMs };
+}
+
+function downtimeReason(run: Replay): Reason | undefined {
+  const breakdown = run.breakdown();
+  return breakdown === null ? undefined : reasonOfPart(mainPartOf(breakdown));
 }
 
 /** The setting as the leader had it when it began the failover. */
@@ -121,9 +118,10 @@ function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
 }
 
 /** Undefined if the run does not show one. */
-export function harmReasonOf(figure: MissedFigure, run: Replay): Reason | undefined {
-  if (figure === 'downtimeMs' || figure === 'failoverMs') return downtimeReason(figure, run);
+export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
   if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
+  if (figure === 'downtimeMs') return downtimeReason(run);
+  if (figure === 'failoverMs') return reasonOfPart(separateFailoverPartOf(run)!);
   if (figure === 'unsyncedReplicas') return unsyncedReason(run);
   if (figure === 'falseFailovers') return minorityFailoverReason(run) ?? falseFailoverReason(run);
   if (figure === 'fullResyncs') return fullResyncReason(run);

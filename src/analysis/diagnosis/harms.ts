@@ -15,6 +15,7 @@ import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from '../explain/figures.ts';
 import { lostMsOf } from '../search/runEnding.ts';
+import { separateFailoverPartOf } from './failoverPart.ts';
 import type { Replay } from './replay.ts';
 
 export interface Harm {
@@ -94,6 +95,11 @@ function hasAvoidableResync({ document }: Replay): boolean {
   );
 }
 
+/** A missing or slow failover is told as downtime, unless most of that has another reason. */
+export function harmOfMissed(name: FigureName, run: Replay): FigureName {
+  return name === 'failoverMs' && separateFailoverPartOf(run) === undefined ? 'downtimeMs' : name;
+}
+
 /** `missed` has the figures whose thresholds the run misses. */
 export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[] {
   const { document, prepared, datasetKeys } = run;
@@ -105,7 +111,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
   const grave: (readonly [FigureName, boolean])[] = [
     [loss, outcome === 'data-lost' || has('lostKeys')],
     ['downtimeMs', outcome === 'writes-stop'],
-    ...missed.map((name) => [name, has(name)] as const),
+    ...missed.map((name) => harmOfMissed(name, run)).map((name) => [name, has(name)] as const),
     ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],

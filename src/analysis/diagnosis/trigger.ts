@@ -68,6 +68,7 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
   }
   const { durationMs, fullResyncs } = run.document;
   if (figure === 'fullResyncs') return { latestMs: mainFullResyncOf(fullResyncs)?.t ?? durationMs, occursIn };
+  if (figure === 'failoverMs') return { latestMs: promotionsOf(run.document)[0]!.tryAt, occursIn };
   if (figure !== 'falseFailovers') return { latestMs: durationMs, occursIn };
   const failover = minorityFailoverOf(run) ?? falseFailoverOf(run);
   const count = promotionsOf(run.document).length;

@@ -4,7 +4,12 @@ import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
 import { compareFigure, type Difference, type FigureUnit } from '../../domain/metrics/pairedComparison.ts';
 import { countResyncs, lostLoadOf } from '../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, lostWritesOf } from '../../domain/metrics/runMetrics.ts';
+import {
+  countFalseFailovers,
+  failoverTimeMs,
+  lostWritesOf,
+  promotionsOf,
+} from '../../domain/metrics/runMetrics.ts';
 import { longestGap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { ThresholdName } from '../../domain/scenario/thresholdTable.ts';
@@ -21,13 +26,14 @@ const FIGURES = {
   downtimeMs: { label: 'write downtime', unit: 'ms', format: formatDowntime },
   readDowntimeMs: { label: 'read downtime', unit: 'ms', format: formatDowntime },
   fullResyncs: { label: 'full resyncs', unit: 'count', format: formatNumber },
+  failoverMs: { label: 'failover time', unit: 'ms', format: formatDowntime },
   falseFailovers: { label: 'false failovers', unit: 'count', format: formatNumber },
   unsyncedReplicas: { label: 'replicas that stay out of sync', unit: 'count', format: formatNumber },
 } as const satisfies Record<string, { label: string; unit: FigureUnit; format(value: number): string }>;
 
 export type FigureName = keyof typeof FIGURES;
-/** The last two count only for a change that is meant for them. */
-export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -2) as FigureName[];
+/** The last three count only for a change that is meant for them. */
+export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -3) as FigureName[];
 export const LOSS_FIGURES: readonly FigureName[] = [
   'lostKeys',
   'lostWrites',
@@ -77,6 +83,7 @@ export function figuresOf(
     (client ?? name) === name ? (received?.gaps ?? []) : [],
   );
   const [from, to] = longestGap(readGaps) ?? [0, 0];
+  const [failover] = promotionsOf(document);
   const lostKeys = lostKeysOf(document, datasetKeys);
   return {
     lostKeys: figureOf(lostKeys === null ? null : lostKeys + evictedKeys()),
@@ -93,6 +100,7 @@ export function figuresOf(
       readGaps.some(([, end]) => end >= document.durationMs),
     ),
     fullResyncs: figureOf(countResyncs(document).full),
+    failoverMs: figureOf(failover && failoverTimeMs(failover, document)),
     falseFailovers: figureOf(countFalseFailovers(document)),
     unsyncedReplicas: figureOf(
       document.final.filter((view) => 'link' in view && view.link === 'down').length +
@@ -167,12 +175,9 @@ export function figuresText(figures: Figures, { unmeasuredSplitBrain }: RunDocum
   return unmeasuredSplitBrain ? [...texts, 'the loss in the split brain was not measured'] : texts;
 }
 
-/** The figure of a missed threshold. The failover time is a part of the downtime. */
-export type MissedFigure = FigureName | 'failoverMs';
-
 /** The harm that a missed threshold stands for. */
 export const FIGURE_BY_THRESHOLD: Readonly<Record<ThresholdName, FigureName>> = {
-  failover: 'downtimeMs',
+  failover: 'failoverMs',
   failovers: 'falseFailovers',
   fullResyncs: 'fullResyncs',
   inSync: 'fullResyncs',

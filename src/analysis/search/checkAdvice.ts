@@ -11,7 +11,7 @@ import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import type { FigureName, MissedFigure } from '../explain/figures.ts';
+import type { FigureName } from '../explain/figures.ts';
 import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { Check } from './searchPlan.ts';
 
@@ -62,7 +62,7 @@ const CHECK_OUTCOMES: Readonly<Record<string, BadOutcome>> = {
 /** The least that a failure of the check means. Undefined for a threshold or a property. */
 export const outcomeOfCheck = ({ name }: Check): BadOutcome | undefined => lookUp(CHECK_OUTCOMES, name);
 
-const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
+export const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'keeps-data': 'lostWrites',
   'lost-writes': 'lostWrites',
   'takes-over': 'downtimeMs',
@@ -70,15 +70,6 @@ const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'comes-back': 'unsyncedReplicas',
   ...FIGURE_BY_THRESHOLD,
 };
-
-/** `subject` is the kind of a threshold, or the name of a built-in check. */
-export function missedFiguresFor(subject: string): MissedFigure[] {
-  if (subject === 'failover') return ['failoverMs'];
-  return [lookUp(CHECK_FIGURES, subject) ?? []].flat();
-}
-
-export const missedFiguresOfCheck = ({ name, requirement }: Check): MissedFigure[] =>
-  missedFiguresFor(requirement?.expectation.kind ?? name);
 
 /** The harm that a bad run of the check shows. */
 export const figureOfCheck = ({ name, requirement }: Check): FigureName | undefined =>

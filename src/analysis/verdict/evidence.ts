@@ -115,7 +115,7 @@ export const EVIDENCE = {
     when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
     find: ({ deployment, independentFailures }) =>
       withIndependentFailures(refutingInputOf(deployment), independentFailures()),
-    rank: () => 'leading',
+    rank: ({ mayRefute }) => (mayRefute === 'any' ? 'leading' : 'unchecked'),
     skippedBy: [OWN_FINDINGS],
   },
   applications: {

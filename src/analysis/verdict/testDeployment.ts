@@ -72,18 +72,22 @@ async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSe
   return results;
 }
 
-async function holdsInAny(
-  check: Check,
-  plans: readonly SearchPlan[],
+/** Those of `checks` that do not hold in a test of this plan. */
+async function unmetAmong(
+  checks: readonly Check[],
+  plan: SearchPlan,
   prepared: PreparedRun,
   setup: TestSetup,
-): Promise<boolean> {
-  const isSame = ({ name }: Check): boolean => name === check.name;
-  for (const plan of plans) {
-    const { summary } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: isSame });
-    if (summary.findings.some((each) => isSame(each.check) && each.verdict === 'held')) return true;
-  }
-  return false;
+): Promise<Check[]> {
+  if (checks.length === 0) return [];
+  const isAmong = ({ name }: Check): boolean => checks.some((each) => each.name === name);
+  const { summary } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: isAmong });
+  const verdictOf = ({ name }: Check) => summary.findings.find(({ check }) => check.name === name)?.verdict;
+  const rest = checks.filter((each) => verdictOf(each) !== 'falsified');
+  if (rest.length === checks.length) return checks.filter((each) => verdictOf(each) !== 'held');
+  // The test has stopped early, so the rest needs another.
+  const unmet = await unmetAmong(rest, plan, prepared, setup);
+  return checks.filter((each) => !rest.includes(each) || unmet.includes(each));
 }
 
 /** The titles of the failed checks that hold with no other value of the unknown directives. Undefined if none was tried. */
@@ -96,10 +100,9 @@ export async function independentFailuresOfTest(
   if (space.kind === 'clusters' || summary.interrupted || failed.length === 0) return undefined;
   const plans = withOtherValues(space.base)?.map((base) => ({ ...plan, space: { ...space, base } }));
   if (!plans?.length) return undefined;
-  const titles: string[] = [];
-  for (const { check } of failed)
-    if (!(await holdsInAny(check, plans, space.base, setup))) titles.push(titleOf(check));
-  return titles;
+  let checks = failed.map(({ check }) => check);
+  for (const other of plans) checks = await unmetAmong(checks, other, space.base, setup);
+  return checks.map(titleOf);
 }
 
 async function judgeTest(

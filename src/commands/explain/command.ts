@@ -22,6 +22,7 @@ import { refutingInputOf, uncheckedOptionTexts } from '../../domain/verdict/notC
 import {
   builtInFaultsOf,
   withNamedFault,
+  withSharedThresholds,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
@@ -119,7 +120,7 @@ function explainSimulation(
     const withCrashes = { ...request, fault: builtInFaultsOf(loaded) };
     return explainSimulation(load(withCrashes), withCrashes, output);
   }
-  const { prepared } = plan;
+  const prepared = withSharedThresholds(plan.prepared, plan.namedRuns);
   assertWithinLimits(prepared);
   announceLongWork(output, [prepared.scenario], 1);
   const seed = request.seed ?? prepared.scenario.seed ?? DEFAULT_SEED;

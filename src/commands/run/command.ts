@@ -62,6 +62,7 @@ import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import { embeddedScenarioJson } from '../lab/embeddedScenario.ts';
@@ -348,9 +349,10 @@ async function runMany(
   // After an interruption the file has the runs that finished, each on a complete line.
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
-  const failed = runs.find(({ unmet }) => unmet.length > 0);
-  const independent = failed && independentFailuresOfRun({ prepared, namedRuns }, failed.seed, failed.unmet);
-  context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
+  for (const { seed, unmet } of firstOfEach(runs, (run) => run.unmet.map(({ text }) => text).join())) {
+    const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);
+    context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
+  }
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {
@@ -359,7 +361,14 @@ async function runMany(
   };
   if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
   else
-    printSummary(request, prepared, output, { ...context, first, runs, verdict }, speed, interrupted.aborted);
+    printSummary(
+      request,
+      withSharedThresholds(prepared, namedRuns),
+      output,
+      { ...context, first, runs, verdict },
+      speed,
+      interrupted.aborted,
+    );
   if (request.json || request.quiet) printPodFailures(podFailures(context), output);
   if (interrupted.aborted) {
     printToStderr(output, `interrupted after ${runs.length} of ${request.runs} runs`);

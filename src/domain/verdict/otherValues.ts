@@ -21,7 +21,8 @@ export function withIndependentFailures(
   independentFailures: readonly string[] | undefined,
 ): KnownFailure[] {
   return failures.map((each) => {
-    if (!independentFailures || each.mayRefute !== 'requested' || each.independentFailures) return each;
+    if (!independentFailures || each.mayRefute !== 'requested' || each.independentFailures?.length)
+      return each;
     const [first] = independentFailures;
     const tried = first === undefined ? '' : ` No other value that was tried meets "${first}".`;
     return { ...each, text: each.text + tried, independentFailures };

@@ -26,7 +26,7 @@ const NEEDED =
 const ASSUMED_VALUES: ReadonlyMap<string, string> = new Map([
   ['appendonly', 'yes'],
   ['bind', '0.0.0.0'],
-  ['client-output-buffer-limit', '0 0 0'],
+  ['client-output-buffer-limit', 'unlimited in that part'],
   ['maxmemory-policy', 'allkeys-lru'],
   ['protected-mode', 'no'],
   ['resolve-hostnames', 'yes'],
@@ -104,18 +104,23 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
   });
 }
 
-function wordsBeforeValue(line: Line): string {
-  const directive = directiveOf(line);
-  if (directive === 'resolve-hostnames') return `sentinel ${directive}`;
-  if (directive !== 'client-output-buffer-limit') return directive;
-  return `${directive} ${wordsOf(line).find((word) => /^(?:normal|pubsub)$/i.test(word)) ?? 'replica'}`;
+/** An unknown limit is off, and a known one stays. */
+function assumedOutputLimit(line: Line): string {
+  const [directive, kind = '?', ...limits] = wordsOf(line);
+  const own =
+    limits.length === 3 && line.dependsOn === undefined && !kind.includes('?') ? limits : ['?', '?', '?'];
+  const [hard, soft, seconds] = own.map((word) => (word.includes('?') ? undefined : word));
+  const softLimit = soft && seconds ? `${soft} ${seconds}` : '0 0';
+  return `${directive} ${kind.includes('?') ? 'replica' : kind} ${hard ?? 0} ${softLimit}`;
 }
 
 function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
   const directive = directiveOf(line);
   const server = parseServerName(machine.version ?? '') ?? undefined;
   if (directive === 'resolve-hostnames' && resolvesHostnamesOnce(server)) return [];
-  return [{ at: line.at, text: `${wordsBeforeValue(line)} ${ASSUMED_VALUES.get(directive)}` }];
+  if (directive === 'client-output-buffer-limit') return [{ at: line.at, text: assumedOutputLimit(line) }];
+  const prefix = directive === 'resolve-hostnames' ? 'sentinel ' : '';
+  return [{ at: line.at, text: `${prefix}${directive} ${ASSUMED_VALUES.get(directive)}` }];
 }
 
 /** Returns a function that gives the known ones among some lines of a config. */

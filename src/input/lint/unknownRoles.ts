@@ -15,7 +15,6 @@ const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] =
   [/^(?:appendonly|save|maxmemory)/, /^settings-on-master-only$/],
   [/^(?:maxmemory|client-output-buffer-limit)/, /^memory-limit$/],
   [/^repl-backlog-size$/, /^(?:backlog-small|resync-loop)$/],
-  [/^repl-timeout$/, /^resync-loop$/],
   [/^(?:bind|protected-mode)$/, /^(?:open-to-network|ports-published)$/],
   [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
 ];

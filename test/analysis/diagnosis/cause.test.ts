@@ -1,9 +1,7 @@
 /** What the state of a run shows, without a search for fixes. */
-
 import { expect, test } from 'vitest';
 import { observedCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
-import { missedFiguresFor } from '../../../src/analysis/search/checkAdvice.ts';
 import { diagnose } from '../../support/diagnosis.ts';
 
 test.each([
@@ -23,12 +21,4 @@ test.each([
   ['failover', 'wait=1', 'WAIT'],
 ])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
   expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
-});
-
-test.each([
-  [['failover'], 'down-after-milliseconds'],
-  [['failover', 'downtime'], 'min-replicas-to-write'],
-])('if writes stop for long after a failover, a missed %j is charged to %s', (missed, setting) => {
-  const run = diagnose(['crash redis-1 for 20s'], 'min-replicas-to-write=2').original();
-  expect(observedCauseOf(run, missed.flatMap(missedFiguresFor)).reasons[0].setting).toBe(setting);
 });

@@ -238,3 +238,14 @@ test('a replica that never rejoins gets the cause, and not the time of the failo
   expect(screen).toMatch(/Cause .*password.*out of sync 1 → 0/);
   expect(screen).not.toContain('Lower down-after');
 });
+
+test.each([
+  [basic([], 'crash redis-1', 'crash redis-2 at 2s for 40s'), ''],
+  [basic([], 'pause redis-2,redis-3 for 30s', 'crash @master at 60s'), ''],
+  [basic(['min-replicas-to-write=2']), ' when crash redis-1 for 20s'],
+])('the Cause and the Fix of a missed failover time concern the failover: %j%s', async (args, when) => {
+  for (const command of ['run', 'explain'])
+    expect(await screenOf(command, ...args, '--require', `failover within 5s${when}`)).toMatch(
+      /Cause redis-1 is down .* Fix Lower down-after-milliseconds .* failover time \d\.\d → 4\.\d s/,
+    );
+});

@@ -171,14 +171,15 @@ test.each([...OTHER_VALUES].filter(([, values]) => values.length > 0))(
 );
 
 test.each([
-  ['replica', false],
-  ['pubsub', true],
+  ['replica {{ x }}mb 0 0', false],
+  ['replica 1mb {{ x }} 60', true],
+  ['pubsub {{ x }}mb 0 0', true],
 ])('with an unknown output limit for %s, a resync loop is reported: %s', (kind, isReported) => {
   const change = [
     { name: 'load', value: '30mb/s' },
     { name: 'data', value: '4gb' },
   ];
-  const folder = project({ redis: `client-output-buffer-limit ${kind} {{ x }}mb 0 0` });
+  const folder = project({ redis: `client-output-buffer-limit ${kind}` });
   const { findings } = checkDeployment(loadLintContext(folder, { change }), () => false);
   expect(findings.some(({ rule }) => rule.id === 'resync-loop')).toBe(isReported);
 });
@@ -199,6 +200,12 @@ test.each([
     cwd: project({ redis, variables: 'patience: 5000' }),
   });
   expect([out.split(' ')[0], /^Cause/m.test(out) || verdict === 'WARN']).toEqual([verdict, true]);
+});
+
+test('an unknown value does not take the headline from a known risk', async () => {
+  const cwd = project({ redis: 'save ""', sentinel: 'sentinel parallel-syncs m {{ x }}' });
+  const { knownFailures } = JSON.parse((await runCli(['run', '.', '--json'], { cwd })).out);
+  expect(knownFailures.map(({ code }) => code).slice(1)).toContain('not-checked/parallel-syncs');
 });
 
 test('a failed property names the unknown value', () => {

@@ -24,6 +24,7 @@ import {
   unitOf,
 } from '../../explain/figures.ts';
 import { lostMsOf } from '../../search/runEnding.ts';
+import { separateFailoverPartOf } from '../failoverPart.ts';
 import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
 import { otherSeedsOf, type Replay, replay } from '../replay.ts';
 import { actionFixes } from './actionFixes.ts';
@@ -41,7 +42,8 @@ const SEARCHED_SEEDS = 4;
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
 
-function* candidatesOf(run: Replay): Generator<Fix> {
+function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
+  if (harm === 'failoverMs') yield* partFixes(run, [separateFailoverPartOf(run)!]);
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
@@ -253,7 +255,7 @@ export class FixSearch {
 
   #tryCandidates(harm: FigureName): Trial[] {
     const trials: Trial[] = [];
-    const candidates = [...candidatesOf(this.#original)];
+    const candidates = [...candidatesOf(this.#original, harm)];
     // The loop also visits the candidates that it adds.
     for (const fix of candidates) {
       if (this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED) break;

@@ -90,7 +90,7 @@ function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: Judged
 function addedMsOf({ before, after }: CheckChange, { check, counterexample }: SearchFinding): number {
   const added = (after?.value ?? 0) - (before?.value ?? 0);
   const figure = figureOfCheck(check);
-  if (figure === 'downtimeMs') return added;
+  if (figure === 'downtimeMs' || figure === 'failoverMs') return added;
   if (figure !== 'lostWrites') return 0;
   const intervalsUs = counterexample!.prepared.scenario.clients.flatMap(({ writeUs }) => writeUs ?? []);
   return (added * Math.min(...intervalsUs)) / 1000;

@@ -5,6 +5,7 @@ import { evaluateProperties } from '../../../../properties/runner/evaluateProper
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
 import { causeText, observedCauseOf } from '../../../analysis/diagnosis/cause.ts';
 import { FixSearch } from '../../../analysis/diagnosis/fixes/findFixes.ts';
+import { harmOfMissed } from '../../../analysis/diagnosis/harms.ts';
 import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
 import {
   defectFixText,
@@ -14,7 +15,7 @@ import {
 } from '../../../analysis/diagnosis/runSuspects.ts';
 import type { FigureName } from '../../../analysis/explain/figures.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
-import { figureOfCheck, missedFiguresOfCheck } from '../../../analysis/search/checkAdvice.ts';
+import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
@@ -118,14 +119,14 @@ function grownPartText(run: Replay, index: number, { before, after }: Sides): st
 /** What the run shows of the harm, and then the edit that is to blame. */
 function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const undone = adviceByUndoing(finding, sides);
-  const figure = figureOfCheck(finding.check);
-  if (figure === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
+  const missed = figureOfCheck(finding.check);
+  if (missed === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
   const { prepared, seed, index } = finding.counterexample;
   const run = replay(prepared, seed);
+  const figure = harmOfMissed(missed, run);
   const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
-  const missed = missedFiguresOfCheck(finding.check);
-  const grown = missed.includes('downtimeMs') ? grownPartText(run, index, sides) : undefined;
-  const clauses = [causeText(observedCauseOf(run, missed)), grown, advice.cause];
+  const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
+  const clauses = [causeText(observedCauseOf(run, [figure])), grown, advice.cause];
   return {
     ...advice,
     defect: advice.cause,

@@ -10,6 +10,7 @@ import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
 import { operationText, platformOf } from '../../../domain/scenario/operations.ts';
+import { unknownDirectivesOf } from '../../../domain/verdict/notChecked.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
@@ -61,6 +62,8 @@ function observeMinReplicas(
   { figures: { refusalMs, unrefusedMs } }: SearchSummary,
   deployment: Deployment,
 ): Observation {
+  if (unknownDirectivesOf(deployment).includes('min-replicas-to-write'))
+    return ['·', 'its value is not known'];
   const servers = minReplicasSettings(deployment);
   const unset = servers.flatMap(({ name, setting }) => (setting === null ? name : []));
   if (unset.length === servers.length)
