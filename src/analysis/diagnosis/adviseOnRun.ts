@@ -70,6 +70,8 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload): RunAd
   if (mayRestOnUnknownValue(run, figure)) return advice;
   const search = new FixSearch(run, reload);
   const fixes = search.find(figure, cause.reasons[0]?.setting);
+  if (figure === 'failoverMs' && fixes.every(({ aim }) => aim !== figure))
+    return { ...advice, fixes, failedTries: search.triedCount };
   if (!mayHaveDefect(cause.harm, run)) return { ...advice, fixes };
   const version = replayedDefectOf(search, versionSuspectsOf(run.prepared), figure);
   const hasFix = defectFixesOf(cause).length > 0 || fixes.some(({ isImmediate }) => !isImmediate);

@@ -1,6 +1,5 @@
 /** What `run` and `explain` both find out about one run. */
 
-import { lookUp } from '../../../models/lookUp.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
@@ -11,7 +10,7 @@ import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { CHECK_FIGURES } from '../search/checkAdvice.ts';
+import { figureOfExpectation } from '../search/checkAdvice.ts';
 import { independentFailuresOfRun } from '../verdict/unknownValues.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { causeOf, type RunCause } from './cause.ts';
@@ -48,7 +47,7 @@ function missedFiguresOf(prepared: PreparedRun, document: RunDocument): FigureNa
   const texts = independent?.length ? independent : failed.map(({ text }) => text);
   return prepared.scenario.expect
     .filter(({ text }) => texts.includes(text))
-    .flatMap((each) => lookUp(CHECK_FIGURES, each.kind === 'check' ? each.name : each.kind) ?? []);
+    .flatMap((each) => figureOfExpectation(each) ?? []);
 }
 
 function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boolean {

@@ -108,10 +108,14 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
   const outcome = worstOutcomeOf(document, prepared.scenario.deployment, datasetKeys)?.outcome;
   const loss = LOSS_FIGURES.find((name) => isSerious(name, run)) ?? LOSS_FIGURES.find(has) ?? 'lostWrites';
   const unsynced = run.unsynced();
+  // The downtime includes the failover.
+  const missedHarms = missed
+    .filter((name) => name !== 'failoverMs' || !missed.includes('downtimeMs'))
+    .map((name) => harmOfMissed(name, run));
   const grave: (readonly [FigureName, boolean])[] = [
     [loss, outcome === 'data-lost' || has('lostKeys')],
     ['downtimeMs', outcome === 'writes-stop'],
-    ...missed.map((name) => harmOfMissed(name, run)).map((name) => [name, has(name)] as const),
+    ...missedHarms.map((name) => [name, has(name)] as const),
     ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],

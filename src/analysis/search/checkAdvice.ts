@@ -6,7 +6,7 @@ import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
 import { findCrowdedHost } from '../../domain/deployment/platforms/pods.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
-import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
@@ -62,7 +62,7 @@ const CHECK_OUTCOMES: Readonly<Record<string, BadOutcome>> = {
 /** The least that a failure of the check means. Undefined for a threshold or a property. */
 export const outcomeOfCheck = ({ name }: Check): BadOutcome | undefined => lookUp(CHECK_OUTCOMES, name);
 
-export const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
+const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'keeps-data': 'lostWrites',
   'lost-writes': 'lostWrites',
   'takes-over': 'downtimeMs',
@@ -71,6 +71,11 @@ export const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   ...FIGURE_BY_THRESHOLD,
 };
 
+export function figureOfExpectation(expectation: Expectation): FigureName | undefined {
+  if (expectation.kind === 'failover' && !expectation.happens) return 'falseFailovers';
+  return lookUp(CHECK_FIGURES, expectation.kind === 'check' ? expectation.name : expectation.kind);
+}
+
 /** The harm that a bad run of the check shows. */
 export const figureOfCheck = ({ name, requirement }: Check): FigureName | undefined =>
-  lookUp(CHECK_FIGURES, requirement?.expectation.kind ?? name);
+  requirement === null ? lookUp(CHECK_FIGURES, name) : figureOfExpectation(requirement.expectation);

@@ -1,7 +1,9 @@
 /** What the state of a run shows, without a search for fixes. */
+
 import { expect, test } from 'vitest';
 import { observedCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
+import { figureOfExpectation } from '../../../src/analysis/search/checkAdvice.ts';
 import { diagnose } from '../../support/diagnosis.ts';
 
 test.each([
@@ -21,4 +23,13 @@ test.each([
   ['failover', 'wait=1', 'WAIT'],
 ])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
   expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
+});
+
+test.each([
+  [[{ kind: 'failover', happens: true }], 'failoverMs'],
+  [[{ kind: 'failover', happens: true }, { kind: 'downtime' }], 'downtimeMs'],
+  [[{ kind: 'failover', happens: false }], 'falseFailovers'],
+])('if writes stop for long after a failover, to miss %j is about %s', (missed, figure) => {
+  const run = diagnose(['pause redis-1 for 20s'], 'min-replicas-to-write=2').original();
+  expect(observedCauseOf(run, missed.map(figureOfExpectation)).harm.figure).toBe(figure);
 });
