@@ -1,4 +1,5 @@
 /** What the modules do to variables, groups and files. Other modules are taken to leave the nodes alone. */
+
 import { basename, join, posix } from 'node:path';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
@@ -34,7 +35,7 @@ import {
 import { existingFile } from './packagedConfigs.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { argumentOf, findFile, lookupFor, mayConcernRedis, openFile, type Scope, type Task } from './task.ts';
-import { resolve } from './variables.ts';
+import { resolve, withoutPasswordPart } from './variables.ts';
 
 const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
 const CONFIG_TEXT =
@@ -155,7 +156,7 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
   const lookup = lookupFor(scope, task.at);
   const facts = [...task.args].map(([key, written]) => {
     const name = toText(resolve(key, lookup));
-    let value = resolve(written, lookup);
+    let value = withoutPasswordPart(name, resolve(written, lookup), written);
     if (value instanceof Unknown) value = value.assignedTo(name);
     return [name, certainValue(task, scope, name, value)] as const;
   });

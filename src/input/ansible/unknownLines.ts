@@ -105,20 +105,23 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
 }
 
 /** An unknown limit is off, and a known one stays. */
-function assumedOutputLimit(line: Line): string {
-  const [directive, kind = '?', ...limits] = wordsOf(line);
-  const own =
-    limits.length === 3 && line.dependsOn === undefined && !kind.includes('?') ? limits : ['?', '?', '?'];
-  const [hard, soft, seconds] = own.map((word) => (word.includes('?') ? undefined : word));
-  const softLimit = soft && seconds ? `${soft} ${seconds}` : '0 0';
-  return `${directive} ${kind.includes('?') ? 'replica' : kind} ${hard ?? 0} ${softLimit}`;
+function assumedOutputLimits(words: readonly string[], isCertain: boolean): string {
+  const [kind, ...limits] = words.slice(0, 4).map((word) => (word.includes('?') ? undefined : word));
+  const [hard, soft, seconds] = isCertain && kind && limits.length === 3 ? limits : [];
+  const first = `${kind ?? 'replica'} ${hard ?? 0} ${soft && seconds ? `${soft} ${seconds}` : '0 0'}`;
+  return words.length % 4 === 0 && words.length > 4
+    ? `${first} ${assumedOutputLimits(words.slice(4), isCertain)}`
+    : first;
 }
 
 function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
   const directive = directiveOf(line);
   const server = parseServerName(machine.version ?? '') ?? undefined;
   if (directive === 'resolve-hostnames' && resolvesHostnamesOnce(server)) return [];
-  if (directive === 'client-output-buffer-limit') return [{ at: line.at, text: assumedOutputLimit(line) }];
+  if (directive === 'client-output-buffer-limit') {
+    const limits = assumedOutputLimits(wordsOf(line).slice(1), line.dependsOn === undefined);
+    return [{ at: line.at, text: `${directive} ${limits}` }];
+  }
   const prefix = directive === 'resolve-hostnames' ? 'sentinel ' : '';
   return [{ at: line.at, text: `${prefix}${directive} ${ASSUMED_VALUES.get(directive)}` }];
 }

@@ -84,14 +84,17 @@ export function pairsIn(words: readonly string[]): [string, string][] {
   });
 }
 
+/** Braces within a password make a part of it look like a variable. */
+export function withoutPasswordPart(name: string, value: Value, written: Value): Value {
+  if (!SECRET_NAME.test(name) || !(value instanceof Undefined)) return value;
+  const hasOwnText = typeof written === 'string' && !/^\{[{%].*[%}]\}$/s.test(written.trim());
+  return hasOwnText ? new Undefined(`an undefined variable in ${name}`, name) : value;
+}
+
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
 function withSecretHandled(name: string, value: Value, written: Value): Value {
   if (!SECRET_NAME.test(name)) return value;
-  if (value instanceof Undefined) {
-    // Braces within a password make a part of it look like a variable.
-    const hasOwnText = typeof written === 'string' && !/^\{[{%].*[%}]\}$/s.test(written.trim());
-    return hasOwnText ? new Undefined(`an undefined variable in ${name}`, name) : value;
-  }
+  if (value instanceof Undefined) return withoutPasswordPart(name, value, written);
   if (value instanceof Unknown) return placeholderFor(value.assignedTo(name));
   if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
     rememberPasswords([value]);

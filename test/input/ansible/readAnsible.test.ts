@@ -208,6 +208,7 @@ test.each([
   '{{ 1 if {6379: 0} | first == 6379 else 2 }}',
   '{{ 1 if inventory_file is defined else 2 }}',
   "{{ 1 if 'False' else 2 }}",
+  "{{ 1 if 'false' == false else 2 }}",
   '{% set a = [1] %}{% if a.extend([2]) %}{% endif %}{{ a | length }}',
   '{% set a = [1] %}{% set b = a %}{% set _ = b.append(2) if ansible_lvm %}{{ a | length }}',
   '{% set a = [1] %}{% if ansible_lvm %}{% if a.append(2) %}{% endif %}{% endif %}{{ a | length }}',
@@ -320,9 +321,12 @@ test.each([
   ['db.pass', 'db: { pass: "a{{tulip}}" }', /undefined variable in pass/],
   ['secret', 'secret: "{{ vault_secret }}"', /undefined variable vault_secret/],
 ])('braces within the password %s reveal no part of it: %s', (name, variables, reason) => {
-  const notes = JSON.stringify(load({ redis: PASSWORDS.replaceAll('secret', name), variables }).notes);
-  expect(notes).not.toContain('tulip');
-  expect(notes).toMatch(reason);
+  const playbook = `- hosts: cache\n  pre_tasks:\n  - set_fact: { ${variables} }\n  roles: [redis]`;
+  for (const parts of [{ variables }, { files: { 'site.yml': playbook } }]) {
+    const notes = JSON.stringify(load({ redis: PASSWORDS.replaceAll('secret', name), ...parts }).notes);
+    expect(notes).not.toContain('tulip');
+    expect(notes).toMatch(reason);
+  }
 });
 
 test('set_fact flag=false gives a text, and a condition on it asks for the variable', () => {

@@ -171,7 +171,7 @@ test.each([...OTHER_VALUES].filter(([, values]) => values.length > 0))(
 );
 
 test.each([
-  ['replica {{ x }}mb 0 0', false],
+  ['normal 0 0 0 replica {{ x }}mb 0 0', false],
   ['replica 1mb {{ x }} 60', true],
   ['pubsub {{ x }}mb 0 0', true],
 ])('with an unknown output limit for %s, a resync loop is reported: %s', (kind, isReported) => {

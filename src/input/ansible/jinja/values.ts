@@ -157,13 +157,13 @@ export function areEqual(left: Value | undefined, right: Value | undefined): boo
       left.size === right.size &&
       [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)))
     );
-  // The keys of a mapping are texts here, also those that are numbers in Ansible.
+  // The keys of a mapping are texts here, also those that are numbers in Ansible. Its older versions make some texts booleans.
   if (
-    [left, right].some(Number.isInteger) &&
+    [left, right].some((each) => Number.isInteger(each) || typeof each === 'boolean') &&
     [left, right].some((each) => typeof each === 'string') &&
-    toText(left) === toText(right)
+    toText(left).toLowerCase() === toText(right).toLowerCase()
   )
-    unsupported('a comparison of a number with a text');
+    unsupported('a comparison of a text with a number or boolean');
   return known(left) === known(right);
 }
 
