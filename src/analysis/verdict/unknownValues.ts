@@ -13,7 +13,6 @@ import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { combinations } from '../../util/combinations.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { withDeployment } from '../search/replayRun.ts';
 
 const MAX_COMBINATIONS = 100;
 
@@ -40,7 +39,10 @@ export function withOtherValues(prepared: PreparedRun): PreparedRun[] | null {
   const changes = combinations(names.map((name) => changesOf(name, deployment))).map((each) => each.flat());
   if (changes.length === 0 || changes.length > MAX_COMBINATIONS) return null;
   return unlessInputError(() =>
-    changes.map((change) => withDeployment(prepared, applyChanges(deployment, { change }))),
+    changes.map((change) => ({
+      ...prepared,
+      scenario: { ...prepared.scenario, deployment: applyChanges(deployment, { change }) },
+    })),
   );
 }
 

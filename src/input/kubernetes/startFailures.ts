@@ -12,16 +12,14 @@ import { entryOf } from '../../platforms/containers/containerFiles.ts';
 import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { NO_BASH } from '../../platforms/containers/programs.ts';
 import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
-import { addError, addLimit, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
 import { baseImageMayHave } from '../compose/imageContents.ts';
 import { findCompatibleServer } from '../compose/serverHeuristics.ts';
 import { describeObstacle } from '../compose/startupFailures.ts';
-import { field, textAt } from './fields.ts';
-import { textOf } from './installations.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import { explainUnknownName } from './unknownNames.ts';
 
-function subjectOf({ isInit, name, pod }: PlannedContainer): string {
+export function subjectOf({ isInit, name, pod }: PlannedContainer): string {
   return `the ${isInit ? 'init ' : ''}container ${name} of ${pod.workload.name}`;
 }
 
@@ -42,27 +40,6 @@ export function reportUnknownServer(container: PlannedContainer, problems: Probl
         ? `mount the script from a ConfigMap, and set command to it; ${SNAPSHOT_HINT}`
         : '',
   });
-}
-
-/** Vault's agent adds files to a pod, so a start that fails without them says nothing about the real one. */
-export function rejectInjectedFiles(containers: readonly PlannedContainer[]): void {
-  const limits: Problems = [];
-  for (const container of containers) {
-    const annotations = field(container.pod.workload.root, 'spec', 'template', 'metadata', 'annotations');
-    if (textAt(annotations, 'vault.hashicorp.com/agent-inject') !== 'true') continue;
-    if (!textOf(container).includes('/vault/')) continue;
-    if (container.definition.mounts.some(({ target }) => target.startsWith('/vault'))) continue;
-    addLimit(
-      limits,
-      container.commandAt,
-      subjectOf(container),
-      "the files that Vault's agent adds are unknown",
-      {
-        hint: `mount a Secret with made-up values at /vault/secrets; ${SNAPSHOT_HINT}`,
-      },
-    );
-  }
-  throwIfErrors(limits.slice(0, 1));
 }
 
 /** Returns true if the server's configuration file is missing. */

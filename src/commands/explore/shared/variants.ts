@@ -18,13 +18,7 @@ import { prepare } from '../../../input/load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';
-import {
-  changeOf,
-  type RequestedSetting,
-  settingNames,
-  settingOf,
-  withSetting,
-} from './dimensions.ts';
+import { changeOf, type RequestedSetting, settingNames, settingOf, withSetting } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudySetting } from './studySetting.ts';
 
