@@ -3,6 +3,7 @@
 import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
@@ -85,12 +86,21 @@ function minorityFailoverReason(run: Replay): Reason | undefined {
   return { text, setting: 'quorum', eventsAtMs: [] };
 }
 
+function followsPause({ from, sdownAt }: RunFailover, { document }: Replay): boolean {
+  if (sdownAt === null) return false;
+  return (
+    document.actions.findLast(({ t, args }) => t <= sdownAt && args.flat().includes(from))?.do === 'pause'
+  );
+}
+
 function falseFailoverReason(run: Replay): Reason | undefined {
-  const failover = falseFailoverOf(run);
+  // A threshold can also forbid the failover after a long pause.
+  const failover = falseFailoverOf(run) ?? promotionsOf(run.document).find((each) => followsPause(each, run));
   if (failover === undefined) return undefined;
-  const { from, sdownAt } = failover;
-  const last = run.document.actions.findLast(({ t, args }) => t <= sdownAt! && args.flat().includes(from));
-  const problem = last?.do === 'pause' ? 'was only paused, but' : 'was running, but its replies were missing';
+  const { from } = failover;
+  const problem = followsPause(failover, run)
+    ? 'was only paused, but'
+    : 'was running, but its replies were missing';
   const setting = 'down-after-milliseconds';
   const text = `${from} ${problem} for longer than ${leaderSettingText(run, failover, setting)}, so the Sentinels replaced it`;
   return { text, setting, eventsAtMs: [] };

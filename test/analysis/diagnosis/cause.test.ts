@@ -31,5 +31,8 @@ test.each([
   [[{ kind: 'failover', happens: false }], 'falseFailovers'],
 ])('if writes stop for long after a failover, to miss %j is about %s', (missed, figure) => {
   const run = diagnose(['pause redis-1 for 20s'], 'min-replicas-to-write=2').original();
-  expect(observedCauseOf(run, missed.map(figureOfExpectation)).harm.figure).toBe(figure);
+  expect(observedCauseOf(run, missed.map(figureOfExpectation))).toMatchObject({
+    harm: { figure },
+    reasons: [{ setting: expect.any(String) }],
+  });
 });
