@@ -8,7 +8,9 @@ import {
   type Verdict,
 } from '../domain/verdict/verdict.ts';
 import { firstOfEach } from '../util/sorted.ts';
-import { capitalizeWord, pluralize } from '../util/text/format.ts';
+import { divisionsOf, paragraphOf, type Sentence } from '../util/text/clauses.ts';
+import { escapeLine } from '../util/text/escapes.ts';
+import { pluralize } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
@@ -24,13 +26,10 @@ export function fittingWording(...wordings: readonly string[]): string {
   return wordings.find((text) => `PASS  ${text}`.length <= PAGE_WIDTH) ?? wordings.at(-1)!;
 }
 
-/** One line for a failure that is shown before the report, which has the details. */
-export function earlyFailureLine(text: string): string {
-  const full = `Found a failure: ${text}`;
-  const wordings = [full, full.replace(/(?<= when .*): .*/, ''), full.replace(/ when .*/, '')];
-  const fitting = wordings.find(({ length }) => length < PAGE_WIDTH) ?? wordings.at(-1)!;
-  const [line, ...rest] = wrap(fitting, PAGE_WIDTH - 1);
-  return `${line}${rest.length > 0 ? '…' : '.'}`;
+/** One line for a failure that is shown before the report, which has the details. The longest wording comes first. */
+export function earlyFailureLine(wordings: readonly string[]): string {
+  const lines = wordings.map((clause) => escapeLine(`Found a failure: ${clause}.`));
+  return lines.find(({ length }) => length <= PAGE_WIDTH) ?? 'Found a failure.';
 }
 
 const MAX_FURTHER_FAILURES = 2;
@@ -49,7 +48,7 @@ export function knownFailureTexts(
   return [
     first.text,
     ...(first.allow === undefined ? [] : [`To accept ${subject}, pass --set allow=${first.allow}.`]),
-    ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${briefLine(text, 1.5 * PAGE_WIDTH)}`),
+    ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${text}`),
     ...(unlisted > 0 ? [`--json lists ${pluralize(unlisted, 'more problem')}.`] : []),
     ...(ofCheck.length === 0
       ? []
@@ -57,114 +56,97 @@ export function knownFailureTexts(
   ];
 }
 
-/** The end of a sentence or clause, outside brackets. A short lead, such as "Not checked:", is no clause. */
-const CLAUSE_END = /(?:(?<=.{15})[.;]|(?<=[^,:]{15})(?<!\. \w+|\. [A-Z]\w+ \w+(?=: \d)):) (?![^()]*\))/g;
-
-/** Splits off the clauses that fit. If none does, the lines end with "…" and the rest is the whole text. */
-function splitToFit(text: string, width: number, maxLines: number): [lines: string[], rest: string] {
-  const linesOf = (part: string) => wrapKeepingUnits(part, width);
-  if (linesOf(text).length <= maxLines) return [linesOf(text), ''];
-  for (const { index } of [...text.matchAll(CLAUSE_END)].reverse()) {
-    const lines = linesOf(`${text.slice(0, index)}.`);
-    if (lines.length <= maxLines) return [lines, capitalizeWord(text.slice(index + 2))];
-  }
-  const lines = wrapKeepingUnits(text, width - 2).slice(0, maxLines);
-  return [lines.with(-1, lines.at(-1)!.replace(/,?$/, ' …')), text];
-}
-
-/** The text if it fits `width`, or else its start without the remarks in brackets. A version keeps the one that makes it true. */
-export function briefLine(text: string, width: number): string {
-  return splitToFit(
-    text.length <= width ? text : text.replace(/ \((?!nearest to )[^()]*\)/g, ''),
-    width,
-    1,
-  )[0].join('');
-}
-
 interface HeadlineParts {
   readonly verdict: Verdict | null;
-  readonly result: string;
-  /** In a WARN, the first of these always gets the second line. A failed start, action, operation or application comes before the result. */
+  /** The most important first. The first clause is always shown, and as many more as fit. */
+  readonly result: string | readonly Sentence[];
+  /** In a WARN, the first of these always follows the result. A failed start, action, operation or application comes before it. */
   readonly knownFailures?: readonly KnownFailure[] | undefined;
-  /** Gets the second line if that is free, in brief if necessary. */
+  /** Follows a result of one line, unless it needs more than two itself. */
   readonly reason?: string | undefined;
-  /** The first of these gets the second line if that is still free, and it fits in full. */
+  /** The first of these gets the second line if that is still free, and it fits. */
   readonly notes?: readonly string[];
 }
 
 export interface Headline {
-  /** At most two: the result, then the one thing that the reader must know. */
+  /** The result, then the one thing that the reader must know. Two lines, unless a single clause needs more. */
   readonly lines: readonly string[];
-  /** The paragraphs that `lines` lacks or has only in brief. The report must print them further down. */
+  /** The paragraphs that `lines` lacks. The report must print them further down. */
   readonly rest: readonly string[];
 }
 
-/** The verdict of every terminal report. */
-export function headlineOf(
-  { verdict, result, knownFailures = [], reason = '', notes = [] }: HeadlineParts,
-  paint: Paint,
-): Headline {
-  const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
-  const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
-  const width = PAGE_WIDTH - indent.length;
+/** What a headline tells, in the order of importance. */
+interface HeadlineOrder {
+  readonly lead: readonly Sentence[];
+  /** Its first clause stands in the headline, however long it is. */
+  readonly second?: readonly Sentence[];
+  readonly paragraphs: readonly string[];
+}
+
+function orderOf({
+  verdict,
+  result,
+  knownFailures = [],
+  reason = '',
+  notes = [],
+}: HeadlineParts): HeadlineOrder {
+  const own = typeof result === 'string' ? [result] : result;
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
     const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
-    return headlineOf({ verdict, result: 'The roles of the nodes are not known.', notes: [scope] }, paint);
+    return { lead: ['The roles of the nodes are not known.'], paragraphs: [scope] };
   }
-  const unknownValues = knownFailures.filter(({ mayRefute }) => mayRefute === 'requested');
-  if (unknownValues.length > 0 && verdict !== 'WARN') {
-    const others = knownFailures.filter((each) => !unknownValues.includes(each));
-    const texts = unknownValues.map(({ text }) => text);
-    return headlineOf({ verdict, result, knownFailures: others, reason, notes: [...texts, ...notes] }, paint);
+  const unknown = knownFailures.filter(({ mayRefute }) => mayRefute === 'requested' && verdict !== 'WARN');
+  const known = knownFailures.filter((each) => !unknown.includes(each));
+  const details = [reason, ...unknown.map(({ text }) => text), ...notes];
+  const actions = known.filter(({ ineffectiveAction }) => ineffectiveAction);
+  if (actions.length > 0 && !known.some((each) => isStartFailure(each) || each.required)) {
+    const [first, ...further] =
+      verdict === 'WARN' ? knownFailureTexts([...actions, ...known]) : actions.map(({ text }) => text);
+    return { lead: [first!], second: own, paragraphs: [further.join(' '), ...details] };
   }
-  const actions = knownFailures.filter(({ ineffectiveAction }) => ineffectiveAction);
-  if (actions.length > 0 && !knownFailures.some((each) => isStartFailure(each) || each.required)) {
-    const [first, ...others] = actions.map(({ text }) => text);
-    const further = verdict === 'WARN' ? knownFailureTexts([...actions, ...knownFailures]).slice(1) : others;
-    const [[second], cut] = splitToFit(result, width, 1);
-    return headlineOf(
-      { verdict, result: first!, reason: second, notes: [cut, reason, further.join(' '), ...notes] },
-      paint,
-    );
+  const [first] = known;
+  const [warning = '', ...further] = knownFailureTexts(verdict === 'WARN' ? known : []);
+  const startFailure = known.find(isStartFailure);
+  if (startFailure !== undefined) {
+    const other = paragraphOf(own);
+    return { lead: [startFailure.text], paragraphs: [other === startFailure.text ? '' : other, ...details] };
   }
-  const operation = knownFailures
-    .slice(0, 1)
-    .find(
-      ({ code, required }) =>
-        code === SURVIVES_RESTARTS &&
-        (verdict === 'WARN' || required === (verdict === 'FAIL' ? 'failed' : 'unexercised')),
-    );
-  const texts = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
-  const [application] = verdict === 'WARN' ? knownFailures.slice(0, 1).filter(isApplicationFailure) : [];
-  if (application !== undefined) {
-    const placed = `${application.text.replace(/\.$/, '')} (${linesText([application.at!])}).`;
-    return headlineOf(
-      { verdict, result: placed, notes: [result, ...texts.slice(1), reason, ...notes] },
-      paint,
-    );
+  if (verdict === 'WARN' && first !== undefined && isApplicationFailure(first)) {
+    const placed = `${first.text.replace(/\.$/, '')} (${linesText([first.at!])}).`;
+    return { lead: [placed], paragraphs: [paragraphOf(own), ...further, ...details] };
   }
-  const lead = (knownFailures.find(isStartFailure) ?? operation)?.text ?? result;
+  const paragraphs = [further.join(' '), ...details];
+  const decidingStatus = verdict === 'FAIL' ? 'failed' : 'unexercised';
   // A failed operation changes places with the result.
-  const [failure = '', ...more] =
-    operation === undefined ? texts : [verdict === 'INCONCLUSIVE' ? '' : result, ...texts.slice(1)];
-  const [shown, cut] = splitToFit(lead, width, failure === '' ? 2 : 1);
-  const paragraphs = [
-    failure,
-    more.join(' '),
-    lead === result || operation ? '' : result,
-    reason,
-    ...notes,
-  ].filter((text) => text !== '');
-  const [next = ''] = paragraphs;
-  const fits = wrapKeepingUnits(next, width).length === 1;
-  const showsNext = failure !== '' || (shown.length === 1 && cut === '' && (fits || reason !== ''));
-  // The fault follows with the whole text, so that the line need not break off.
-  const second = briefLine(next, width).replace(/ when .{10,} …$/, ' (see below).');
-  const lines = [...shown.map((line) => paint.bold(line)), ...(showsNext ? [second] : [])];
+  if (first?.code === SURVIVES_RESTARTS && (verdict === 'WARN' || first.required === decidingStatus))
+    return { lead: [first.text], second: verdict === 'INCONCLUSIVE' ? [] : own, paragraphs };
+  return { lead: own, second: warning === '' ? [] : [first!.clauses ?? warning], paragraphs };
+}
+
+/** The verdict of every terminal report. */
+export function headlineOf(parts: HeadlineParts, paint: Paint): Headline {
+  const { verdict, reason } = parts;
+  const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
+  const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
+  const linesOf = (text: string): string[] => wrapKeepingUnits(text, PAGE_WIDTH - indent.length);
+  const fitted = (sentences: readonly Sentence[], maxLines: number): [lines: string[], rest: string] => {
+    const divisions = divisionsOf(sentences);
+    const [start = '', rest = ''] =
+      divisions.findLast(([text]) => linesOf(text).length <= maxLines) ?? divisions[0] ?? [];
+    return [linesOf(start), rest];
+  };
+  const { lead, second = [], paragraphs } = orderOf(parts);
+  const [secondLines, restOfSecond] = fitted(second, 1);
+  const [leadLines, restOfLead] = fitted(lead, secondLines.length > 0 ? 1 : 2);
+  const rest = [restOfLead, restOfSecond, ...paragraphs].filter((text) => text !== '');
+  const isFree = leadLines.length === 1 && secondLines.length === 0 && restOfLead === '';
+  const next = linesOf(rest[0] ?? '');
+  const showsNext = isFree && next.length <= (rest[0] === reason ? 2 : 1);
+  const lines = [...leadLines.map((line) => paint.bold(line)), ...(showsNext ? next : secondLines)];
   return {
     lines: lines.map((line, index) => (index === 0 ? prefix : indent) + line),
-    rest: [...(cut === '' ? [] : [cut]), ...paragraphs.slice(Number(showsNext && fits))],
+    rest: rest.slice(Number(showsNext)),
   };
 }
 

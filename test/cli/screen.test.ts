@@ -14,45 +14,46 @@ const warningOf = (result, text, more = {}) =>
 const SAVED = 'test/cli/savedOutputs';
 const REPORTS = readdirSync(SAVED).filter((name) => !/json|help|shell|run-invalid/.test(name));
 
-test.each(REPORTS)('%s has a verdict of at most two lines, and fits the screen', (name) => {
+test.each(REPORTS)('%s has a verdict of at most three lines, and fits the screen', (name) => {
   const lines = readFileSync(`${SAVED}/${name}`, 'utf8').trimEnd().split('\n').slice(1);
   // The steps of explain follow its title without a blank line.
-  expect([1, 2]).toContain(lines.findIndex((line) => /^$|^ +-?\d+\.\d{3} s {2}/.test(line)));
+  expect([1, 2, 3]).toContain(lines.findIndex((line) => /^$|^ +-?\d+\.\d{3} s {2}/.test(line)));
   // check shows every error and every edit, however many there are.
   if (!['check-invalid.txt', 'check-fix.txt', 'check-unsafe-fixes.txt'].includes(name))
     expect(lines.filter((line) => !line.startsWith('--- ')).length).toBeLessThanOrEqual(30);
 });
 
-test('any verdict has at most two lines, and loses no word', () => {
-  const textOf = (id) =>
+test('a verdict tells each clause once, and ends only after one', () => {
+  const clauseOf = (id) =>
     fc
-      .array(fc.tuple(fc.constantFrom(0, 3, 8, 60, 120), fc.constantFrom('', '', ',', '.', ':', ' (a: b)')), {
-        minLength: 1,
-        maxLength: 30,
+      .array(fc.tuple(fc.constantFrom(0, 3, 8, 40), fc.constantFrom('', '', ',', '.', ':', ' { a: b }')), {
+        maxLength: 12,
       })
-      .map((words) =>
-        words.map(([length, end], index) => `${index}${id}${'x'.repeat(length)}${end}`).join(' '),
-      );
+      .map((words) => `<${id}${words.map(([length, end]) => ` w${'x'.repeat(length)}${end}`).join('')}>`);
   const verdicts = fc.constantFrom('WARN', 'FAIL', 'INCONCLUSIVE', null);
   fc.assert(
-    fc.property(verdicts, ...['a', 'b', 'c', 'd'].map(textOf), (verdict, result, failure, reason, note) => {
-      const { lines, rest } = warningOf(result, failure, { verdict, reason, notes: [note] });
-      const wordsOf = (...texts) => texts.join(' ').match(/\d+[a-d]x*/g);
-      expect(lines.length).toBeLessThanOrEqual(2);
-      expect(wordsOf(...lines, ...rest)).toEqual(
-        expect.arrayContaining(wordsOf(result, reason, note, verdict === 'WARN' ? failure : '')),
-      );
+    fc.property(verdicts, ...[...'abcdef'].map(clauseOf), (verdict, ...clauses) => {
+      const [main, detail, further, reason, note, failure] = clauses;
+      const { lines, rest } = warningOf([{ main, detail }, further], failure, {
+        verdict,
+        reason,
+        notes: [note],
+      });
+      const head = lines.map((line) => line.trim()).join(' ');
+      const told = [head, ...rest].flatMap((text) => text.match(/<[^<>]*>/g));
+      expect(told.sort()).toEqual(verdict === 'WARN' ? clauses : clauses.slice(0, -1));
+      expect(head).toContain(main);
+      if (verdict === 'WARN') expect(head).toContain(failure);
+      if (head.includes(detail) && verdict !== 'WARN' && !head.includes(reason))
+        expect(lines.length).toBeLessThanOrEqual(2);
     }),
   );
 });
 
-test.each([
-  ['Writes stop (a.conf:1: twice) for a day:', /^ {6}Writes stop for a day\.$/],
-  ['With quorum 3, not checked (a.conf:1):', /^ {6}With quorum 3, not checked: word .* …$/],
-])('a long warning that starts with "%s" is shown in brief, then in full', (start, brief) => {
-  const text = `${start}${' word'.repeat(30)}.`;
-  expect(warningOf('Passed.', text)).toEqual({
-    lines: ['WARN  Passed.', expect.stringMatching(brief)],
-    rest: [text],
+test('a detail that does not fit becomes a sentence of the rest', () => {
+  const detail = `writes ${'stop and '.repeat(12)}stop`;
+  expect(warningOf([{ main: 'It passes', detail }, 'That is all.'], 'Beware.')).toEqual({
+    lines: ['WARN  It passes.', '      Beware.'],
+    rest: [`W${detail.slice(1)}. That is all.`],
   });
 });

@@ -9,6 +9,7 @@ import {
 import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { type Clauses, paragraphOf } from '../../util/text/clauses.ts';
 import { capitalize } from '../../util/text/format.ts';
 import { badEndsOfResult } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
@@ -73,6 +74,13 @@ const NO_FAULTS: readonly Skip[] = [OWN_CODE, [NO_RECOVERY, 'check', 'alerts']];
 const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simulate']];
 const NO_THRESHOLDS: Skip = ['They take no threshold, not even from the files.', 'survive', 'lab'];
 const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
+
+const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
+
+const failedTest = (clauses: Clauses, code = 'test-fails'): KnownFailure => ({
+  ...shownByRun(code, paragraphOf([clauses])),
+  clauses,
+});
 
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */
 export const EVIDENCE = {
@@ -148,7 +156,7 @@ export const EVIDENCE = {
     when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
     find({ singleFaults, deployment }) {
       const { failure, ineffectiveActions = [] } = singleFaults();
-      if (failure) return [{ source: 'run', code: 'test-fails', text: `${failure}.` }];
+      if (failure) return [failedTest(failure)];
       return ineffectiveActionFailures(ineffectiveActions, deployment);
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
@@ -209,8 +217,6 @@ export const EVIDENCE = {
   },
 } satisfies Record<string, Row>;
 
-const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
-
 /** The rows about one command's own question. Only that command has their facts, so it calls them itself. */
 export const COMMAND_EVIDENCE = {
   noBaseline: {
@@ -223,7 +229,7 @@ export const COMMAND_EVIDENCE = {
   },
   failedTest: {
     when: '`explore` leads with a variant that fails a check of `test`.',
-    warn: (failure: string, code = 'test-fails') => shownByRun(code, `${capitalize(failure)}.`),
+    warn: ({ main, detail }: Clauses, code?: string) => failedTest({ main: capitalize(main), detail }, code),
   },
   unmeasuredThreshold: {
     when: '`explore` leads with a variant on which `test` cannot measure a threshold.',

@@ -11,13 +11,14 @@ import { plainFaultText } from '../../domain/runResult/actions/timelineEntryText
 import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
+import { type Clauses, clausesText } from '../../util/text/clauses.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import { outcomeOfCheck } from '../search/checkAdvice.ts';
 import { isNamedFaultRun } from '../search/namedFaultRuns.ts';
 import type { SearchFinding } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
-import { brokenClusterText } from './brokenCluster.ts';
+import { brokenClusterClauses } from './brokenCluster.ts';
 import { percentileText } from './measuredValues.ts';
 
 const HOST_STATES: Readonly<Record<string, string>> = { 'power-off': 'is down', isolate: 'is partitioned' };
@@ -110,16 +111,30 @@ export const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFind
     .filter(({ verdict }) => verdict === 'falsified')
     .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
 
-/** What went wrong and under which fault, without a capital or a full stop. */
-export function failureText(finding: SearchFinding, plan: SearchPlan): string {
+/** What went wrong and under which fault, without a capital. `what` is the main clause without the fault. */
+export function failureClauses(
+  finding: SearchFinding,
+  plan: SearchPlan,
+): Clauses & { readonly what: string } {
   const { check, counterexample, atPercentile } = finding;
-  const fault = counterexampleSummary(counterexample!, plan);
-  if (atPercentile !== null) return `"${check.name}" is not met: ${percentileText(finding)}`;
-  if (check.requirement?.faults) return `"${check.name}" is not met: ${counterexample!.violation}`;
+  const when = ` when ${counterexampleSummary(counterexample!, plan)}`;
+  const violation = counterexample!.violation!;
+  const unmet = `"${check.name}" is not met`;
+  if (atPercentile !== null) return { what: unmet, main: unmet, detail: percentileText(finding) };
+  if (check.requirement?.faults) return { what: unmet, main: unmet, detail: violation };
   if (check.requirement !== null || check.property !== null)
-    return `"${check.name}" is not met when ${fault}: ${counterexample!.violation}`;
-  const broken = check.name === 'keeps-data' ? null : brokenClusterText(plan);
-  if (broken !== null) return broken;
-  // A built-in check's violation is `what: detail`.
-  return counterexample!.violation!.replace(/:|$/, (end) => ` when ${fault}${end}`);
+    return { what: unmet, main: unmet + when, detail: violation };
+  const broken = check.name === 'keeps-data' ? null : brokenClusterClauses(plan);
+  if (broken !== null) return { what: broken.main, ...broken };
+  const { main, detail } = violationClauses(violation);
+  return { what: main, main: main + when, detail };
 }
+
+/** A built-in check's violation is `what: detail`. */
+export function violationClauses(violation: string): Clauses {
+  const [main = '', ...detail] = violation.split(': ');
+  return { main, detail: detail.join(': ') };
+}
+
+export const failureText = (finding: SearchFinding, plan: SearchPlan): string =>
+  clausesText(failureClauses(finding, plan));

@@ -14,20 +14,22 @@ import {
   type SingleFaultPlan,
   singleFaultCases,
 } from '../../experiment/runner/singleFaults.ts';
+import type { Clauses } from '../../util/text/clauses.ts';
 import { formatList } from '../../util/text/format.ts';
 import { builtInChecksOf, judgeCase, turnsFor } from '../search/judgeRun.ts';
 import { neededCases } from '../search/neededCases.ts';
+import { violationClauses } from './faultSummary.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
-  /** A clause. */
-  readonly failure?: string;
+  readonly failure?: Clauses;
   readonly ineffectiveActions?: readonly IneffectiveAction[];
   readonly scriptAssumptions?: readonly string[];
 }
 
-function failureOf({ kind, nodes, master, isAfterFailover }: SingleFaultCase, violation: string): string {
+function failureOf({ kind, nodes, master, isAfterFailover }: SingleFaultCase, violation: string): Clauses {
   const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
-  return `sentinelsim test fails (${fault}), because ${violation}`;
+  const { main, detail } = violationClauses(violation);
+  return { main: `sentinelsim test fails (${fault}), because ${main}`, detail };
 }
 
 /** The runs of `test` with the same seed, up to the first failure. Without `repeats`, each fault gets only one. */

@@ -23,6 +23,7 @@ import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
+import type { Sentence } from '../../util/text/clauses.ts';
 import { asLowerBound, capitalize, formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { asSentence } from '../causeAndFix.ts';
@@ -35,7 +36,7 @@ import { withCautions } from './warnings.ts';
 
 interface Headline {
   readonly verdict: Verdict | null;
-  readonly sentence: string;
+  readonly sentences: readonly Sentence[];
   readonly details: readonly string[];
   /** The paragraphs that the caller prints elsewhere. */
   readonly omitted?: readonly string[];
@@ -43,7 +44,7 @@ interface Headline {
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentence, details, omitted = [] }: Headline,
+  { verdict, sentences, details, omitted = [] }: Headline,
   { knownFailures = [], cautions = [] }: VerdictContext,
   paint: Paint,
 ): Section {
@@ -55,7 +56,10 @@ export function verdictSection(
   const uncautioned = knownFailures.filter(
     ({ text }, index) => index === 0 || !cautions.some((each) => each.text === text),
   );
-  const { lines, rest } = headlineOf({ verdict, result: sentence, knownFailures: uncautioned, notes }, paint);
+  const { lines, rest } = headlineOf(
+    { verdict, result: sentences, knownFailures: uncautioned, notes },
+    paint,
+  );
   const paragraphs = rest.filter(
     (text) =>
       !omitted.includes(text) && !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
@@ -243,7 +247,7 @@ export function runVerdictSection(
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   return verdictSection(
-    { verdict, sentence: [...leadingTexts(document, context), ...sentences].join(' '), details, omitted },
+    { verdict, sentences: [...leadingTexts(document, context), ...sentences], details, omitted },
     context,
     paint,
   );

@@ -6,8 +6,8 @@ import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
 import { maxFailingEventsOf } from '../../analysis/search/eventLimits.ts';
 import type { SearchFinding, SearchSummary } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
-import { brokenClusterText } from '../../analysis/verdict/brokenCluster.ts';
-import { failureText } from '../../analysis/verdict/faultSummary.ts';
+import { BROKEN_CLUSTER, brokenClusterClauses } from '../../analysis/verdict/brokenCluster.ts';
+import { failureClauses } from '../../analysis/verdict/faultSummary.ts';
 import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
 import { causeAndFixLines } from '../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../cli/command.ts';
@@ -37,6 +37,7 @@ import { isStartFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { clausesText } from '../../util/text/clauses.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
@@ -48,7 +49,7 @@ import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
 import { explainWithProgress } from './report/progress.ts';
-import { inconclusiveText, speedText } from './report/reportLayout.ts';
+import { inconclusiveSentences, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
 import {
   type MissingBaseline,
@@ -133,8 +134,10 @@ export async function runTest(request: TestRequest, host: CommandHost): Promise<
       : startProgress(output, runs);
   const onFailure = (finding: SearchFinding) => {
     progress.clear();
+    const failure = failureClauses(finding, plan);
+    const broken = outcomeOfCheck(finding.check) && brokenClusterClauses(plan);
     const line = earlyFailureLine(
-      (outcomeOfCheck(finding.check) && brokenClusterText(plan)) ?? failureText(finding, plan),
+      broken ? [clausesText(broken), BROKEN_CLUSTER] : [clausesText(failure), failure.main, failure.what],
     );
     warnings.push(line);
     printToStderr(output, line);
@@ -191,7 +194,7 @@ function printTest(
 
 function quietLines(test: ExplainedTest, paint: Paint): string[] {
   const { plan, summary, verdict, saved, knownFailures, advice } = test;
-  const result = verdict === 'INCONCLUSIVE' ? inconclusiveText(summary) : '';
+  const result = verdict === 'INCONCLUSIVE' ? inconclusiveSentences(summary) : '';
   const { lines, rest } = headlineOf({ verdict, result, knownFailures }, paint);
   const hasHeadline =
     verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0;

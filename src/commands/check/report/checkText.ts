@@ -5,7 +5,7 @@ import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
-import { briefLine, headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
+import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
@@ -67,11 +67,12 @@ function headerLines(
     ? `No errors or warnings in ${name}${findings.length === 0 ? '' : `, ${counts}`}`
     : `${counts} in ${name}`;
   const unchecked = findings.find(({ rule }) => rule.id === NOT_CHECKED_RULE);
-  const text = `${summary}${allowed === 0 ? '' : ` (${allowed} allowed)`}.${unchecked === undefined ? '' : ` Not checked: ${positionText(unchecked.at)}.`}`;
+  const result = [`${summary}${allowed === 0 ? '' : ` (${allowed} allowed)`}.`];
+  if (unchecked !== undefined) result.push(`Not checked: ${positionText(unchecked.at)}.`);
   const [first] = unsupported;
   const others = unsupported.length > 1 ? ` (and ${unsupported.length - 1} more; see --verbose)` : '';
   const skipped = first === undefined ? '' : `Not checked: ${positionText(first.at)}: ${first.message}`;
-  const { lines, rest } = headlineOf({ verdict, result: text }, paint);
+  const { lines, rest } = headlineOf({ verdict, result }, paint);
   const notes = [
     ...rest,
     ...choices.map(({ at, message }) => `${at.file}: ${message}.`),
@@ -153,9 +154,9 @@ function withBlankLines(sections: readonly (readonly string[])[]): string[] {
 /** The heading and the start of the message. All findings in the replies of a snapshot have one position, which is left out. */
 function listedLines(finding: LintFinding, paint: Paint): string[] {
   const { rule, severity, message } = finding;
-  if (LIVE_RULES.includes(rule))
-    return [truncate(`${severity}  ${rule.id}  ${message.split('. ')[0]}`, PAGE_WIDTH)];
-  return [...headingLines(finding, paint), `  ${briefLine(message, PAGE_WIDTH - 2)}`];
+  const [statement] = message.split(/(?<=\.) /);
+  if (LIVE_RULES.includes(rule)) return [truncate(`${severity}  ${rule.id}  ${statement}`, PAGE_WIDTH)];
+  return [...headingLines(finding, paint), truncate(`  ${statement}`, PAGE_WIDTH)];
 }
 
 /** Lists findings by their headings, and counts those that exceed the limit. */

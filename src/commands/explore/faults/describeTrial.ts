@@ -1,7 +1,11 @@
 /** Turns the runs of one configuration into its entry of the result. */
 
 import type { SearchFinding } from '../../../analysis/search/search.ts';
-import { counterexampleSummary, failureText } from '../../../analysis/verdict/faultSummary.ts';
+import {
+  counterexampleSummary,
+  failureClauses,
+  failureText,
+} from '../../../analysis/verdict/faultSummary.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
@@ -113,7 +117,7 @@ export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
   const { configuration, results, seeds } = trial;
   const [unmet] = trial.unmetFindings;
   const { name, isCurrent, varied } = configuration;
-  const { summary } = results.at(-1)!;
+  const { summary, plan } = results.at(-1)!;
   return {
     name,
     configuration: name,
@@ -124,6 +128,7 @@ export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
     isCurrent,
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
     failure: failureOf(trial),
+    ...(unmet?.counterexample && { briefFailure: failureClauses(unmet, plan).what }),
     command: commandOf(trial, study),
     seeds,
     runs: results.reduce((sum, each) => sum + each.summary.runs, 0),

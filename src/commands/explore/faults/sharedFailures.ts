@@ -38,7 +38,7 @@ export async function knownFailuresIn(
     if (affected.length === accepted.length) return failure;
     const names = first.value === null ? namesOf(affected, all) : fullNameOf(first);
     const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
-    return { ...failure, text: `With ${names}, ${clause}` };
+    return { ...failure, text: `With ${names}, ${clause}`, clauses: undefined };
   });
 }
 

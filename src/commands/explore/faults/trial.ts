@@ -4,7 +4,7 @@ import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureClauses } from '../../../analysis/verdict/faultSummary.ts';
 import {
   type DeploymentTest,
   independentFailuresOfTest,
@@ -137,7 +137,7 @@ export async function runTrial(
     const libraries = await interruptibly(() =>
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
-    const warning = COMMAND_EVIDENCE.failedTest.warn(failureText(failed, plan), failed.check.name);
+    const warning = COMMAND_EVIDENCE.failedTest.warn(failureClauses(failed, plan), failed.check.name);
     const advice = await diagnosisTexts(prepared, results[0]!, setupOf(plan.seed));
     return [{ ...warning, ...advice }, ...others, ...libraries];
   };

@@ -61,6 +61,8 @@ export interface FaultVariant {
   readonly verdict: Exclude<Verdict, 'WARN'>;
   /** What breaks, or is not measured. Null for a PASS. */
   readonly failure: string | null;
+  /** For a FAIL: what breaks, without the fault and the details. */
+  readonly briefFailure?: string;
   /** The command that shows the failure, or else a run. */
   readonly command: string;
   readonly seeds: number;

@@ -7,6 +7,7 @@ import { NO_DURATION } from '../../../experiment/faults/podRates.ts';
 import type { YearlyFault } from '../../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import type { YearFigure } from '../../../experiment/runner/outcome.ts';
+import { clausesText } from '../../../util/text/clauses.ts';
 import { VERSION } from '../../../util/version.ts';
 import { cellOf, titleOf } from '../shared/settingValues.ts';
 import type {
@@ -164,7 +165,7 @@ export function buildStudyResult(
       settings,
       isCurrent,
       isRecommended: candidate === best,
-      ...(candidate.test?.failure && { testFailure: candidate.test.failure }),
+      ...(candidate.test?.failure && { testFailure: clausesText(candidate.test.failure) }),
       versusCurrent: stats.comparison(candidate),
       runs: runCountOf(candidate),
       year: estimateFigures((figure) => stats.yearly(candidate, figure)),

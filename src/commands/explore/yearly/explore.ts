@@ -129,7 +129,8 @@ export async function* explore(
   try {
     const timelines = study.timelines && (await runFaults(study.timelines));
     for (const [index, { failure, verdict }] of (timelines?.variants ?? []).entries())
-      if (verdict === 'FAIL') sampler.candidates[index]!.test = { failure, knownFailures: async () => [] };
+      if (verdict === 'FAIL')
+        sampler.candidates[index]!.test = { failure: { main: failure! }, knownFailures: async () => [] };
     do {
       for (let planned = sampler.next(); planned.length > 0; planned = sampler.next()) {
         const results = new Map<string, JobResult>();

@@ -47,7 +47,12 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Know
     if (failure !== null && !own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
       own.unshift({ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) });
     const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
-    failures.push(...own.map((each) => ({ ...each, text: lead + each.text })));
+    for (const { text, clauses, ...each } of own)
+      failures.push({
+        ...each,
+        text: lead + text,
+        clauses: clauses && { ...clauses, main: lead + clauses.main },
+      });
   }
   return failures;
 }

@@ -2,6 +2,7 @@
 
 import { isTimeThreshold } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { clausesText } from '../../../util/text/clauses.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../../util/text/formatEstimates.ts';
 import { standardName } from '../shared/dimensions.ts';
@@ -309,7 +310,7 @@ function rejectionText(stats: StudyStatistics, leader: SampledVariant): string[]
   return rejected === undefined
     ? []
     : [
-        `${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${rejected.test!.failure}.${cause ? ` Cause: ${cause}` : ''}`,
+        `${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${clausesText(rejected.test!.failure!)}.${cause ? ` Cause: ${cause}` : ''}`,
       ];
 }
 

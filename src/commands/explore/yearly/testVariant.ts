@@ -1,7 +1,7 @@
 /** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
 
 import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
-import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureClauses } from '../../../analysis/verdict/faultSummary.ts';
 import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
@@ -11,12 +11,13 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { distFile } from '../../../util/distFile.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import type { Clauses } from '../../../util/text/clauses.ts';
 import { prepareConfiguration } from '../shared/configuration.ts';
 import type { Study, Variant } from '../shared/studyDefinition.ts';
 
 export interface VariantTest {
   /** What fails under which fault, without a capital or a full stop. */
-  readonly failure: string | null;
+  readonly failure: Clauses | null;
   /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
   readonly missed?: { readonly text: string; readonly value: number } | undefined;
   /** The cause and the fix of `failure`. Takes further runs. */
@@ -52,7 +53,7 @@ export async function testVariant(
   );
   const startFailures = startFailuresOf(prepared.scenario.deployment);
   if (startFailures.length > 0)
-    return { failure: 'a node cannot start', knownFailures: async () => startFailures };
+    return { failure: { main: 'a node cannot start' }, knownFailures: async () => startFailures };
   const test = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: true });
   const { summary, judge } = test;
   const [failed] = failedWorstFirst(summary.findings);
@@ -70,7 +71,7 @@ export async function testVariant(
       text: missed.check.requirement!.text,
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
-    failure: failed?.counterexample ? failureText(failed, plan) : null,
+    failure: failed?.counterexample ? failureClauses(failed, plan) : null,
     advice: () => diagnosisTexts(prepared, test, setup, true),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };

@@ -154,7 +154,7 @@ export function runsSummaryText(
     verdictSection(
       {
         verdict: context.isInterrupted ? null : context.verdict,
-        sentence: [...leadingTexts(runs, context), headlineText(runs, context)].join(' '),
+        sentences: [...leadingTexts(runs, context), ...headlineTexts(runs, context)],
         details: [...unexercisedTexts(runs.flatMap(({ unmet }) => unmet)), ...context.details],
       },
       context,
@@ -191,25 +191,22 @@ function leadingTexts(runs: readonly RunSummary[], { problemWithoutFaults }: Sum
   return [`${capitalize(OUTCOME_TEXTS[outcome])} in ${pluralize(length, 'run')}.`, ...broken];
 }
 
-function headlineText(runs: readonly RunSummary[], context: SummaryContext): string {
+function headlineTexts(runs: readonly RunSummary[], context: SummaryContext): string[] {
   const total = `${pluralize(runs.length, 'run')} of ${escapeLine(context.scenario)}`;
   const mostLost = runs.reduce((most, { figures }) => Math.max(most, figures.lost ?? 0), 0);
   const whose = runs.find(({ figures }) => figures.lost === mostLost)?.whoseLoss;
-  const result =
-    context.verdict === null
-      ? `${total}.${mostLost === 0 ? '' : ` The largest loss was ${pluralize(mostLost, 'write')}${whose}.`}`
-      : countText(runs, total);
   const downtimeMs = runs.reduce((most, { figures }) => Math.max(most, figures.downtime ?? 0), 0);
   const open = runs.filter((run) => run.hasOpenOutage).length;
-  const text =
-    open > 0
-      ? `${result} Writes had not resumed at the end of ${pluralize(open, 'run')}.`
-      : downtimeMs
-        ? `${result} The longest write downtime was ${formatDowntime(downtimeMs)}.`
-        : result;
+  const figures: string[] = [];
+  if (context.verdict === null && mostLost > 0)
+    figures.push(`The largest loss was ${pluralize(mostLost, 'write')}${whose}.`);
+  if (open > 0) figures.push(`Writes had not resumed at the end of ${pluralize(open, 'run')}.`);
+  else if (downtimeMs > 0) figures.push(`The longest write downtime was ${formatDowntime(downtimeMs)}.`);
+  const result = context.verdict === null ? `${total}.` : countText(runs, total);
   const podFailure = podFailureText(context);
-  if (context.isInterrupted) return `Interrupted: ${text}`;
-  return podFailure === null ? text : `${capitalize(podFailure)} With a killed pod, ${text}`;
+  if (context.isInterrupted) return [`Interrupted: ${result}`, ...figures];
+  if (podFailure === null) return [result, ...figures];
+  return [capitalize(podFailure), `With a killed pod, ${result}`, ...figures];
 }
 
 function talliesSection(runs: readonly RunSummary[], isVerbose: boolean): Section {

@@ -3,9 +3,9 @@
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { brokenClusterText } from '../../../analysis/verdict/brokenCluster.ts';
+import { brokenClusterClauses, brokenClusterText } from '../../../analysis/verdict/brokenCluster.ts';
 import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
-import { failedWorstFirst, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureClauses, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
@@ -15,11 +15,12 @@ import { unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { largestPartTexts } from '../../../simulation/conditions/breakdown.ts';
+import type { Sentence } from '../../../util/text/clauses.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
 import { checkTableLines } from './checkTable.ts';
-import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
+import { assembleReport, inconclusiveSentences, type ReportContext } from './reportLayout.ts';
 import { briefSubjectRows, detailedSubjectRows, formatRows, type Row } from './subjectRows.ts';
 
 const MAX_NAMED_KINDS = 3;
@@ -39,15 +40,24 @@ function separateFaultsOf({ plan, operations }: ReportContext): string[] {
   return [...new Set(named), ...(operations?.results.some(({ runs }) => runs > 0) ? ['restarts'] : [])];
 }
 
-function verdictText({ findings, runs, coveredRuns }: SearchSummary, context: ReportContext): string {
+function verdictText(
+  { findings, runs, coveredRuns }: SearchSummary,
+  context: ReportContext,
+): string | Sentence[] {
   const { plan, operations } = context;
   const [failed] = failedWorstFirst(findings);
-  if (failed !== undefined) return `${capitalize(brokenClusterText(plan) ?? failureText(failed, plan))}.`;
+  if (failed !== undefined) {
+    const { main, detail } = brokenClusterClauses(plan) ?? failureClauses(failed, plan);
+    return [{ main: capitalize(main), detail }];
+  }
   const { space } = plan;
   if (space.kind !== 'single') {
     const separate = separateFaultsOf(context);
-    const further = separate.length === 0 ? '' : ` Separate runs tested ${formatList(separate)}.`;
-    return `No check failed in ${pluralize(coveredRuns, 'run')}${coveredFaultsText(plan, further === '')}.${further}`;
+    const further = separate.length === 0 ? '' : `Separate runs tested ${formatList(separate)}.`;
+    return [
+      `No check failed in ${pluralize(coveredRuns, 'run')}${coveredFaultsText(plan, further === '')}.`,
+      further,
+    ];
   }
   if (coveredRuns < space.cases.length || space.untriedMasters.length > 0)
     return `No check failed in ${pluralize(runs, 'single-fault run')}.`;
@@ -154,7 +164,7 @@ export function deploymentReportText(context: ReportContext, paint: Paint): stri
   const verdict = verdictOfSearch(search, knownFailures);
   const result =
     verdict === 'INCONCLUSIVE'
-      ? inconclusiveText(search)
+      ? inconclusiveSentences(search)
       : (knownFailures.find(isStartFailure)?.text ?? verdictText(search, context));
   const failed = failedWorstFirst(search.findings);
   const subjects =

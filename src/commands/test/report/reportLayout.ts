@@ -11,6 +11,7 @@ import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/
 import { causeAndFixOfTest, failedTitlesOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
+import { paragraphOf } from '../../../util/text/clauses.ts';
 import { formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -42,26 +43,36 @@ export const untestedText = ({ tally: { witnesses } }: SearchFinding): string =>
   witnesses === 0 ? 'no run exercised it' : `only ${pluralize(witnesses, 'run')} measured it`;
 
 /** Names a check that no run exercised, and says what would. */
-export function inconclusiveText({
+export function inconclusiveSentences({
   findings,
   runs,
   areFaultsTooShort,
   unfinishedPart,
   missedSelection,
-}: SearchSummary): string {
+}: SearchSummary): string[] {
   const failed = findings.find(({ verdict }) => verdict === 'falsified');
-  if (failed) return `"${failed.check.name}" fails, but that may rest on input that is not known.`;
-  if (missedSelection) return `The timeline needs ${missedSelection}.`;
-  if (unfinishedPart) return `The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`;
+  if (failed) return [`"${failed.check.name}" fails, but that may rest on input that is not known.`];
+  if (missedSelection) return [`The timeline needs ${missedSelection}.`];
+  if (unfinishedPart) return [`The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`];
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));
   if (areFaultsTooShort && !untested.some(isRequested))
-    return `In ${pluralize(runs, 'run')}, no fault of the master outlasted down-after-milliseconds, so no failover was tested. Add --runs or other --faults, or remove the scenario's duration.`;
+    return [
+      `In ${pluralize(runs, 'run')}, no fault of the master outlasted down-after-milliseconds, so no failover was tested.`,
+      "Add --runs or other --faults, or remove the scenario's duration.",
+    ];
   const [first, ...others] = untested.some(isRequested) ? untested.filter(isRequested) : untested;
-  if (first === undefined) return 'Nothing was checked.';
-  const more = others.length === 0 ? '' : ` ${pluralize(others.length, 'other check')} went unexercised too.`;
+  if (first === undefined) return ['Nothing was checked.'];
+  const more = others.length === 0 ? '' : `${pluralize(others.length, 'other check')} went unexercised too.`;
   const { witnesses } = findings.find(({ check }) => check === first)!.tally;
-  return `"${first.name}" was not exercised in ${witnesses === 0 ? '' : `${formatNumber(runs - witnesses)} of `}${pluralize(runs, 'run')}. ${howToExercise(first)}${more} Add --runs or --faults; sentinelsim check shows whether the configuration prevents it.`;
+  return [
+    `"${first.name}" was not exercised in ${witnesses === 0 ? '' : `${formatNumber(runs - witnesses)} of `}${pluralize(runs, 'run')}.`,
+    howToExercise(first),
+    more,
+    'Add --runs or --faults; sentinelsim check shows whether the configuration prevents it.',
+  ];
 }
+
+export const inconclusiveText = (search: SearchSummary): string => paragraphOf(inconclusiveSentences(search));
 
 /** Runs per second per core, by wall-clock time. Time spent shrinking is shown separately. */
 export function speedText(search: SearchSummary): string {

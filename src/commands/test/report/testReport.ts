@@ -13,7 +13,7 @@ import {
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
-import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
+import { assembleReport, inconclusiveSentences, type ReportContext } from './reportLayout.ts';
 
 const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {
   held: '✓',
@@ -117,7 +117,7 @@ export function searchReportText(context: PropertyReportContext, paint: Paint): 
   const listed = isVerbose || (failed.length === 0 && findings.length <= MAX_LISTED) ? sorted : failed;
   const hasTimes = listed.some(({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null);
   const verdict = verdictOfSearch(search, knownFailures);
-  const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search);
+  const text = verdict === 'INCONCLUSIVE' ? inconclusiveSentences(search) : verdictText(search);
   return assembleReport(context, paint, {
     headline: headlineOf({ verdict, result: text, knownFailures }, paint),
     rows: [

@@ -1,16 +1,10 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
-import {
-  briefLine,
-  type Headline,
-  headlineOf,
-  knownFailureTexts,
-  noteLines,
-} from '../../../../cli/screen.ts';
+import { type Headline, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
-import { csvCell, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
+import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
@@ -26,7 +20,6 @@ import {
 } from './columns.ts';
 
 const BAR_WIDTH = 20;
-const MIN_FAILURE_WIDTH = 32;
 const MIN_ROWS = 4;
 /** A long list makes the report longer, and does not displace its notes. */
 const MIN_LIST_NOTE_LINES = 4;
@@ -96,17 +89,14 @@ function chartLines(
     row[1] = `${row[1]!.padStart(width)} ${'█'.repeat(Math.ceil((room * values[index]!) / Math.max(1, ...values)))}`;
   const [head, ...rows] = alignColumns(table, 3);
   const nameWidth = Math.max(...table.map(([name]) => name!.length)) + 3;
-  const rowOf = ({ verdict, failure, requirements }: FaultVariant, row: string) => {
+  const rowOf = ({ verdict, failure, briefFailure, requirements }: FaultVariant, row: string) => {
     // Unless a threshold is missed, the figures of a failed variant can look harmless. A comparison tells each failure.
     const showsFigures =
       verdict !== 'FAIL' ||
       isVerbose ||
       hasTypicalRuns(variants) ||
       requirements.some((each) => each.verdict === 'missed' && each.limit !== null);
-    const text = showsFigures
-      ? row
-      : row.slice(0, nameWidth) +
-        briefLine(failure!, Math.max(MIN_FAILURE_WIDTH, PAGE_WIDTH - 2 - nameWidth));
+    const text = showsFigures ? row : row.slice(0, nameWidth) + escapeLine(briefFailure ?? failure!);
     return `${paint[COLOURS[verdict]](MARKS[verdict])} ${text}`;
   };
   return [paint.dim(`  ${head}`), ...variants.map((each, index) => rowOf(each, rows[index]!))];
