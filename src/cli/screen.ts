@@ -121,7 +121,7 @@ function orderOf({
   // A failed operation changes places with the result.
   if (first?.code === SURVIVES_RESTARTS && (verdict === 'WARN' || first.required === decidingStatus))
     return { lead: [first.text], second: verdict === 'INCONCLUSIVE' ? [] : own, paragraphs };
-  return { lead: own, second: warning === '' ? [] : [first!.clauses ?? warning], paragraphs };
+  return { lead: own, second: warning === '' ? [] : (first!.sentences ?? [warning]), paragraphs };
 }
 
 /** The verdict of every terminal report. */

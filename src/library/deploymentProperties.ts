@@ -21,6 +21,7 @@ import { simulate } from '../simulation/run/simulate.ts';
 import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
+import type { Clauses } from '../util/text/clauses.ts';
 import type { SyncProperty } from './fastCheckTypes.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
@@ -70,10 +71,10 @@ function findFailure({ allRuns, listed }: Suite, check: Check): RunVerdict | und
 }
 
 /** As a clause. */
-function firstFailureOf(runs: SharedRuns): string | undefined {
+function firstFailureOf(runs: SharedRuns): Clauses | undefined {
   for (const check of runs.checks) {
     const failure = runs.failureOf(check);
-    if (failure) return `"${check.name}" is not met: ${failure.verdict.violation}`;
+    if (failure) return { main: `"${check.name}" is not met`, detail: failure.verdict.violation! };
   }
   return undefined;
 }

@@ -10,6 +10,7 @@ import type { Application } from '../../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../../experiment/runner/clientOutcomes.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
+import { type Clauses, paragraphOf } from '../../util/text/clauses.ts';
 import { formatDowntime, formatNumber } from '../../util/text/format.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { Forecast, Forecasts } from '../clients/libraryForecasts.ts';
@@ -41,25 +42,23 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
   return `${effect} when ${FAULT_CLAUSES[fault]}`;
 }
 
-/** `text` says what fails with this library, as a clause. */
-function libraryFailure(application: Application, text: string): KnownFailure {
+/** `failure` says what fails with this library. */
+function libraryFailure(application: Application, failure: Clauses): KnownFailure {
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
   const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
   const { service, library } = application;
-  const hint = service !== undefined && hasDefaultOptions(library) ? ` ${howToStateOptions(service)}` : '';
-  return {
-    source: 'library',
-    code: label,
-    text: `With ${label} and ${options} options (${flag}), ${text}.${hint}`,
-  };
+  const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
+  const main = `With ${label} and ${options} options (${flag}), ${failure.main}`;
+  const text = paragraphOf([{ ...failure, main }, hint]);
+  return { source: 'library', code: label, text, sentences: [{ ...failure, main }, hint] };
 }
 
 export interface OwnLibraryResult {
   readonly application: Application;
   readonly failedCheck?: string | undefined;
-  /** What fails first with the library, as a clause. */
-  readonly failure: string | undefined;
+  /** What fails first with the library. */
+  readonly failure: Clauses | undefined;
 }
 
 export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
@@ -74,7 +73,7 @@ export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
     each.recoversPromptly
       ? []
       : {
-          ...libraryFailure(each, failureText(each)),
+          ...libraryFailure(each, { main: failureText(each) }),
           ...(each.fix && {
             fix: `Give it the options ${each.fix.text}. Tried: writes resume within ${formatDowntime(each.fix.waitMs)}.`,
           }),

@@ -79,7 +79,7 @@ const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run
 
 const failedTest = (clauses: Clauses, code = 'test-fails'): KnownFailure => ({
   ...shownByRun(code, paragraphOf([clauses])),
-  clauses,
+  sentences: [clauses],
 });
 
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */

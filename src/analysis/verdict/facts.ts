@@ -13,7 +13,6 @@ import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
-import { clausesText } from '../../util/text/clauses.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import type { BadEnd } from '../search/badEnds.ts';
@@ -95,10 +94,10 @@ export function factsOf(known: KnownFacts) {
       libraries().length === 0 ? null : forecastsOf(plain(), failoverTest(), libraries()),
     ),
     ownLibraries: knownOr(known.ownLibraries, () =>
-      libraries().map((application) => {
-        const { failure } = trySingleFaults(plain(), seed, [application], { repeats: true });
-        return { application, failure: failure && clausesText(failure) };
-      }),
+      libraries().map((application) => ({
+        application,
+        failure: trySingleFaults(plain(), seed, [application], { repeats: true }).failure,
+      })),
     ),
   };
 }

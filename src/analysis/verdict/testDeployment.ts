@@ -16,7 +16,7 @@ import type { RunOutcome } from '../search/tally.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
-import { failureText } from './faultSummary.ts';
+import { failureClauses } from './faultSummary.ts';
 import { withOtherValues } from './unknownValues.ts';
 
 /** The test that a command would run. */
@@ -66,7 +66,7 @@ async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSe
     const { findings, interrupted } = test.summary;
     if (interrupted) break;
     const failed = findings.find(({ verdict }) => verdict === 'falsified');
-    const failure = failed && failureText(failed, plan);
+    const failure = failed && failureClauses(failed, plan);
     results.push({ application, failedCheck: failed?.check.name, failure, base, test });
   }
   return results;

@@ -1,7 +1,7 @@
 /** Decides the verdict of every command and of the library. Callers supply codes; no text is inspected. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import type { Clauses } from '../../util/text/clauses.ts';
+import type { Sentence } from '../../util/text/clauses.ts';
 import type { IneffectiveAction } from '../runResult/runDocument.ts';
 import type { BadOutcome } from './outcomes.ts';
 
@@ -38,7 +38,7 @@ export interface KnownFailure {
   /** One sentence that names the failure, for the headline. */
   readonly text: string;
   /** Set if `text` is long: its parts, of which a headline may show only the first. */
-  readonly clauses?: Clauses | undefined;
+  readonly sentences?: readonly Sentence[] | undefined;
   readonly at?: Position;
   /** Set for what is not checked, and for some rules: the id with which `allow` accepts it. */
   readonly allow?: string;

@@ -81,6 +81,12 @@ export function capitalizeWord(text: string): string {
   return SENTENCE_STARTS.has(firstWordOf(text)) ? capitalize(text) : text;
 }
 
+/** The reverse, for a sentence that becomes a clause. */
+export function decapitalizeWord(text: string): string {
+  const clause = text.charAt(0).toLowerCase() + text.slice(1);
+  return SENTENCE_STARTS.has(firstWordOf(clause)) ? clause : text;
+}
+
 /** For a text that begins with a verb. A first word such as `min-replicas-to-write` or `--name` keeps its case. */
 export function capitalizeAdvice(text: string): string {
   return firstWordOf(text) === '' ? text : capitalize(text);

@@ -169,7 +169,10 @@ it('the saved runs of two deployments do not overwrite each other', async () => 
 });
 
 it.each([
-  ['ioredis', /^WARN .*\s+With ioredis 6\.2 and its default options, writes stop.*yours were not read/s],
+  [
+    'ioredis',
+    /^WARN .*\s+With ioredis 6\.2 and its default options \(\S+ \S+\), writes stop.*yours were not read/s,
+  ],
   [
     'redis',
     /^PASS .*Your project uses node-redis \S+ \(assumed\)\. With its default options this test passes too/s,

@@ -3,6 +3,7 @@
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
+import { failureWith } from '../shared/variantFailure.ts';
 import { hasTypicalRuns } from './comparison.ts';
 import type { Judged } from './searchRange.ts';
 import { fullNameOf } from './sentences.ts';
@@ -36,9 +37,7 @@ export async function knownFailuresIn(
       (failure.code === 'writes-go-on' && hasSameOutage(first, variant));
     const affected = accepted.map(({ variant }) => variant).filter(isAffected);
     if (affected.length === accepted.length) return failure;
-    const names = first.value === null ? namesOf(affected, all) : fullNameOf(first);
-    const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
-    return { ...failure, text: `With ${names}, ${clause}`, clauses: undefined };
+    return failureWith(first.value === null ? namesOf(affected, all) : fullNameOf(first), failure);
   });
 }
 

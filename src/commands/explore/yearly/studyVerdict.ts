@@ -11,6 +11,7 @@ import {
 } from '../../../domain/verdict/verdict.ts';
 import { titleOf } from '../shared/settingValues.ts';
 import type { Answer } from '../shared/studyResult.ts';
+import { failureWith } from '../shared/variantFailure.ts';
 import { comparedVariantsOf } from './comparedTargets.ts';
 import type { SampledVariant, StudyStatistics } from './statistics.ts';
 
@@ -46,13 +47,8 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Know
     const own = [...(await knownFailures())];
     if (failure !== null && !own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
       own.unshift({ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) });
-    const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
-    for (const { text, clauses, ...each } of own)
-      failures.push({
-        ...each,
-        text: lead + text,
-        clauses: clauses && { ...clauses, main: lead + clauses.main },
-      });
+    const name = `“${titleOf(candidate.variant, stats.study.varied)}”`;
+    failures.push(...own.map((each) => (stats.study.isComparison ? failureWith(name, each) : each)));
   }
   return failures;
 }
