@@ -1,17 +1,13 @@
 /** Applies `--change` to a lint context, so that `check` lints the deployment as if its files had those values. */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { settingOnNode } from '../../domain/deployment/changeScope.ts';
-import type { Change } from '../../domain/deployment/changes/changes.ts';
+import { type Change, placeOfChange } from '../../domain/deployment/changes/changes.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { createLintContext, deploymentOf, type LintContext } from '../../input/lint/lintContext.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
-import { fileStart } from '../../util/parsing/problems.ts';
-
-export const placeOfChange = ({ name, value }: Change): Position => fileStart(`--change ${name}=${value}`);
 
 /** The lines that an override stands for, so that a finding about the setting points at the option. */
 function overriddenLines(

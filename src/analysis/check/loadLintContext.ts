@@ -1,5 +1,6 @@
 /** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
 
+import { placeOfChange } from '../../domain/deployment/changes/changes.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -23,7 +24,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf } from '../../util/parsing/yamlTree.ts';
-import { placeOfChange, withChangesApplied } from './changedContext.ts';
+import { withChangesApplied } from './changedContext.ts';
 
 /**
  * Turns a load error into a context without nodes, so that a file that Docker Compose rejects becomes a

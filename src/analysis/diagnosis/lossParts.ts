@@ -7,10 +7,12 @@ import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import { partText } from '../../simulation/conditions/breakdown.ts';
 import { serverSettingOf } from '../../simulation/conditions/governingSetting.ts';
+import { goodReplicaCount, runningPeerCount } from '../../simulation/conditions/replicaFacts.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { memoize } from '../../util/memoize.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatList } from '../../util/text/format.ts';
+import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import { lastDiscardOf } from '../explain/lostWritesFinding.ts';
 import type { Replay } from './replay.ts';
 
@@ -24,35 +26,41 @@ export interface LossPart {
   readonly setting?: SourcedSetting | undefined;
   /** When the event happened without which they would have been kept, at the latest. */
   readonly onsetMs: number;
+  /** Set if replication was sound, and they were lost only when a stale server took over: at the latest by this time. */
+  readonly takeoverMs?: number;
   /** The server that has made the loss final. */
   readonly discardedCopy: WriteCopy | undefined;
 }
 
-type PartTexts = Pick<LossPart, 'text' | 'reason' | 'setting'>;
+type PartTexts = Pick<LossPart, 'text' | 'reason' | 'setting' | 'takeoverMs'>;
 
 interface Loss {
   readonly writes: readonly LostWrite[];
   readonly run: Replay;
   /** As it was at the last of the writes. */
-  settingOf(server: string, name: string): SourcedSetting;
+  readonly cluster: Cluster;
 }
 
-/** Replicas report once a second, so no setting of the master notices a shorter lag. */
+const settingOf = ({ cluster, run }: Loss, server: string, name: string): SourcedSetting =>
+  serverSettingOf(cluster, server, name, run.prepared);
+
+/** A replica that is less behind than this only has writes in flight. */
 const IN_FLIGHT_MS = 1000;
 
 const holdersOf = ({ by, trace }: LostWrite): string[] => [
   ...new Set(trace?.copies.map(({ node }) => node).filter((node) => node !== by)),
 ];
 
-function restartTexts({ writes, run, settingOf }: Loss, { node, at }: WriteTrace): PartTexts {
+function restartTexts(loss: Loss, { node, at }: WriteTrace): PartTexts {
+  const { writes, run } = loss;
   const text = `${node} restarted without them`;
   const restart = `${node} restarted without data that it had held, and was the master afterwards`;
   const end = run.document.actions.find(
     (each) => each.t >= writes[0]!.t && each.t <= at && endsProcess(each) && each.args.includes(node),
   );
-  const aof = settingOf(node, 'appendonly');
+  const aof = settingOf(loss, node, 'appendonly');
   if (aof.value === 'yes' && !isPowerLoss(end?.do ?? '')) return { text, reason: restart };
-  const setting = aof.value === 'yes' ? settingOf(node, 'appendfsync') : aof;
+  const setting = aof.value === 'yes' ? settingOf(loss, node, 'appendfsync') : aof;
   if (setting.value === 'always') return { text, reason: restart };
   return { text, reason: `with ${sourcedSettingText(setting)}, ${restart}`, setting };
 }
@@ -64,39 +72,74 @@ function unreplicatedText({ by, reason }: LostWrite, successor: string): string 
   return `they had not reached ${successor}`;
 }
 
-function unreplicatedTexts({ writes, run, settingOf }: Loss, { node }: WriteTrace): PartTexts {
-  const [write] = writes as [LostWrite];
-  const text = unreplicatedText(write, node);
-  const loss = `${write.by} acknowledged writes that did not reach ${node}, which ${write.reason === 'stale-server' ? 'was down then and ' : ''}became the master`;
+/** The setting with which the master would have refused the last write, and a clause that says why it did not. */
+function refusingSettingOf(loss: Loss, mostReplicas: number): [SourcedSetting, string?] | undefined {
+  const [write] = loss.writes as [LostWrite];
+  const minimum = settingOf(loss, write.by, 'min-replicas-to-write');
+  const lag = settingOf(loss, write.by, 'min-replicas-max-lag');
+  const goodWithin = (lagSec: number): number => goodReplicaCount(loss.cluster, write.by, lagSec);
+  const [minimumText, lagText] = [sourcedSettingText(minimum), sourcedSettingText(lag)];
+  if (goodWithin(1) < Number(minimum.value)) {
+    if (lag.value === '0') return [lag, `${lagText} turns min-replicas-to-write off`];
+    return [lag, `a silent replica counts for up to ${lagText}`];
+  }
+  const good = goodWithin(Number(lag.value));
+  if (lag.value === '0' || good >= mostReplicas) return undefined;
+  if (good === 0) return [minimum];
   const holders = holdersOf(write);
-  const wait = { name: 'WAIT', value: String(run.prepared.scenario.workload?.waitReplicas ?? 0) };
-  const metBy = (setting: SourcedSetting): PartTexts => ({
-    text,
-    reason: `${loss}: ${formatList(holders)} had them, which meets ${sourcedSettingText(setting)}`,
-    setting,
-  });
-  if (wait.value !== '0' && holders.length >= Number(wait.value)) return metBy(wait);
-  if (write.reason === 'not-replicated' && writes.at(-1)!.t - write.t < IN_FLIGHT_MS)
+  const kept =
+    holders.length === good
+      ? `${formatList(holders)} had them`
+      : `it still counted ${pluralize(good, 'replica')}`;
+  if (minimum.value === '0') return [minimum, `${kept}, so ${minimumText} would have to be ${good + 1}`];
+  return [minimum, `${kept}, which meets ${minimumText}`];
+}
+
+/** True unless the server, which was down at that time, was promoted after its start. */
+function startedAsMaster({ document }: Replay, node: string, downAtMs: number): boolean {
+  const events = document.events.filter((each) => each.node === node && each.t > downAtMs);
+  return !events.some(({ event, message }) => event === 'role-changed' && message === 'master');
+}
+
+/** No setting is to blame: one that refused these writes would stop all writes whenever a server is down. */
+function takeoverTexts({ writes, run }: Loss, node: string, takeover: string): PartTexts {
+  const [write] = writes as [LostWrite];
+  return {
+    text: unreplicatedText(write, node),
+    reason: `${node} was down while ${write.by} acknowledged writes, and then ${takeover} without them`,
+    takeoverMs: discardedCopyOf(write)?.discard?.t ?? run.document.durationMs,
+  };
+}
+
+function unreplicatedTexts(loss: Loss, { node, gap }: WriteTrace): PartTexts {
+  const { writes, run, cluster } = loss;
+  const [write] = writes as [LostWrite];
+  const holders = holdersOf(write);
+  // More would also stop the writes that no fault threatens.
+  const mostReplicas = Math.max(1, runningPeerCount(cluster, write.by));
+  if (gap === 'down' && startedAsMaster(run, node, write.t))
+    return takeoverTexts(loss, node, 'started as a master');
+  if (gap === 'down' && holders.length >= mostReplicas) return takeoverTexts(loss, node, 'was promoted');
+  const text = unreplicatedText(write, node);
+  const lost = `${write.by} acknowledged writes that did not reach ${node}, which ${gap === 'down' ? 'was down then and ' : ''}became the master`;
+  const waitReplicas = run.prepared.scenario.workload?.waitReplicas ?? 0;
+  if (waitReplicas > 0 && holders.length >= waitReplicas) {
+    const setting = { name: 'WAIT', value: String(waitReplicas) };
     return {
       text,
-      reason: `replication is asynchronous without WAIT, so ${loss}`,
-      setting: { ...wait, value: 'unused' },
+      reason: `${lost}: ${formatList(holders)} had them, which meets WAIT ${waitReplicas}`,
+      setting,
     };
-  const minimum = settingOf(write.by, 'min-replicas-to-write');
-  if (minimum.value === '0')
-    return { text, reason: `with ${sourcedSettingText(minimum)}, ${loss}`, setting: minimum };
-  const lag = settingOf(write.by, 'min-replicas-max-lag');
-  if (lag.value === '0')
-    return {
-      text,
-      reason: `${loss}: ${sourcedSettingText(lag)} turns min-replicas-to-write off`,
-      setting: lag,
-    };
-  if (holders.length >= Number(minimum.value)) return metBy(minimum);
+  }
+  const [setting, why] = refusingSettingOf(loss, mostReplicas) ?? [];
+  if (why !== undefined) return { text, reason: `${lost}: ${why}`, setting };
+  if (setting !== undefined) return { text, reason: `with ${sourcedSettingText(setting)}, ${lost}`, setting };
+  const spanMs = writes.at(-1)!.t - write.t;
+  const isLagging = write.reason === 'not-replicated' && spanMs >= IN_FLIGHT_MS;
   return {
     text,
-    reason: `${loss}: a silent replica counts for up to ${sourcedSettingText(lag)}`,
-    setting: lag,
+    reason: `replication is asynchronous without WAIT, so ${lost}${isLagging ? `: it was ${formatDowntime(spanMs)} behind` : ''}`,
+    setting: { name: 'WAIT', value: 'unused' },
   };
 }
 
@@ -104,7 +147,7 @@ function textsOf(loss: Loss): PartTexts {
   const { by, reason, trace } = loss.writes[0]!;
   const { because } = lossTextsOf(reason);
   if (reason === 'evicted') {
-    const setting = loss.settingOf(by, 'maxmemory-policy');
+    const setting = settingOf(loss, by, 'maxmemory-policy');
     return {
       text: because,
       reason: `with ${sourcedSettingText(setting)}, the master evicted keys at maxmemory`,
@@ -133,13 +176,12 @@ export const lossPartsOf = memoize((run: Replay): LossPart[] => {
   const groups = [...groupBy(run.lostWrites(), keyOf).values()].sort((a, b) => a.at(-1)!.t - b.at(-1)!.t);
   if (groups.length === 0) return [];
   const { cluster, zeroUs } = new Simulation(run.prepared, run.document.seed);
-  const settingOf: Loss['settingOf'] = (server, name) => serverSettingOf(cluster, server, name, run.prepared);
   const parts = groups.map((writes): LossPart => {
     const [first] = writes as [LostWrite];
     cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * writes.at(-1)!.t)));
     return {
       count: writes.length,
-      ...textsOf({ writes, run, settingOf }),
+      ...textsOf({ writes, run, cluster }),
       onsetMs: lossOnsetMs(first),
       discardedCopy: discardedCopyOf(first),
     };

@@ -62,7 +62,7 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
     const beginsAlike = (write: LostWrite): boolean => Math.abs(lossOnsetMs(write) - loss.onsetMs) < SHIFT_MS;
     // Writes in flight precede the crash that loses them.
     return {
-      latestMs: loss.onsetMs + SHIFT_MS,
+      latestMs: loss.takeoverMs ?? loss.onsetMs + SHIFT_MS,
       occursIn: (other) => occursIn(other) && other.lostWrites().some(beginsAlike),
     };
   }

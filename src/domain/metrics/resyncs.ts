@@ -3,7 +3,12 @@
 import { groupBy } from '../../util/sorted.ts';
 import { formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import type { FullResync, RunDocument, RunEvent } from '../runResult/runDocument.ts';
+import {
+  eventsWithStartUp,
+  type FullResync,
+  type RunDocument,
+  type RunEvent,
+} from '../runResult/runDocument.ts';
 
 type Cause = FullResync['cause'];
 type ResyncRun = Pick<RunDocument, 'events' | 'fullResyncs'>;
@@ -63,10 +68,10 @@ export const AOF_WITHOUT_OFFSET = 'it restarted with its AOF on, which keeps no 
 /** The master's reason, or the restart that is behind it. */
 export function fullResyncReasonOf(
   { t, replica, cause }: FullResync,
-  { events }: Pick<RunDocument, 'events'>,
+  document: Pick<RunDocument, 'events' | 'startUp'>,
   deployment?: Deployment,
 ): string {
-  const earlier = events.filter((each) => each.t <= t);
+  const earlier = document.events.filter((each) => each.t <= t);
   const syncedAt = earlier.findLast(
     ({ node, event }) => node === replica && ['partial-resync', 'full-resync-done'].includes(event),
   )?.t;
@@ -76,7 +81,10 @@ export function fullResyncReasonOf(
       earlier.some((each) => each.node === name && each.event === event && each.t > (syncedAt ?? -Infinity));
     const hasLastingVolume = deployment?.containerSetup?.volumes.some(({ kind }) => kind === 'persistent');
     if (node?.dataFolder === 'tmpfs' || (has('pod-started') && !hasLastingVolume)) return false;
-    return node?.config.appendonly === true && has('ready');
+    const starts = eventsWithStartUp(document).filter((each) => each.node === name && each.event === 'ready');
+    return (
+      node?.config.appendonly === true && has('ready') && starts.filter((each) => each.t <= t).length > 1
+    );
   };
   if (cause !== 'no-history' && cause !== 'id-mismatch') return FULL_RESYNC_REASONS[cause];
   if (hasRestartedFromAof(replica)) return AOF_WITHOUT_OFFSET;

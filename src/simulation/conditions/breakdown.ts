@@ -12,6 +12,7 @@ import { simulateLazily } from '../run/simulate.ts';
 import { Simulation } from '../run/simulation.ts';
 import { FAILOVER_CONDITIONS } from './failoverConditions.ts';
 import { masterProblemText } from './failoverReasons.ts';
+import { isTimerForestalled } from './forestalledTimers.ts';
 import { citeSetting, type GoverningSetting, governingSettingOf } from './governingSetting.ts';
 import { conditionNamed, unmetConditionOf } from './writeConditions.ts';
 import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
@@ -46,6 +47,8 @@ export interface DowntimeBreakdown {
 interface Sample extends Omit<DowntimePart, 'ms' | 'spans'> {
   readonly fromMs: number;
   toMs: number;
+  /** What to say instead if `setting` is a timer that does not matter. */
+  readonly untimed: Pick<DowntimePart, 'reason' | 'setting'>;
 }
 
 /** The state is read in the middle of each step. */
@@ -62,16 +65,15 @@ function sampleOf(state: WriteFacts, fromMs: number): Sample {
   const problem = FAILOVER_CONDITIONS.includes(condition) ? masterProblemText(facts) : undefined;
   const [masterFaultAtMs] = facts.citedMs;
   const timer = timers.find(({ applies }) => applies(facts));
-  const setting = governingSettingOf(timer?.name ?? first, facts);
-  const reason = joinSentences([
-    problem,
-    condition.reason?.(facts, citeSetting(first, facts)) ?? text,
-    timer && `${timer.text} ${citeSetting(timer.name, facts)}`,
-  ]);
+  const own = governingSettingOf(first, facts);
+  const setting = timer ? governingSettingOf(timer.name, facts) : own;
+  const reason = joinSentences([problem, condition.reason?.(facts, citeSetting(first, facts)) ?? text]);
+  const untimed = timer ? { reason, ...(own && { setting: own }) } : { reason: problem ?? text };
   return {
     condition: name,
     text,
-    reason,
+    reason: joinSentences([reason, timer && `${timer.text} ${citeSetting(timer.name, facts)}`]),
+    untimed,
     ...(setting && { setting }),
     ...(facts.citedMs.length > 0 && { eventsAtMs: [...new Set(facts.citedMs)] }),
     ...(masterFaultAtMs !== undefined && { masterFaultAtMs }),
@@ -118,15 +120,18 @@ function longestFirst(samples: readonly Sample[], key: 'condition' | 'reason'): 
   return [...groupBy(samples, (each) => each[key]).values()].sort((a, b) => totalMsOf(b) - totalMsOf(a));
 }
 
-function partOf(samples: readonly Sample[]): DowntimePart {
-  const { fromMs: _from, toMs: _to, ...main } = longestFirst(samples, 'reason')[0]![0]!;
+function partOf(samples: readonly Sample[], document: RunDocument): DowntimePart {
+  const { fromMs: _from, toMs: _to, untimed, ...main } = longestFirst(samples, 'reason')[0]![0]!;
   const spans: [number, number][] = [];
   for (const { fromMs, toMs } of samples) {
     const last = spans.at(-1);
     if (last?.[1] === Math.round(fromMs)) last[1] = Math.round(toMs);
     else spans.push([Math.round(fromMs), Math.round(toMs)]);
   }
-  return { ...main, ms: Math.round(totalMsOf(samples)), spans };
+  const part = { ...main, ms: Math.round(totalMsOf(samples)), spans };
+  if (part.setting === undefined || !isTimerForestalled(part.setting.name, spans, document)) return part;
+  const { setting: _timer, ...rest } = part;
+  return { ...rest, ...untimed };
 }
 
 /** Advances `simulation`, a replay of `document` that has not yet reached the gap, through it. */
@@ -143,7 +148,7 @@ export function breakDownGap(
     fromMs: gap[0],
     ms: gap[1] - gap[0],
     isOpen: client.hasOpenOutage === true && gap === client.gaps.at(-1),
-    parts: longestFirst(samples, 'condition').map(partOf),
+    parts: longestFirst(samples, 'condition').map((each) => partOf(each, document)),
   };
 }
 

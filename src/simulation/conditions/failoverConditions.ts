@@ -14,14 +14,22 @@ import {
   unknownPeersReason,
   wrongAddressReason,
 } from './failoverReasons.ts';
+import { citeSetting } from './governingSetting.ts';
+import { packetLossBetween } from './reachability.ts';
+import type { SentinelFacts } from './sentinelFacts.ts';
 import { hasEligibleReplica } from './sentinelFacts.ts';
 import { unavailableText } from './unavailableNodes.ts';
 import type { WriteCondition } from './writeCondition.ts';
+import type { WriteFacts } from './writeFacts.ts';
 import { canLead, hasLostMaster, isMarkedDown, isMissedByTooFew } from './writeFacts.ts';
 
 /** An election takes a round trip, and a promotion shows in the next INFO, which is polled every second. */
 const ELECTION_MS = 1000;
 const PROMOTION_MS = 2000;
+
+/** A Sentinel notices a partition only after a while, but no timer ends it. */
+const reachesReplica = ({ cluster, replicas }: WriteFacts, { name, attempt }: SentinelFacts): boolean =>
+  attempt === 'promotion' || replicas.some((replica) => packetLossBetween(cluster, name, replica) < 1);
 
 export const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
   {
@@ -36,7 +44,7 @@ export const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     settings: ['quorum', 'sentinels', 'sites'],
     isUnmet: isMissedByTooFew,
     reason: (facts) =>
-      `the client cannot reach it either, but the other Sentinels do, so quorum ${facts.quorum} is not met`,
+      `the client cannot reach it either, but the other Sentinels do, so ${citeSetting('quorum', facts)} is not met`,
   },
   {
     name: 'too-few-sentinels',
@@ -101,7 +109,8 @@ export const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
       },
     ],
     settings: ['replica-priority', 'replicas'],
-    isUnmet: ({ candidates }) => !candidates.some(hasEligibleReplica),
+    isUnmet: (facts) =>
+      !facts.candidates.some((each) => hasEligibleReplica(each) && reachesReplica(facts, each)),
     reason: ineligibleReplicasReason,
   },
   {

@@ -1,5 +1,6 @@
 /** How far each server is from being a good replica of a master. */
 
+import { SECOND_US } from '../../../models/redis/clock.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import type { Address } from '../../../models/sentinel/state.ts';
@@ -7,11 +8,12 @@ import { refusesLogin } from '../../domain/deployment/credentials.ts';
 import { serverAt } from '../../domain/deployment/replicationRoots.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { fullResyncReasonOf } from '../../domain/metrics/resyncs.ts';
+import type { FullResync } from '../../domain/runResult/runDocument.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { presentNodeAt } from '../run/addressResolution.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { isChainedReplica, masterGroupsOf } from '../run/masterGroups.ts';
-import { currentMaster, processOf, runningRedis, runningSentinels } from '../run/nodeRoles.ts';
+import { currentMaster, processOf, rootsByServer, runningRedis, runningSentinels } from '../run/nodeRoles.ts';
 import { dialledNode, packetLossBetween } from './reachability.ts';
 import type { SentinelFacts } from './sentinelFacts.ts';
 import { nodeOfInstance, sentinelFactsOf } from './sentinelFacts.ts';
@@ -56,6 +58,25 @@ export function replicaFactsOf(cluster: Cluster, names: readonly string[], maste
     .sort((a, b) => REPLICA_STAGES.indexOf(a.stage) - REPLICA_STAGES.indexOf(b.stage));
 }
 
+/** The other running servers of the group of `server`. */
+export function runningPeerCount(cluster: Cluster, server: string): number {
+  const roots = rootsByServer(cluster);
+  return runningRedis(cluster).filter(({ name }) => name !== server && roots.get(name) === roots.get(server))
+    .length;
+}
+
+/** The most replicas that the master could now take for good under this lag. It counts them once a second (R-MINREP-1). */
+export function goodReplicaCount(cluster: Cluster, master: string, maxLagSec: number): number {
+  const { state, machine } = processOf(cluster, master);
+  if (state === null) return Infinity;
+  const nowSec = Math.floor(
+    (cluster.world.nowUs + cluster.world.state.machines[machine]!.clockOffsetUs) / SECOND_US,
+  );
+  const { replicas } = state as RedisState;
+  return replicas.filter(({ phase, ackSec }) => phase === 'online' && nowSec - ackSec <= maxLagSec + 1)
+    .length;
+}
+
 /** True for an address with the host of a server, but a port on which it does not listen. */
 function hasWrongPort(
   { scenario: { deployment } }: Cluster,
@@ -93,17 +114,28 @@ function connectingText({ cluster }: RunInstant, name: string, master: string): 
   return `${name} has not completed its handshake with ${master}`;
 }
 
-function resyncText({ cluster, document, nowMs }: RunInstant, name: string): string {
+const resyncsSoFar = ({ document, nowMs }: RunInstant, name: string): FullResync[] =>
+  document.fullResyncs?.filter(({ replica, t }) => replica === name && t <= nowMs) ?? [];
+
+/** True if the last full resync of the server has not helped: it needs another, and no action came between. */
+export function repeatsResync(instant: RunInstant, name: string): boolean {
+  const [earlier, last] = resyncsSoFar(instant, name).slice(-2);
+  if (last === undefined) return false;
+  return !instant.document.actions.some(({ t }) => t > earlier!.t && t <= last.t);
+}
+
+function resyncText(instant: RunInstant, name: string): string {
+  const { cluster, document, nowMs } = instant;
   if (redisStateOf(cluster, name).load?.kind === 'boot')
     return `${name} first loads its own data after its restart`;
-  const resyncs = document.fullResyncs?.filter(({ replica, t }) => replica === name && t <= nowMs) ?? [];
-  const last = resyncs.at(-1);
+  const last = resyncsSoFar(instant, name).at(-1);
   const failure = document.events.findLast(
     ({ node, event, t }) => node === name && event === 'full-resync-failed' && t <= nowMs,
   );
   if (failure !== undefined) return `the full resync of ${name} fails (${failure.message})`;
   if (last === undefined) return `${name} needs a full resync`;
-  return `${name} needs a full resync, because ${fullResyncReasonOf(last, document, cluster.scenario.deployment)}`;
+  const why = fullResyncReasonOf(last, document, cluster.scenario.deployment);
+  return `${name} needs ${repeatsResync(instant, name) ? 'another' : 'a'} full resync, because ${why}`;
 }
 
 export function hasSilentLink(cluster: Cluster, name: string): boolean {

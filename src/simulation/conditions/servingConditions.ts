@@ -10,7 +10,7 @@ import { forwardedServersOf } from './clientFacts.ts';
 import { serverSettingOf } from './governingSetting.ts';
 import { packetLossBetween, reaches } from './reachability.ts';
 import type { ReplicaFacts } from './replicaFacts.ts';
-import { hasMissedFailover, hasSilentLink } from './replicaFacts.ts';
+import { hasMissedFailover, hasSilentLink, repeatsResync } from './replicaFacts.ts';
 import {
   awaitedSentinelOf,
   cutOffReason,
@@ -141,14 +141,16 @@ export const SERVING_CONDITIONS: readonly WriteCondition[] = [
     text: 'a needed replica waits for its resync to start',
     settings: ['repl-diskless-sync-delay', 'min-replicas-to-write'],
     cost: { when: 'when min-replicas-to-write waits for a full resync', msPerUnit: 1000 },
-    isUnmet: awaitsReplica('awaiting-sync'),
+    // A resync that keeps failing would fail without the delay too.
+    isUnmet: (facts) =>
+      awaitsReplica('awaiting-sync')(facts) && !repeatsResync(facts, facts.shortage!.awaited!.name),
     reason: (facts, setting) => `${shortageReason(facts)}. The master delays that resync: ${setting}`,
   },
   {
     name: 'resync',
     text: 'a needed replica loads its data or resyncs in full',
     settings: ['min-replicas-to-write', 'replicas'],
-    isUnmet: awaitsReplica('resyncing'),
+    isUnmet: (facts) => awaitsReplica('resyncing')(facts) || awaitsReplica('awaiting-sync')(facts),
     reason: shortageReason,
   },
   {

@@ -2,7 +2,7 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
-import { isFault, isPartition } from '../../domain/runResult/actions/classifyActions.ts';
+import { endsProcess, isFault, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp, type RunDocument, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
@@ -36,11 +36,14 @@ function exitReasonOf({ event, message }: RunEvent): string | undefined {
   return undefined;
 }
 
-/** The action that has last stopped or paused the node. */
+/** Kubernetes ends such a fault by itself, after it has stopped containers. */
+const isPodFault = (action: RunAction): boolean => isFault(action) && meaningOf(action)!.endedBy === null;
+
+/** The action that has last stopped the node. */
 function lastFaultOf({ document, nowMs }: RunInstant, name: string): RunAction | undefined {
   return document.actions.findLast(
     (action) =>
-      action.t <= nowMs && isFault(action) && !isPartition(action) && action.args.flat().includes(name),
+      action.t <= nowMs && (endsProcess(action) || isPodFault(action)) && action.args.includes(name),
   );
 }
 

@@ -2,19 +2,25 @@
  * What replays can refute of a diagnosis. Each law returns its violations, or null if the incident does not meet its
  * precondition. They read the screen where they can, so that they share no decision with the diagnosis.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
-import { causeText, causeOf as runCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
+import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
+import { diagnoseRun } from '../../../src/analysis/diagnosis/diagnoseRun.ts';
+import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
-import { figuresOf, LOSS_FIGURES } from '../../../src/analysis/explain/figures.ts';
-import { figureOfCheck } from '../../../src/analysis/search/checkAdvice.ts';
+import { figuresOf, LOSS_FIGURES, sizeOf } from '../../../src/analysis/explain/figures.ts';
 import { failedWorstFirst } from '../../../src/analysis/verdict/faultSummary.ts';
 import { asSentence, causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../../src/cli/testAdvice.ts';
+import { summarizeLostWrites } from '../../../src/domain/runResult/lostWrites.ts';
+import { eventsWithStartUp } from '../../../src/domain/runResult/runDocument.ts';
 import { failedRunLines } from '../../../src/library/failedRunLines.ts';
+import { mainPartOf, mainPartsOf } from '../../../src/simulation/conditions/breakdown.ts';
 import { settingValuesOf } from '../../../src/simulation/run/settingValues.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
 import { searchTest, setupOf } from '../../support/judging.ts';
@@ -23,7 +29,8 @@ import { blockOf, rowOf, screenOf, unwrapped } from './screenRows.ts';
 export function observe(args) {
   const diagnosis = diagnosisOf(args);
   const [run, advice] = [diagnosis.original(), diagnosis.advice()];
-  return { args, run, advice, figure: advice.harm?.figure, screen: screenOf(diagnosis) };
+  const observed = { args, run, advice, figure: advice.harm?.figure, screen: screenOf(diagnosis) };
+  return { ...observed, otherCauses: lazy(() => otherCausesOf(observed)) };
 }
 
 /** The ms in one unit of each timer. */
@@ -38,6 +45,12 @@ const TIMERS = {
 const WRITE_INTERVAL_MS = 100;
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 const unless = (holds, violation) => (holds ? [] : [violation]);
+
+/** The run with another value of a setting, also where a command of the timeline sets it. */
+function replayWithValue(args, name, value) {
+  const given = args.map((each) => each.replace(new RegExp(`(?<=${name}, )\\w+`), value));
+  return replay(preparedRunOf([...given, '--change', `${name}=${value}`]), 1);
+}
 
 /**
  * Precondition: a downtime that ends, or a loss, follows a timer in both directions by at least half its change. After
@@ -59,7 +72,7 @@ function namesItsTimers({ args, run, advice, figure, screen }) {
       return false;
     const step = 0.6 * value;
     const follows = (sign) => {
-      const changed = replay(preparedRunOf([...args, '--change', `${name}=${value + sign * step}`]), 1);
+      const changed = replayWithValue(args, name, value + sign * step);
       return sign * (harmMsOf(changed) - harmMsOf(run)) > (step * unitMs) / 2;
     };
     return harmMsOf(run) > (step * unitMs) / 2 && follows(-1) && follows(1);
@@ -78,7 +91,7 @@ const LACKS_REPLICA = ['replica-lag', 'replica-connecting', 'resync', 'sync-dela
 const REPORT_MS = 2500;
 
 /** Precondition: a part lasts long enough for the events to refute it. */
-function agreesWithEvents({ run }) {
+function spansAgree({ run }) {
   const { failovers, actions, events } = run.document;
   const spans = (run.breakdown()?.parts ?? [])
     .filter(({ condition }) => [...LACKS_VOTES, ...LACKS_REPLICA].includes(condition))
@@ -91,7 +104,10 @@ function agreesWithEvents({ run }) {
     );
     const isUndisturbed = (sinceMs) =>
       !actions.some(({ t }) => t > sinceMs && t < to - REPORT_MS) &&
-      !events.some(({ t, event }) => event === 'role-changed' && t > sinceMs && t < to - REPORT_MS);
+      !events.some(
+        ({ t, event }) =>
+          ['role-changed', 'replica-dropped'].includes(event) && t > sinceMs && t < to - REPORT_MS,
+      );
     if (failover === undefined) return [];
     if (LACKS_VOTES.includes(condition)) {
       const hasNewFault = actions.some(({ t }) => t > failover.tryAt && t < from + REPORT_MS);
@@ -107,6 +123,34 @@ function agreesWithEvents({ run }) {
     );
     return unless(!sync || !isUndisturbed(sync.t), `${condition}, although ${sync?.node} is in sync`);
   });
+}
+
+const STOPPING_FAULTS =
+  /^(?:crash|shutdown|power loss|crash-container|delete-pod|drain|rollout|remove-node)$/;
+
+/** Precondition: the Cause says why a node is down, that one has restarted, or that a resync is only delayed. */
+function claimsAgree({ run, advice }) {
+  const cause = causeOf(advice) ?? '';
+  const events = eventsWithStartUp(run.document);
+  const countOf = (name, node) => events.filter((each) => each.event === name && each.node === node).length;
+  const claims = [
+    ...[...cause.matchAll(/ down \(([\w -]+) at [\d.]+ s\)/g)].map(([text, fault]) =>
+      unless(STOPPING_FAULTS.test(fault), `this stops no process:${text}`),
+    ),
+    ...[...cause.matchAll(/(\S+) (?:need\w+ a full resync, because it )?restarted/g)]
+      .filter(([, node]) => events.some((each) => each.node === node))
+      .map(([text, node]) => unless(countOf('ready', node) > 1, `it has started only once: ${text}`)),
+    ...[...cause.matchAll(/(\S+) needs a full resync[^.]*\. The master delays/g)].map(([text, node]) => {
+      const tries = run.document.fullResyncs.filter(({ replica }) => replica === node).length;
+      return unless(tries <= countOf('full-resync-done', node) + 1, `its resyncs fail: ${text}`);
+    }),
+  ];
+  return claims.length === 0 ? null : claims.flat();
+}
+
+function agreesWithEvents(observed) {
+  const results = [spansAgree(observed), claimsAgree(observed)].filter((each) => each !== null);
+  return results.length === 0 ? null : results.flat();
 }
 
 const DURATION = String.raw`(?:over )?(?:(\d+) min)? ?(?:([\d.]+) s\b)?`;
@@ -131,9 +175,10 @@ function addsUp({ figure, screen }) {
   return unless(Math.abs(rows - headline) <= 0.25 + 0.02 * headline, `rows of ${rows} s under ${headline} s`);
 }
 
+const ORIGIN = String.raw`[^)]*:\d+|--change[^)]*|set at run time|the default`;
 const SETTING = new RegExp(
-  `(${[...Object.keys(TIMERS), 'min-replicas-to-write', 'appendonly', 'appendfsync'].join('|')}) (\\d+|yes|no|everysec)\\b(?: \\(([^)]*)\\))?`,
-  'g',
+  `(${[...Object.keys(TIMERS), 'min-replicas-to-write', 'quorum', 'appendonly', 'appendfsync'].join('|')}) (\\d+|yes|no|everysec)\\b(?:[^.(]* \\((${ORIGIN})\\))?`,
+  'gi',
 );
 
 const causeOf = (advice) =>
@@ -141,25 +186,41 @@ const causeOf = (advice) =>
     .find((row) => row.startsWith('Cause: '))
     ?.slice('Cause: '.length);
 
-/** Precondition: the Cause gives the value of a setting. */
-function citesTruly({ args, advice }) {
-  const settings = [...(causeOf(advice) ?? '').matchAll(SETTING)];
-  if (settings.length === 0) return null;
-  const folder = join(dirname(args[0]), 'd');
-  const files = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
-  return settings.flatMap(([text, name, value, origin = '']) => {
-    const [, file, line] = /^(.*):(\d+)$/.exec(origin) ?? [];
-    if (file) {
-      const words = readFileSync(file, 'utf8').split('\n')[line - 1].split(' ');
-      return unless(words.includes(name) && words.at(-1) === value, `${text} is not on that line`);
-    }
-    if (origin === 'set at run time')
-      return unless(args.join().includes(`${name}, ${value}`), `no command: ${text}`);
-    return unless(
-      origin === 'the default' && !files.join().includes(name),
-      `${text} has a wrong origin, or none`,
-    );
-  });
+function filesOf([target]) {
+  const folder = statSync(target).isFile() ? dirname(target) : target;
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((each) => each.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
+}
+
+const settingsIn = (cause = '') =>
+  [...cause.matchAll(SETTING)].map(([text, name, value, origin = '']) => ({
+    text,
+    name: name.toLowerCase(),
+    value,
+    origin,
+  }));
+
+function originViolationsOf({ text, name, value, origin }, args) {
+  const [, file, line] = /^(.*):(\d+)$/.exec(origin) ?? [];
+  if (file) {
+    const words = name === 'quorum' ? 'monitor \\S+ \\S+ \\d+' : `${name}(?: m| mymaster)?`;
+    const cited = readFileSync(file, 'utf8').split('\n')[line - 1];
+    return unless(new RegExp(`${words} ${value}\\b`).test(cited), `${text} is not on that line`);
+  }
+  if (origin.startsWith('--change'))
+    return unless(args.includes(`${name}=${value}`), `no such option: ${text}`);
+  if (origin === 'set at run time')
+    return unless(args.join().includes(`${name}, ${value}`), `no command: ${text}`);
+  const isUnset = ![...filesOf(args), ...args].join().includes(name);
+  return unless(origin === 'the default' && isUnset, `${text} has a wrong origin, or none`);
+}
+
+/** Precondition: the Cause of some entry point gives the value of a setting. */
+async function citesTruly({ args, advice, otherCauses }) {
+  const causes = [causeOf(advice), ...(await otherCauses()).map(({ said }) => said)];
+  const settings = [...new Set(causes)].flatMap(settingsIn);
+  return settings.length === 0 ? null : settings.flatMap((each) => originViolationsOf(each, args));
 }
 
 function replayWith({ options, entry }, args) {
@@ -175,7 +236,7 @@ function replayWith({ options, entry }, args) {
 
 /** The sizes of the parts of a harm, by condition or reason. */
 function partSizesOf(run, figure) {
-  if (figure === 'lostWrites') return run.document.clients[0].lost?.reasons ?? {};
+  if (figure === 'lostWrites') return summarizeLostWrites(run.lostWrites()).reasons;
   return Object.fromEntries((run.breakdown()?.parts ?? []).map(({ condition, ms }) => [condition, ms]));
 }
 
@@ -186,7 +247,7 @@ function fixUndoesIt({ args, run, advice, screen }) {
   const fix = bestFixOf(advice, 'lasting');
   if (fix === undefined || fix.client)
     return unless(
-      /→|\.conf:\d/.test(rowOf(screen, 'Cause') + text),
+      /→|\.(?:conf|yaml):\d/.test(rowOf(screen, 'Cause') + text),
       `neither replayed nor of a defect: ${text}`,
     );
   const fixed = replayWith(fix, args);
@@ -220,45 +281,123 @@ function storyHasItsEvents({ run, screen }) {
   ];
 }
 
-/** The summary of `run --runs` against a single run with the seed that it names. */
-async function summaryViolationsOf(args) {
+/** The summary of `run --runs`, and a single run with the seed that it names. */
+async function summaryCauseOf(args) {
   const { out } = await runCli(['run', ...args, '--runs', '2', '--verbose']);
-  const seed = /^Next .* --seed (\d+)$/m.exec(out)[1];
+  const seed = /^Next .*--seed (\d+)/m.exec(out)[1];
   const cause = causeText(diagnosisOf([...args, '--seed', seed]).cause());
-  const [said, expected] = [rowOf(out, 'Cause'), cause ? `With seed ${seed}: ${cause}.` : ''];
+  const [said, ofRun] = [rowOf(out, 'Cause'), cause ? `With seed ${seed}: ${cause}.` : ''];
   // A line can break inside a long path.
-  return unless(
-    said.replaceAll(' ', '') === expected.replaceAll(' ', ''),
-    `--runs says ${said}, and run ${cause}`,
-  );
+  return {
+    entry: '--runs',
+    said: said.replaceAll(' ', '') === ofRun.replaceAll(' ', '') ? ofRun : said,
+    ofRun,
+  };
 }
 
-/** Precondition: the run does harm. `test` is asked if a threshold can fail for that harm. */
-async function hasOneCause({ args, run, advice, figure }) {
-  const cause = causeOf(advice);
-  if (cause === undefined) return null;
-  const ofProperty = failedRunLines({ prepared: run.prepared, seed: 1 }, '').find((row) =>
-    row.startsWith('Cause'),
-  );
-  const violations = unless(
-    ofProperty === `Cause: ${cause}`,
-    `a property says ${ofProperty}, and run ${cause}`,
-  );
-  violations.push(...(await summaryViolationsOf(args)));
-  if (figure !== 'downtimeMs' && figure !== 'lostWrites') return violations;
+/** The client of `test` begins to write earlier, so its run is another one. */
+async function testCauseOf({ args, run, figure }) {
   const require = [LOSS_FIGURES.includes(figure) ? 'lostWrites atMost 0' : 'downtime within 100ms'];
   const settings = { require, runs: 1 };
   const test = await searchTest(run.prepared, settings);
-  const ofTest = await diagnosisTexts(run.prepared, test, setupOf(settings));
-  // The client of `test` begins to write earlier, so its run is another one.
-  const [
-    {
-      check,
-      counterexample: { prepared, seed },
-    },
-  ] = failedWorstFirst(test.summary.findings);
-  const ofRun = asSentence(causeText(runCauseOf(replay(prepared, seed), { missed: [figureOfCheck(check)] })));
-  return [...violations, ...unless(ofTest.cause === ofRun, `test says ${ofTest.cause}, and run ${ofRun}`)];
+  const { cause } = await diagnosisTexts(run.prepared, test, setupOf(settings));
+  const { prepared, seed } = failedWorstFirst(test.summary.findings)[0].counterexample;
+  const { clients, timeline, durationUs } = prepared.scenario;
+  const sameRunOf = (more) => {
+    const own = preparedRunOf([...args, '--require', require[0], ...more]);
+    return { ...own, scenario: { ...own.scenario, clients, timeline, durationUs } };
+  };
+  const reload = (changes) =>
+    sameRunOf(changes.flatMap(({ name, value }) => ['--change', `${name}=${value}`]));
+  const ofRun = diagnoseRun(sameRunOf([]), simulate(sameRunOf([]), seed), reload).cause();
+  return { entry: 'test', said: cause, ofRun: asSentence(causeText(ofRun)) };
+}
+
+/** What each other entry point says of a run, and what `run` says. `test` is asked if a threshold can fail for the harm. */
+async function otherCausesOf(observed) {
+  const { args, run, advice, figure } = observed;
+  const ofRun = causeOf(advice);
+  if (ofRun === undefined) return [];
+  const rows = failedRunLines({ prepared: run.prepared, seed: 1 }, '');
+  const said = rows.find((row) => row.startsWith('Cause: '))?.slice('Cause: '.length);
+  const causes = [{ entry: 'a property', said, ofRun }, await summaryCauseOf(args)];
+  if (figure === 'downtimeMs' || figure === 'lostWrites') causes.push(await testCauseOf(observed));
+  return causes;
+}
+
+/** Precondition: the run does harm. The texts include the defects. */
+async function hasOneCause({ otherCauses }) {
+  const causes = await otherCauses();
+  if (causes.length === 0) return null;
+  return causes.flatMap(({ entry, said, ofRun }) =>
+    unless(said === ofRun, `${entry} says ${said}, and run ${ofRun}`),
+  );
+}
+
+const upTo = (count) => Array.from({ length: count + 1 }, (_, index) => index);
+
+function otherValuesOf({ name, value }, { document, prepared }) {
+  const { redis, sentinels } = prepared.scenario.deployment;
+  if (name in TIMERS) {
+    const least = name.startsWith('down-after') ? 1000 : 1;
+    return [Math.max(least, Math.round(value / 5)), least, 4 * value];
+  }
+  if (name === 'master-reboot-down-after-period') return [1000];
+  if (name === 'appendonly') return ['yes'];
+  if (name === 'appendfsync') return ['always'];
+  if (name === 'quorum') return upTo(sentinels.length).slice(1);
+  // To need a server that is down would only trade the loss for an outage.
+  const wasOneDown = document.clients.some(({ lost }) => lost?.reasons['stale-server']);
+  if (name === 'min-replicas-to-write' || name === 'wait') return upTo(redis.length - (wasOneDown ? 2 : 1));
+  throw new Error(`no other values of ${name}`);
+}
+
+/** The settings of the rows and of the Cause, each with the size of its own part in a run. */
+function chargesOf({ run, advice, figure, screen }) {
+  const isLoss = LOSS_FIGURES.includes(figure);
+  const hasRows = rowOf(screen, isLoss ? 'Lost' : 'Downtime') !== '';
+  const downtime = isLoss || advice.breakdown === null ? [] : mainPartsOf(advice.breakdown);
+  const rows = (isLoss ? advice.losses : downtime)
+    .filter(({ setting }) => hasRows && setting !== undefined)
+    .map(({ setting, condition, onsetMs }) => ({
+      ...setting,
+      figure: isLoss ? figure : 'downtimeMs',
+      partOf: (each) =>
+        isLoss
+          ? sum(lossPartsOf(each).map((part) => (Math.abs(part.onsetMs - onsetMs) < 2000 ? part.count : 0)))
+          : (partSizesOf(each, 'downtimeMs')[condition] ?? 0),
+    }));
+  const main = figure === 'downtimeMs' ? mainPartOf(run.breakdown()).condition : '';
+  const cited = settingsIn(causeOf(advice))
+    .filter(({ name }) => !rows.some((row) => row.name === name))
+    .map(({ name, value }) => ({
+      name,
+      value,
+      figure,
+      partOf: (each) => partSizesOf(each, 'downtimeMs')[main] ?? 0,
+    }));
+  return [...rows, ...cited].map((each) => ({ ...each, name: each.name.toLowerCase() }));
+}
+
+/**
+ * Precondition: a row or the Cause names a setting. Where two causes each suffice, the harm is the setting's own part.
+ * A far lower timer shortens its own part even if it has never run out, so for that part it is lowered by a fifth at most.
+ */
+function blamesWhatMatters(observed) {
+  const { args, run } = observed;
+  const charges = chargesOf(observed);
+  if (charges.length === 0) return null;
+  return charges.flatMap((charge) => {
+    const { name, value, figure, partOf } = charge;
+    const totalOf = (each) => sizeOf(figuresOf(each)[figure]);
+    const lessens = (harmOf) => (other) => harmOf(replayWithValue(args, name, other)) < 0.9 * harmOf(run);
+    const others = otherValuesOf(charge, run).filter((other) => String(other) !== String(value));
+    const forPart = name in TIMERS ? [0.8, 0.95, 4].map((factor) => Math.floor(factor * value)) : others;
+    return unless(
+      others.some(lessens(totalOf)) || forPart.some(lessens(partOf)),
+      `no other value of ${name} ${value} lessens the ${figure}`,
+    );
+  });
 }
 
 export const LAWS = {
@@ -269,4 +408,5 @@ export const LAWS = {
   fixUndoesIt,
   storyHasItsEvents,
   hasOneCause,
+  blamesWhatMatters,
 };

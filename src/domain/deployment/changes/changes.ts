@@ -11,6 +11,8 @@ import {
   setDirective,
 } from '../../../../models/redis/config/directives.ts';
 import { MODELLED, type ModelledName } from '../../../../models/redis/config/directiveTable.ts';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { fileStart } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
@@ -31,6 +33,8 @@ export interface Change {
   readonly name: string;
   readonly value: string;
 }
+
+export const placeOfChange = ({ name, value }: Change): Position => fileStart(`--change ${name}=${value}`);
 
 /** The unit of a bare number. Undefined if the setting is no duration. */
 function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {
@@ -86,10 +90,14 @@ function withQuorum(deployment: Deployment, value: string): ChangeResult {
   const quorum = atoi(value);
   if (quorum <= 0)
     return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
-  const sentinels = deployment.sentinels.map((node) => ({
-    ...node,
-    config: { ...node.config, masters: node.config.masters.map((master) => ({ ...master, quorum })) },
-  }));
+  const at = placeOfChange({ name: 'quorum', value });
+  const sentinels = deployment.sentinels.map((node): SentinelNode => {
+    const config = { ...node.config, masters: node.config.masters.map((master) => ({ ...master, quorum })) };
+    // The `monitor` line still gives the address, so the quorum gets a place of its own.
+    const changed = node.config.masters.filter((master) => master.quorum !== quorum);
+    const places = changed.map(({ name }) => [`quorum ${name}`, at] as const);
+    return { ...node, config, ...(node.lines && { lines: new Map([...node.lines, ...places]) }) };
+  });
   return { deployment: { ...deployment, sentinels } };
 }
 

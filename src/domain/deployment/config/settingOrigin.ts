@@ -47,7 +47,7 @@ export function lineOf(
   masterName: string,
 ): Position | undefined {
   if (kind === 'redis') return lines?.get(name);
-  return lines?.get(name === 'quorum' ? masterName : `${name} ${masterName}`);
+  return lines?.get(`${name} ${masterName}`) ?? (name === 'quorum' ? lines?.get(masterName) : undefined);
 }
 
 export function sourcedSettingOf(
@@ -63,6 +63,7 @@ export function sourcedSettingOf(
   if (changed.some((each) => (canonicalDirective(each) ?? each) === name))
     return { name, value, origin: 'change' };
   const at = lineOf(node, name, masterName);
+  if (at?.file.startsWith('--change')) return { name, value, origin: 'change' };
   if (at !== undefined) return { name, value, origin: 'line', at };
   if (value === valueIn(DEFAULTS[node.kind], name)) return { name, value, origin: 'default' };
   return { name, value };

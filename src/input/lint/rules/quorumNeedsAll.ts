@@ -62,7 +62,7 @@ export const quorumNeedsAll: SimulatedRule = {
               : `Quorum ${first.master.quorum} requires all ${length} Sentinels`;
           return [
             {
-              at: first.at,
+              at: sentinelOptionPosition(first, 'quorum'),
               message: `${why} of ${name}. No failover happens while ${tolerant.length === 0 ? 'one of them' : needed} is down.`,
               ...quorumFix(context, first, monitors),
               consequence: { explains: lacksVotes },

@@ -1,6 +1,12 @@
 import { nodesOnSameMachine } from '../../../domain/deployment/addressResolution.ts';
 import { quorumFix } from '../advice.ts';
-import { groupOfMonitor, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
+import {
+  groupOfMonitor,
+  type LintContext,
+  type Monitor,
+  nameOf,
+  sentinelOptionPosition,
+} from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /** Whether a Sentinel runs on another machine than the master, so that a partition can separate them. */
@@ -28,7 +34,7 @@ export const quorumOne: SimulatedRule = {
       const message = `With quorum 1, a single Sentinel that cannot reach ${name} starts a failover, even if the master is healthy. It still needs the votes of a majority.`;
       return [
         {
-          at: offender.at,
+          at: sentinelOptionPosition(offender, 'quorum'),
           message,
           ...quorumFix(context, offender, monitors),
           fault: {

@@ -8,6 +8,7 @@ import {
   type MonitorSet,
   nameOf,
   namesSeveralMasters,
+  sentinelOptionPosition,
 } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { lacksVotes } from '../writeObstacles.ts';
@@ -23,7 +24,7 @@ function hitOf(context: LintContext, { name, monitors: peers }: MonitorSet): Sim
   const mismatchNote = isOneOfSeveral ? ` (the others use the name ${name} for another server)` : '';
   const effect = isAll ? 'No failover is possible' : `${nameOf(offender.sentinel)} never starts a failover`;
   return {
-    at: offender.at,
+    at: sentinelOptionPosition(offender, 'quorum'),
     consequence: isAll ? 'stops-writes' : { explains: lacksVotes },
     message: `The quorum is ${offender.master.quorum}, but ${countText}${mismatchNote}. ${effect}.`,
     ...quorumFix(context, offender, peers),
