@@ -7,13 +7,15 @@ import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import { lazy } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
-import type { FaultAnswer } from '../shared/faultAnswer.ts';
+import type { FaultAnswer, FaultVariant } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
+import { codesInFilesOf } from '../shared/studyFailures.ts';
 import {
   comparisonSentences,
   differTypically,
@@ -23,6 +25,8 @@ import {
 } from './comparison.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
+import { causeAndFixOfSeed, causeOfSeed } from './explainRuns.ts';
+import { failedExampleOf } from './failedExample.ts';
 import { withValue } from './faultStudy.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { movedPartSentences } from './movedParts.ts';
@@ -142,6 +146,19 @@ function rangesOf(
   };
 }
 
+/** Explains one failure. If a variant passes, that is the fix, and no other is sought. */
+function withExplainedFailure(judged: readonly Judged[], study: FaultStudy): FaultVariant[] {
+  const variants = judged.map(({ variant }) => variant);
+  const example = failedExampleOf(variants);
+  return judged.map(({ trial, variant }) => {
+    const seed = trial.unmetFindings[0]?.counterexample?.seed;
+    if (variant !== example || seed === undefined || !hasTimeline(trial.prepared)) return variant;
+    if (variants.some(({ verdict }) => verdict === 'PASS'))
+      return { ...variant, cause: causeOfSeed(trial, study, seed) };
+    return { ...variant, ...causeAndFixOfSeed(trial, study, seed) };
+  });
+}
+
 /** @throws InputError if a threshold is invalid. */
 export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise<FaultAnswer> {
   const { configurations, range } = study;
@@ -150,6 +167,10 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const slower = rangeSearches.flatMap(({ atHalfSpeed }) => atHalfSpeed ?? []);
   const judged = [...searches.flat(), ...listed];
   const variants = judged.map(({ variant }) => variant);
+  const typical = typicalRunOf(study, configurations[0]!);
+  const codesInFiles = lazy(() =>
+    codesInFilesOf(prepareConfiguration({ source: configurations[0]!.source, settings: [] }, [])),
+  );
   const intervals = searches.flatMap(intervalsOf);
   const accepted = [
     ...intervals.flatMap(limitsOf),
@@ -160,11 +181,12 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const knownFailures = await knownFailuresIn(
     isOutOfTime ? [] : [...accepted, ...inside],
     variants,
+    codesInFiles,
     host.stop,
   );
   if (accepted.length + inside.length === 0)
     knownFailures.push(
-      ...(await knownFailuresIn(judged, variants, host.stop, async (trial) => [
+      ...(await knownFailuresIn(judged, variants, codesInFiles, host.stop, async (trial) => [
         ...ineffectiveActionsOf(trial),
         ...(await trial.unknownInput()),
       ])),
@@ -174,7 +196,6 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const ofTargets = targets.map((all) => all.map(({ variant }) => variant));
   // The first target is only what the others are compared with.
   const asked = study.isComparison ? targets.slice(1) : [judged];
-  const typical = typicalRunOf(study, configurations[0]!);
   const timelines = targets.map(([first]) =>
     hasTimeline(prepareConfiguration(first!.trial.configuration, [])),
   );
@@ -214,7 +235,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     knownFailures,
     ...(end === 'firm' ? rangesOf(study, intervals, slower) : { ranges: [] }),
     searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },
-    variants,
+    variants: end === 'firm' ? await interruptibly(() => withExplainedFailure(judged, study)) : variants,
     faults: study.fault,
     ...(timelines.includes(true) && { hasTimeline: true }),
     end,

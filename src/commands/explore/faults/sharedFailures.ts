@@ -3,7 +3,13 @@
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
-import { failureWith } from '../shared/variantFailure.ts';
+import {
+  failureOfFiles,
+  failureWith,
+  isBesideQuestion,
+  isInFiles,
+  type StudyFailure,
+} from '../shared/studyFailures.ts';
 import { hasTypicalRuns } from './comparison.ts';
 import type { Judged } from './searchRange.ts';
 import { fullNameOf } from './sentences.ts';
@@ -19,13 +25,14 @@ function hasSameOutage({ figures: [own] }: FaultVariant, { figures: [other] }: F
   return Math.abs(own.value! - other.value!) <= SAME_OUTAGE_SHARE * own.value!;
 }
 
-/** A failure that only some of them have names those, or in a range the first. */
+/** A failure that is due to some of them names those, or in a range the first. `codesInFiles` are of the current files. */
 export async function knownFailuresIn(
   accepted: readonly Judged[],
   all: readonly FaultVariant[],
+  codesInFiles: () => readonly string[],
   stop: AbortSignal,
   failuresOf = async (trial: Trial): Promise<KnownFailure[]> => trial.knownFailures(),
-): Promise<KnownFailure[]> {
+): Promise<StudyFailure[]> {
   const found: { failure: KnownFailure; variant: FaultVariant }[] = [];
   for (const { trial, variant } of accepted)
     if (!stop.aborted) found.push(...(await failuresOf(trial)).map((failure) => ({ failure, variant })));
@@ -36,7 +43,13 @@ export async function knownFailuresIn(
       alike.some((each) => each.variant === variant) ||
       (failure.code === 'writes-go-on' && hasSameOutage(first, variant));
     const affected = accepted.map(({ variant }) => variant).filter(isAffected);
-    if (affected.length === accepted.length) return failure;
+    const isCommon = affected.length === accepted.length;
+    if (isBesideQuestion(failure)) {
+      const isShared = isInFiles(failure)
+        ? codesInFiles().includes(failure.code)
+        : isCommon || affected.some(({ isCurrent }) => isCurrent);
+      if (isShared) return failureOfFiles(failure);
+    } else if (isCommon) return failure;
     return failureWith(first.value === null ? namesOf(affected, all) : fullNameOf(first), failure);
   });
 }

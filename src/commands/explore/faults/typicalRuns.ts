@@ -1,6 +1,5 @@
 /** Adds to a listed variant the figures of each run, its typical runs, and the runs that end otherwise. */
 
-import { causeText, observedCauseOf } from '../../../analysis/diagnosis/cause.ts';
 import { lossPartsOf } from '../../../analysis/diagnosis/lossParts.ts';
 import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
 import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../analysis/search/runEnding.ts';
@@ -12,6 +11,7 @@ import { formatList } from '../../../util/text/format.ts';
 import type { FaultVariant, FigurePart, RunFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { commandOf } from './describeTrial.ts';
+import { causeOfSeed } from './explainRuns.ts';
 import type { Judged } from './searchRange.ts';
 import type { Trial } from './trial.ts';
 
@@ -53,13 +53,6 @@ function usualEndingOf(endings: readonly RunEnding[], medians: readonly RunFigur
   return majority ?? candidates[0]!;
 }
 
-/** The only fault of a timeline is the trigger of every run, so it is left out. */
-function causeOfSeed({ prepared }: Trial, seed: number): string | null {
-  const cause = observedCauseOf(replay(prepared, seed));
-  const trigger = prepared.scenario.timeline.length > 1 ? cause.trigger : undefined;
-  return causeText({ ...cause, trigger }) ?? null;
-}
-
 function otherEndingsIn(
   trial: Trial,
   study: FaultStudy,
@@ -74,7 +67,7 @@ function otherEndingsIn(
       count: others.length,
       seed: worst.seed,
       text: formatList(endingDifferencesOf(usual, worst)),
-      cause: causeOfSeed(trial, worst.seed),
+      cause: causeOfSeed(trial, study, worst.seed) ?? null,
       command: commandOf(trial, study, worst.seed),
     },
   };

@@ -21,6 +21,7 @@ import { type Deployment, maxMasterSetting } from '../../../domain/deployment/de
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
@@ -31,6 +32,7 @@ import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
+import { failureOfFiles, isBesideQuestion } from '../shared/studyFailures.ts';
 import { narrowThresholdsOf } from './nearThresholds.ts';
 import { type GoalResult, isMet } from './searchGoal.ts';
 import { tieMsOf } from './settingChooser.ts';
@@ -204,6 +206,8 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     })),
     ...changes.map((each) => editOf(each, result)),
   ].filter(({ text }) => text !== '');
+  const isOfFiles = (failure: KnownFailure): boolean =>
+    isBesideQuestion(failure) && result.newFindings.every(({ rule }) => rule.id !== failure.code);
   const worse =
     edits.length === 0 || end !== 'firm'
       ? []
@@ -214,7 +218,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
   return {
     verdict: verdictOf(result, end),
     sentences: sentencesOf(result, changes, end).toSpliced(1, 0, ...replacedUnknownTexts(result)),
-    knownFailures,
+    knownFailures: knownFailures.map((each) => (isOfFiles(each) ? failureOfFiles(each) : each)),
     changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
     edits: edits.map(({ text, at }) => ({ text, at })),
     ...(repaired.repairs.length > 0 && { needsRepairs: true }),

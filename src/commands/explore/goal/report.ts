@@ -8,6 +8,7 @@ import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { GoalAnswer, GoalEdit } from '../shared/goalAnswer.ts';
+import { failuresOfQuestion, fileWarningTexts } from '../shared/studyFailures.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
   at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;
@@ -31,14 +32,19 @@ function tableOf({ checks, edits }: GoalAnswer): string[][] {
 export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: number): string {
   const {
     verdict,
-    knownFailures,
     edits,
     costs,
     sentences: [result = '', reason, ...notes],
   } = answer;
-  const { lines, rest } = headlineOf({ verdict, result, knownFailures, reason, notes }, paint);
+  const { lines, rest } = headlineOf(
+    { verdict, result, knownFailures: failuresOfQuestion(answer), reason, notes },
+    paint,
+  );
   const [head, ...rows] = alignColumns(tableOf(answer), 3);
-  const lacks = lackTexts(answer).flatMap((text) => labelledText('First', text));
+  const ending = [
+    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
+    ...lackTexts(answer).flatMap((text) => labelledText('First', text)),
+  ];
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: [`${pluralize(answer.runs, 'run')} in all`],
@@ -52,18 +58,21 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
     ...(costs.length === 0 ? [] : labelledText('Worse', costs.join(' '))),
     ...noteLines(rest),
   ];
-  return [...clampLines(body, maxLines - lacks.length - footer.length, 0), ...lacks, ...footer].join('\n');
+  return [...clampLines(body, maxLines - ending.length - footer.length, 0), ...ending, ...footer].join('\n');
 }
 
 export function goalMarkdown(answer: GoalAnswer): string {
-  const { verdict, sentences, knownFailures, edits, costs } = answer;
-  const [first, ...others] = [...sentences, ...knownFailureTexts(knownFailures)].map(escapeMarkdown);
+  const { verdict, sentences, edits, costs } = answer;
+  const [first, ...others] = [...sentences, ...knownFailureTexts(failuresOfQuestion(answer))].map(
+    escapeMarkdown,
+  );
   const [head, ...rows] = tableOf(answer).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
   return [
     [`**${verdict}: ${first}**`, ...others].join(' '),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     edits.map((edit) => `- ${editLabelOf(answer)}: ${escapeMarkdown(editText(edit))}`).join('\n'),
     escapeMarkdown(costs.join(' ')),
+    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown(assumptionItems(answer.setup).join(' · '))}`,
     ...lackTexts(answer).map(escapeMarkdown),
     `Test it: ${markdownCode(answer.command)}`,

@@ -1,6 +1,8 @@
 /** The result of a study with named faults or a range. Every report is built from this JSON alone. */
-import type { KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
+import type { StudyFailure } from './studyFailures.ts';
 import type { StudySetting } from './studySetting.ts';
 import type { RangeUnit } from './valueRange.ts';
 
@@ -63,6 +65,10 @@ export interface FaultVariant {
   readonly failure: string | null;
   /** For a FAIL: what breaks, without the fault and the details. */
   readonly briefFailure?: string;
+  /** Set for one variant that fails under named faults or a timeline: the Cause of the run of `command`. */
+  readonly cause?: string | undefined;
+  /** The Fix of that run, if no variant passes. `options` apply it. */
+  readonly fix?: { readonly text: string; readonly options?: readonly string[] } | undefined;
   /** The command that shows the failure, or else a run. */
   readonly command: string;
   readonly seeds: number;
@@ -99,7 +105,7 @@ export interface FaultAnswer {
   /** Whether any value or variant meets the thresholds. */
   readonly verdict: Verdict;
   /** What else fails, or is not checked, with the values or variants that pass. */
-  readonly knownFailures: readonly KnownFailure[];
+  readonly knownFailures: readonly StudyFailure[];
   /** Ascending. Empty without a range, and unless `end` is `firm`. */
   readonly ranges: readonly PassingRange[];
   /** What `ranges` becomes if these assumed speeds are halved. Not confirmed with more seeds. */

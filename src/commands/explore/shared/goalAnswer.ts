@@ -1,9 +1,10 @@
 /** The result of a search for settings that meet the thresholds. Every report is built from this JSON alone. */
 
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
-import type { KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
+import type { StudyFailure } from './studyFailures.ts';
 
 export interface GoalEdit {
   /** An instruction, without a full stop. */
@@ -24,7 +25,7 @@ export interface GoalAnswer {
   readonly verdict: Verdict;
   /** The answer first. */
   readonly sentences: readonly string[];
-  readonly knownFailures: readonly KnownFailure[];
+  readonly knownFailures: readonly StudyFailure[];
   /** As for `--change`. After a FAIL, those of the nearest result. */
   readonly changes: readonly Change[];
   /** The changes, and the repairs that `--change` cannot express. */

@@ -4,11 +4,12 @@
  * running study have the same shape.
  */
 
-import type { KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { YearFigure } from '../../../experiment/runner/outcome.ts';
 import type { FaultAnswer, WorstFigure } from './faultAnswer.ts';
 import type { GoalAnswer } from './goalAnswer.ts';
+import type { StudyFailure } from './studyFailures.ts';
 import type { StudySetting } from './studySetting.ts';
 
 /**
@@ -242,7 +243,7 @@ export interface Answer {
   /** Whether a variant meets the requirements. Null without requirements and known failures. */
   readonly verdict?: Verdict | null;
   /** What fails or is not checked in the recommended variant. Only in the final result. */
-  readonly knownFailures?: readonly KnownFailure[];
+  readonly knownFailures?: readonly StudyFailure[];
   /** The runs of the scenarios' own timelines, which then decide the verdict. Only in the final result. */
   readonly timelines?: FaultAnswer;
   /** The search for settings that meet the thresholds, which then decides the verdict. */

@@ -10,10 +10,18 @@ import {
   type Verdict,
 } from '../../../domain/verdict/verdict.ts';
 import { titleOf } from '../shared/settingValues.ts';
+import {
+  codesInFilesOf,
+  failureOfFiles,
+  failureWith,
+  isBesideQuestion,
+  isInFiles,
+  type StudyFailure,
+} from '../shared/studyFailures.ts';
 import type { Answer } from '../shared/studyResult.ts';
-import { failureWith } from '../shared/variantFailure.ts';
 import { comparedVariantsOf } from './comparedTargets.ts';
 import type { SampledVariant, StudyStatistics } from './statistics.ts';
+import type { VariantTest } from './testVariant.ts';
 
 function statusOf(stats: StudyStatistics, end: Answer['end']): CheckStatus {
   const isMissed = (candidate: SampledVariant) =>
@@ -36,19 +44,36 @@ export function studyVerdictOf(
   return decideVerdict([{ status: statusOf(stats, end), isRequested: true }], [...knownFailures, ...unknown]);
 }
 
+async function failuresOfVariant({ failure, advice, knownFailures }: VariantTest): Promise<KnownFailure[]> {
+  const own = await knownFailures();
+  if (failure === null || own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
+    return [...own];
+  return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) }, ...own];
+}
+
+/** True if the current files have the failure too, and no requirement is about it. */
+function isOfFiles(failure: KnownFailure, { test }: SampledVariant, current: SampledVariant): boolean {
+  if (failure.code === 'test-fails') return test!.missed === undefined && Boolean(current.test?.failure);
+  if (!isBesideQuestion(failure)) return false;
+  return (
+    !isInFiles(failure) || codesInFilesOf({ ...current.variant, isDeployment: false }).includes(failure.code)
+  );
+}
+
 /** Judges the leading variants rather than the files, because a variant may repair an error, or cause one. */
-export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<KnownFailure[]> {
+export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<StudyFailure[]> {
+  const { timelineError, varied, isComparison } = stats.study;
   const leading = new Set([...comparedVariantsOf(stats), stats.best ?? stats.bestOf(stats.candidates)]);
-  const text = stats.study.timelineError;
-  const failures: KnownFailure[] = text ? [COMMAND_EVIDENCE.timelineNotRun.warn(text)] : [];
+  const current = stats.candidates.find(({ variant }) => variant.isCurrent) ?? stats.candidates[0]!;
+  const failures: StudyFailure[] = timelineError ? [COMMAND_EVIDENCE.timelineNotRun.warn(timelineError)] : [];
   for (const candidate of leading) {
     if (candidate?.test === undefined) continue;
-    const { failure, advice, knownFailures } = candidate.test;
-    const own = [...(await knownFailures())];
-    if (failure !== null && !own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
-      own.unshift({ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) });
-    const name = `“${titleOf(candidate.variant, stats.study.varied)}”`;
-    failures.push(...own.map((each) => (stats.study.isComparison ? failureWith(name, each) : each)));
+    const name = `“${titleOf(candidate.variant, varied)}”`;
+    for (const failure of await failuresOfVariant(candidate.test)) {
+      if (!isOfFiles(failure, candidate, current))
+        failures.push(isComparison || candidate !== current ? failureWith(name, failure) : failure);
+      else if (!failures.some(({ code }) => code === failure.code)) failures.push(failureOfFiles(failure));
+    }
   }
   return failures;
 }

@@ -146,11 +146,3 @@ export const extentItems = ({ faults, runs, seed, hasTimeline }: FaultAnswer): s
   ...(faults.length === 0 ? [hasTimeline ? "the scenario's timeline" : 'the faults of test'] : faults),
   `${pluralize(runs, 'run')} in all, from seed ${seed}`,
 ];
-
-/** True for the values on both sides of a limit. */
-export function bordersLimit(variant: FaultVariant, variants: readonly FaultVariant[]): boolean {
-  const index = variants.indexOf(variant);
-  return [variants[index - 1], variants[index + 1]].some(
-    (other) => other?.configuration === variant.configuration && other.verdict !== variant.verdict,
-  );
-}

@@ -1,5 +1,6 @@
 /** The HTML report of a study with named faults or a range. */
 
+import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { assumptionItems } from '../../../../cli/footer.ts';
 import { type Axis, axisOf } from '../../../../util/html/axis.ts';
 import { html, type Markup, prose } from '../../../../util/html/markup.ts';
@@ -16,17 +17,12 @@ import { renderTable } from '../../../../util/html/table.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { pluralize } from '../../../../util/text/format.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
+import { fileWarningTexts } from '../../shared/studyFailures.ts';
+import { bordersLimit } from '../failedExample.ts';
 import { figureText } from '../sentences.ts';
-import {
-  bordersLimit,
-  extentItems,
-  type FigureColumn,
-  figureColumnsOf,
-  legendOf,
-  tableOf,
-} from './columns.ts';
+import { extentItems, type FigureColumn, figureColumnsOf, legendOf, tableOf } from './columns.ts';
 import { comparisonSections } from './comparisonSections.ts';
-import { sentencesOf, withVerdict } from './text.ts';
+import { causeAndFixOfStudy, sentencesOf, withVerdict } from './text.ts';
 
 const CELL_VERDICTS = { PASS: 'met', FAIL: 'missed', INCONCLUSIVE: 'open' } as const;
 /** Keeps the markers at both ends inside the plot. */
@@ -149,7 +145,8 @@ export function faultStudyPage(answer: FaultAnswer): string {
       ...comparisonSections(variants),
       ...chartSections(answer),
       renderSection({ title, about: legendOf(answer) }, table),
-      renderNotes('Notes', others.map(prose)),
+      renderNotes('Notes', [...causeAndFixTexts(causeAndFixOfStudy(answer)), ...others].map(prose)),
+      renderNotes('Warning about the files', fileWarningTexts(answer).map(prose)),
     ],
     foot: html`Assumes: ${[...assumptionItems(answer.setup), ...extentItems(answer)].join(' · ')}<br>Simulated by ${source}. To reproduce:<br><code>${command}</code>`,
   });

@@ -1,23 +1,24 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
+import { type CauseAndFix, causeAndFixLines, causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
-import { type Headline, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
-import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
+import {
+  type Headline,
+  headlineOf,
+  knownFailureTexts,
+  labelledText,
+  noteLines,
+} from '../../../../cli/screen.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
+import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
 import { hasTypicalRuns } from '../comparison.ts';
-import {
-  bordersLimit,
-  extentItems,
-  figureColumnsOf,
-  legendOf,
-  MARKS,
-  shownVerdictOf,
-  tableOf,
-} from './columns.ts';
+import { bordersLimit, failedExampleOf } from '../failedExample.ts';
+import { fullNameOf } from '../sentences.ts';
+import { extentItems, figureColumnsOf, legendOf, MARKS, shownVerdictOf, tableOf } from './columns.ts';
 
 const BAR_WIDTH = 20;
 const MIN_ROWS = 4;
@@ -103,22 +104,30 @@ function chartLines(
 }
 
 /** The answer, what qualifies it, then the details. */
-export function sentencesOf({ sentences: [first, ...others], knownFailures }: FaultAnswer): string[] {
-  return [first!, ...knownFailureTexts(knownFailures), ...others];
+export function sentencesOf(answer: FaultAnswer): string[] {
+  const [first, ...others] = answer.sentences;
+  return [first!, ...knownFailureTexts(failuresOfQuestion(answer)), ...others];
+}
+
+/** Of the variant that fails, or else of the check that fails beside the thresholds. */
+export function causeAndFixOfStudy(answer: FaultAnswer): CauseAndFix {
+  const failed = answer.variants.find(({ cause }) => cause !== undefined);
+  if (failed === undefined) return { cause: failuresOfQuestion(answer)[0]?.cause };
+  const name = failed.isCurrent ? 'the current configuration' : fullNameOf(failed);
+  return { cause: `With ${name}: ${failed.cause}`, fixes: failed.fix ? [failed.fix] : [] };
 }
 
 function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
-  const { variants, knownFailures } = answer;
+  const { variants } = answer;
   const [result = '', ...notes] = answer.sentences;
-  const parts = { verdict: shownVerdictOf(answer), result, knownFailures };
+  const parts = { verdict: shownVerdictOf(answer), result, knownFailures: failuresOfQuestion(answer) };
   if (hasTypicalRuns(variants) && variants.every(({ failure }) => failure === null))
     return headlineOf({ ...parts, notes }, paint);
   return headlineOf({ ...parts, reason: notes[0], notes: notes.slice(1) }, paint);
 }
 
 function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
-  const failed = variants.filter(({ failure }) => failure !== null);
-  const example = failed.find((each) => bordersLimit(each, variants)) ?? failed[0];
+  const example = failedExampleOf(variants);
   if (example !== undefined) return [example.command];
   const replays = variants.flatMap(({ otherEndings }) => otherEndings?.command ?? []).slice(0, 1);
   if (!hasPage) return [...replays, '--html report.html (writes a report with charts)'];
@@ -128,14 +137,17 @@ function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
 export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: number, hasPage = false): string {
   const { variants, searched } = answer;
   const { lines: head, rest } = headlineOfStudy(answer, paint);
-  const footer = footerLines({
-    assumptions: answer.setup,
-    alsoAssumes: extentItems(answer),
-    next: nextStepsOf(answer, hasPage),
-  });
+  const footer = [
+    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
+    ...footerLines({
+      assumptions: answer.setup,
+      alsoAssumes: extentItems(answer),
+      next: nextStepsOf(answer, hasPage),
+    }),
+  ];
   // Two blank lines, the heads, and a legend of up to two lines.
   const freeLines = maxLines - head.length - footer.length - 5;
-  const advice = knownAdviceLines(answer);
+  const advice = causeAndFixLines(causeAndFixOfStudy(answer));
   const noteRoom = freeLines - advice.length - (searched === null ? variants.length : MIN_ROWS);
   const note = [
     ...advice,
@@ -173,6 +185,8 @@ export function faultStudyMarkdown(answer: FaultAnswer): string {
     [`**${withVerdict(answer, first!)}**`, ...others].join(' '),
     table.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     legendOf(answer),
+    ...causeAndFixTexts(causeAndFixOfStudy(answer)).map(escapeMarkdown),
+    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown([...assumptionItems(answer.setup), ...extentItems(answer)].join(' · '))}`,
     `Reproduce: ${markdownCode(answer.command)}`,
   ].join('\n\n');

@@ -3,6 +3,7 @@
 import { escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import { capitalize, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyValue } from '../../../../util/text/formatEstimates.ts';
+import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
 import type { Answer, VariantAnswer, YearFigureDescription } from '../../shared/studyResult.ts';
 import { estimateText, observedText, orderedFigures, VERDICT_MARKS } from './figureTexts.ts';
 import { singleFaultColumns, singleFaultLegend } from './singleFaultColumns.ts';
@@ -61,7 +62,7 @@ export function studyMarkdown(answer: Answer): string {
   const differences =
     variants.length === 1 ? '' : ` Parentheses show significant differences from “${escapeMarkdown(title)}”.`;
   return [
-    ...(answer.knownFailures ?? []).map(
+    ...failuresOfQuestion(answer).map(
       ({ text, cause }) =>
         `**${answer.verdict === 'FAIL' ? 'FAIL' : 'WARN'}:** ${escapeMarkdown(cause ? `${text} Cause: ${cause}` : text)}`,
     ),
@@ -78,6 +79,7 @@ export function studyMarkdown(answer: Answer): string {
     ]
       .map(escapeMarkdown)
       .join(' '),
+    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown(assumptionsLine(answer))}`,
     `Reproduce: ${markdownCode(command)}`,
   ]

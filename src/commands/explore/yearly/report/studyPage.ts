@@ -5,6 +5,7 @@ import { html, type Markup, prose } from '../../../../util/html/markup.ts';
 import { renderNotes, renderReportPage } from '../../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyCount } from '../../../../util/text/formatEstimates.ts';
+import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
 import type { Answer } from '../../shared/studyResult.ts';
 import { ASSUMPTIONS_ANCHOR, assumptionsSection } from './assumptionsSection.ts';
 import { requirementsSection, singleFaultsSection, yearlyCostsSection } from './costTables.ts';
@@ -56,7 +57,7 @@ export function studyPage(
 ): string {
   const { deployment, runs, end, question, sentences, source, command, knownFailures = [] } = answer;
   const [first = '', ...findings] = sentences;
-  const [failure, ...furtherFailures] = knownFailureTexts(knownFailures);
+  const [failure, ...furtherFailures] = knownFailureTexts(failuresOfQuestion(answer));
   const verdict = answer.verdict === 'FAIL' ? 'FAIL' : 'WARN';
   const lead = knownFailures.length === 0 ? first : `${verdict}: ${first}`;
   const [firstChart = null, ...otherCharts] = [tradeOffSection(answer), outageSection(answer)].filter(
@@ -76,6 +77,7 @@ export function studyPage(
       ...otherCharts,
       worstRunsSection(answer, links),
       assumptionsSection(answer),
+      renderNotes('Warning about the files', fileWarningTexts(answer).map(prose)),
     ],
     foot: html`Assumes: ${assumptionsLine(answer)}<br>Simulated by ${source}. To reproduce:<br><code>${command}</code>`,
     lab,

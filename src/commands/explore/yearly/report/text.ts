@@ -1,12 +1,13 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
 
 import { footerLines } from '../../../../cli/footer.ts';
-import { type Headline, headlineOf, SCREEN_LINES } from '../../../../cli/screen.ts';
+import { type Headline, headlineOf, labelledText, SCREEN_LINES } from '../../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { capitalize, formatList, pluralize } from '../../../../util/text/format.ts';
 import { shellQuote } from '../../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
+import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
 import type { Answer, VariantAnswer } from '../../shared/studyResult.ts';
 import { changesText, scopeOf } from '../changeTexts.ts';
 import { VERDICT_MARKS } from './figureTexts.ts';
@@ -35,14 +36,19 @@ const paragraphs = (texts: readonly string[]) => texts.flatMap((text) => wrap(te
 const spaced = (lines: readonly string[]) => (lines.length === 0 ? [] : [...lines, '']);
 
 function studyHeadline(answer: Answer, paint: Paint, isVerbose: boolean): Headline {
-  const { sentences, recommended, knownFailures, verdict = null } = answer;
+  const { sentences, recommended, verdict = null } = answer;
   // The last sentence repeats the row of the recommended variant.
   const isRepeated = !isVerbose && recommended !== null && sentences.length > 1;
   const [result = '', ...notes] = isRepeated ? sentences.slice(0, -1) : sentences;
   if (!isVerbose && answer.decision !== 'trade-off') notes.push(...turningRateText(answer));
   // The sentence of an inconclusive study says so itself.
   return headlineOf(
-    { verdict: verdict === 'INCONCLUSIVE' ? null : verdict, result, knownFailures, notes },
+    {
+      verdict: verdict === 'INCONCLUSIVE' ? null : verdict,
+      result,
+      knownFailures: failuresOfQuestion(answer),
+      notes,
+    },
     paint,
   );
 }
@@ -108,9 +114,11 @@ function reportLines(
     ...(hidden > 0 ? [`--verbose shows ${pluralize(hidden, 'more variant')}`] : []),
   ];
   const { lines, rest } = studyHeadline(answer, paint, isVerbose);
+  // Only a failed test has a Cause. The Fix of a mere warning would not change the table.
+  const explained = failuresOfQuestion(answer).filter(({ cause }) => cause !== undefined);
   return [
     ...spaced(lines),
-    ...spaced(knownAdviceLines(answer, isVerbose)),
+    ...spaced(knownAdviceLines({ ...answer, knownFailures: explained }, isVerbose)),
     ...spaced([
       ...studyTableLines(answer, rows, paint, isVerbose),
       ...paragraphs([...singleFaultLegend(answer), tableNotes.join(' · ')]).map((line) => paint.dim(line)),
@@ -120,6 +128,7 @@ function reportLines(
       ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`]),
     ]),
     ...(isVerbose ? detailLines(answer, paint) : []),
+    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
     ...footerLines({
       assumptions: answer.setup,
       alsoAssumes: studyAssumptions(answer),

@@ -1,0 +1,62 @@
+/** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
+import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
+import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { divisionsOf, paragraphOf } from '../../../util/text/clauses.ts';
+import { decapitalizeWord, pluralize } from '../../../util/text/format.ts';
+
+export interface StudyFailure extends KnownFailure {
+  /** Set if the current files have it too, and it does not bear on the question. */
+  readonly isOfFiles?: true;
+}
+
+/** True if the files show it without a run. */
+export const isInFiles = ({ source }: KnownFailure): boolean =>
+  ['check', 'snapshot', 'input'].includes(source);
+
+/** False for what the compared runs have shown, and for what may refute the answer. */
+export function isBesideQuestion(failure: KnownFailure): boolean {
+  const { code, required, mayRefute, ineffectiveAction, allow } = failure;
+  if (required || mayRefute || ineffectiveAction || isStartFailure(failure)) return false;
+  return (
+    isInFiles(failure) || isApplicationFailure(failure) || code === SURVIVES_RESTARTS || allow !== undefined
+  );
+}
+
+export function codesInFilesOf(prepared: PreparedRun): string[] {
+  const rows = [EVIDENCE.resources, EVIDENCE.lint, EVIDENCE.uncheckedInput];
+  return gatherEvidence('test', { prepared }, rows).map(({ code }) => code);
+}
+
+export const failureOfFiles = (failure: KnownFailure): StudyFailure => ({ ...failure, isOfFiles: true });
+
+interface Study {
+  readonly knownFailures?: readonly StudyFailure[] | undefined;
+}
+
+/** Those that a report tells with its answer. */
+export const failuresOfQuestion = ({ knownFailures = [] }: Study): StudyFailure[] =>
+  knownFailures.filter(({ isOfFiles }) => !isOfFiles);
+
+/** What a report says at its end about the files. Empty if there is nothing. */
+export function fileWarningTexts({ knownFailures = [] }: Study): string[] {
+  const [first, ...others] = knownFailures.filter(({ isOfFiles }) => isOfFiles);
+  if (first === undefined) return [];
+  const [[brief] = []] = divisionsOf(first.sentences ?? [first.text]);
+  const count = others.length === 0 ? '' : ` and ${pluralize(others.length, 'more problem')}`;
+  if (![first, ...others].every(isInFiles)) return [`${brief} sentinelsim test explains this${count}.`];
+  return [others.length === 0 ? brief! : `${brief} sentinelsim check explains this${count}.`];
+}
+
+/** For a failure that only some variants have. */
+export function failureWith(names: string, failure: KnownFailure): KnownFailure {
+  const [first, ...others] = failure.sentences ?? [failure.text];
+  const withNames = (text: string): string => `With ${names}, ${decapitalizeWord(text)}`;
+  const lead = typeof first === 'string' ? withNames(first) : { ...first, main: withNames(first!.main) };
+  return {
+    ...failure,
+    text: paragraphOf([lead, ...others]),
+    sentences: failure.sentences && [lead, ...others],
+  };
+}
