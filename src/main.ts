@@ -10,6 +10,7 @@ import { createWarnOnce, type Output, printText, type Stream, wantsColour } from
 import { reportError } from './cli/reportError.ts';
 import { resolveTargets } from './cli/resolveTargets.ts';
 import { standardStreams, stdoutFailure } from './cli/standardStreams.ts';
+import { rememberTypedArgs } from './cli/typedOptions.ts';
 import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
 import { ALERTS } from './commands/alerts/index.ts';
 import { CHECK } from './commands/check/index.ts';
@@ -63,6 +64,7 @@ async function dispatch(args: readonly string[], host: ProcessHost): Promise<num
   const plain = plainOutput(host);
   onIgnoredFlags(createWarnOnce(plain));
   onStoredScripts(createWarnOnce(plain));
+  rememberTypedArgs(args);
   const parsed = parseArguments(args);
   if ('text' in parsed) {
     printText(plain, parsed.text);

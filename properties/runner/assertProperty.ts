@@ -20,6 +20,7 @@ import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/ot
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import { failedRunLines } from '../../src/library/failedRunLines.ts';
+import { withMomentOf } from '../../src/library/failureMoment.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
 import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../src/library/furtherRuns.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
@@ -192,10 +193,11 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
       .map(([label, seen]) => escapeLine(`"${label}" was ${seen.has(true)} in every run.`)),
   ];
   let failedRuns: StartedRun[] = [];
+  let failedAtMs: number | undefined;
   let site: string | undefined;
   const observed: fc.IProperty<unknown> = Object.create(property);
   observed.run = (values) => {
-    const [failure, started] = collectRuns(() => property.run(values));
+    const [[failure, started], momentMs] = withMomentOf(() => collectRuns(() => property.run(values)));
     const error = errorOf(failure);
     if (isCheckError(error)) throw error;
     if (failure === null) {
@@ -207,6 +209,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
       // A smaller run in which something else fails would hide the failure that was found.
       if (failureSiteOf(error) !== site) return null;
       failedRuns = started;
+      failedAtMs = momentMs;
     }
     return failure;
   };
@@ -214,8 +217,11 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   if (details.failed) {
     const about = `fails for ${fc.stringify(details.counterexample)}`;
     // Such a property has no name, and the tests of a suite must not overwrite each other's files.
-    const causes = failedRuns.flatMap(({ replay, setUp }) =>
-      failedRunLines(replay(), String(details.errorInstance), setUp()),
+    const causes = failedRuns.flatMap(({ run, replay, setUp }) =>
+      failedRunLines(replay(), String(details.errorInstance), {
+        setUp: setUp(),
+        isOfMoment: run.nowMs === failedAtMs,
+      }),
     );
     const saved = failedRuns.map(({ run, replay }) =>
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),

@@ -9,6 +9,7 @@ import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../util/text/wrap.ts';
+import { withoutTypedOptions } from './typedOptions.ts';
 
 /** The column at which the text of a labelled row begins. */
 export const LABEL_WIDTH = 9;
@@ -96,13 +97,14 @@ function podTimingItems({ podTimings }: Assumptions, isBrief: boolean): string[]
 /** From this size on, a snapshot takes long enough for its speeds to matter. */
 const LARGE_DATA_BYTES = 10_000_000;
 
-function workloadItems({ workload }: Assumptions, isBrief: boolean): string[] {
+const NO_WORKLOAD = 'no initial data or other load';
+const NO_WORKLOAD_WITH_HINT = `${NO_WORKLOAD} (try --change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`;
+
+/** `ifNone` is the item for a cluster without data and load. */
+function workloadItems({ workload }: Assumptions, isBrief: boolean, ifNone: string): string[] {
   if (workload === undefined) return [];
   const { dataBytes, loadBytesPerSecond: load } = workload;
-  if (dataBytes === 0 && load === 0)
-    return [
-      `no initial data or other load${isBrief ? '' : ` (try --change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`}`,
-    ];
+  if (dataBytes === 0 && load === 0) return [ifNone];
   const { compressionRatio } = workload;
   const compression = compressionRatio === 1 ? 'uncompressed' : `compressed ${compressionRatio}:1`;
   const speeds = [
@@ -142,11 +144,11 @@ function placementRow(assumptions: Assumptions): string[] {
 }
 
 /** The assumptions and the placement as short phrases, for Markdown and HTML reports. */
-export function assumptionItems(assumptions: Assumptions): string[] {
-  return [...setupItems(assumptions), ...placementItems(assumptions)];
+export function assumptionItems(assumptions: Assumptions, { hasCommandLine = true } = {}): string[] {
+  return [...setupItems(assumptions, false, hasCommandLine), ...placementItems(assumptions)];
 }
 
-function setupItems(assumptions: Assumptions, isBrief = false): string[] {
+function setupItems(assumptions: Assumptions, isBrief = false, hasHint = !isBrief): string[] {
   const { clients, hosts } = assumptions;
   return [
     serverText(assumptions),
@@ -159,7 +161,7 @@ function setupItems(assumptions: Assumptions, isBrief = false): string[] {
             (hosts.isAssumed ? (isBrief ? '' : ' (assumed)') : ' (as given)'),
         ]),
     ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),
-    ...workloadItems(assumptions, isBrief),
+    ...workloadItems(assumptions, isBrief, hasHint ? NO_WORKLOAD_WITH_HINT : NO_WORKLOAD),
     ...podTimingItems(assumptions, isBrief),
   ];
 }
@@ -221,7 +223,8 @@ export function footerLines({ assumptions, isBrief, alsoAssumes = [], dependence
 /** The last row alone, for a command that simulates nothing. */
 export function nextRow(next: readonly string[]): string[] {
   const lines: string[] = [];
-  for (const item of next) {
+  for (const whole of next) {
+    const item = whole.length > PAGE_WIDTH - LABEL_WIDTH ? withoutTypedOptions(whole) : whole;
     const joined = `${lines.at(-1)} · ${item}`;
     if (lines.length > 0 && joined.length <= PAGE_WIDTH - LABEL_WIDTH) lines[lines.length - 1] = joined;
     else lines.push(item);
@@ -234,12 +237,11 @@ export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, ne
   const main = [
     serverText(assumptions),
     ...clientItems(assumptions.clients, true),
-    ...workloadItems(assumptions, true),
+    ...workloadItems(assumptions, true, 'no data'),
   ];
   const rowOf = (items: readonly string[]): string[] =>
     labelledRow('Assumes', [...items, ...alsoAssumes.slice(0, 1), 'more with --verbose']);
   const shown: string[] = [];
-  for (const item of main.map((each) => each.replace('no initial data or other load', 'no data')))
-    if (rowOf([...shown, item]).length === 1) shown.push(item);
+  for (const item of main) if (rowOf([...shown, item]).length === 1) shown.push(item);
   return [...(dependence ? dependenceRow(dependence) : []), ...rowOf(shown), ...nextRow(next).slice(0, 1)];
 }

@@ -1,20 +1,30 @@
 /** What happened in the run of a failed property, and why. */
 
 import { causeOf, causeText } from '../analysis/diagnosis/cause.ts';
+import { harmsOf } from '../analysis/diagnosis/harms.ts';
 import { harmText } from '../analysis/diagnosis/harmText.ts';
 import { type Replay, replayOf } from '../analysis/diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
+import { isRepair } from '../domain/runResult/actions/classifyActions.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { capitalizeWord, formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
 import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { unequalSettingsOf, unequalSettingText } from './groupSettings.ts';
+import { mastersText } from './mastersText.ts';
 import { summaryOf } from './runSummary.ts';
-import { documentAfter, lostAfter, type SetUp } from './setUp.ts';
+import { documentAfter, lostAfter, type SetUp, setUpOf } from './setUp.ts';
 
-function replayAfter(setUp: SetUp | null, { prepared, seed }: ArbitraryRun): Replay {
-  const simulation = new Simulation(prepared, seed);
+interface Scope {
+  readonly setUp?: SetUp | null;
+  /** Set if the property has failed for the state at the end of the run, and not for its figures. */
+  readonly isOfMoment?: boolean;
+}
+
+/** Runs `simulation` to its end. */
+function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: PreparedRun): Replay {
   simulation.runTo();
   if (setUp === null) return replayOf(prepared, simulation, simulation.document());
   const document = documentAfter(setUp, simulation);
@@ -23,6 +33,16 @@ function replayAfter(setUp: SetUp | null, { prepared, seed }: ArbitraryRun): Rep
     lostAfter(setUp, simulation, document, client),
   );
   return { ...run, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
+}
+
+/** The run from its last fault or command on. Undefined if nothing that counts precedes that. */
+function lastStepOf({ prepared, document }: Replay, setUp: SetUp | null): Replay | undefined {
+  const steps = document.actions.filter((each) => !isRepair(each) && each.t > (setUp?.endMs ?? -Infinity));
+  const stepMs = steps.at(-1)?.t ?? 0;
+  if (stepMs <= 0 || steps[0]!.t === stepMs) return undefined;
+  const simulation = new Simulation(prepared, document.seed);
+  simulation.runTo(Math.round(1000 * stepMs) - 1);
+  return replayAfter(setUpOf(simulation), simulation, prepared);
 }
 
 function unknownLossNote({ document }: Replay): string | undefined {
@@ -40,11 +60,20 @@ function downNodesNote({ document }: Replay, violation: string): string | undefi
   return `The figures of a node that is down are NaN. Down at the end: ${formatList(down)}`;
 }
 
-function describeRun(failed: ArbitraryRun, violation: string, setUp: SetUp | null): string[] {
-  const run = replayAfter(setUp, failed);
-  const { deployment } = failed.prepared.scenario;
-  const cause = causeOf(run);
-  const { harm, also } = cause;
+function describeRun(
+  { prepared, seed }: ArbitraryRun,
+  violation: string,
+  { setUp = null, isOfMoment }: Scope,
+): string[] {
+  const simulation = new Simulation(prepared, seed);
+  const run = replayAfter(setUp, simulation, prepared);
+  const { deployment } = prepared.scenario;
+  const lastStep = isOfMoment ? lastStepOf(run, setUp) : undefined;
+  const ofLastStep = lastStep && causeOf(lastStep);
+  const cause = ofLastStep?.harm ? ofLastStep : causeOf(run);
+  const isEarlier = ofLastStep !== undefined && cause !== ofLastStep;
+  const also = isEarlier ? undefined : cause.also;
+  const [harm] = harmsOf(run);
   const text = causeText(cause);
   const { failovers } = summaryOf(run.document);
   const since = setUp === null ? '' : `After the set-up, which ends at ${formatRoughTime(setUp.endMs)}, `;
@@ -54,7 +83,13 @@ function describeRun(failed: ArbitraryRun, violation: string, setUp: SetUp | nul
       'Run',
       `${capitalizeWord(since + cost)}. ${failovers === 0 ? 'No failover' : pluralize(failovers, 'failover')}`,
     ],
-    ['Cause', text && capitalizeWord(text)],
+    [
+      'State',
+      isOfMoment
+        ? `At ${formatRoughTime(run.document.durationMs)}, ${mastersText(simulation.cluster, prepared)}`
+        : undefined,
+    ],
+    [isEarlier ? 'Earlier' : 'Cause', text && capitalizeWord(text)],
     ['Also', also?.isMinor === false ? capitalizeWord(also.text) : undefined],
     ['Note', unknownLossNote(run)],
     ['Note', downNodesNote(run, violation)],
@@ -67,13 +102,9 @@ function describeRun(failed: ArbitraryRun, violation: string, setUp: SetUp | nul
 }
 
 /** Simulates the run again. An error in that must not hide the violation, or keep the run from being saved. */
-export function failedRunLines(
-  failed: ArbitraryRun,
-  violation: string,
-  setUp: SetUp | null = null,
-): string[] {
+export function failedRunLines(failed: ArbitraryRun, violation: string, scope: Scope = {}): string[] {
   try {
-    return describeRun(failed, violation, setUp);
+    return describeRun(failed, violation, scope);
   } catch (error) {
     return [escapeLine(maskKnownPasswords(`Note: The run could not be explained: ${String(error)}`))];
   }

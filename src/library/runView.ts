@@ -8,6 +8,7 @@ import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { currentMaster, masterReportedBy, processOf } from '../simulation/run/nodeRoles.ts';
 import { detailedViewsOf, historyOf, masterOf } from '../simulation/run/nodeViews.ts';
 import { checkOptions, oneOf } from '../util/parsing/options.ts';
+import { noteStateRead } from './failureMoment.ts';
 
 interface NodeView {
   readonly node: string;
@@ -131,6 +132,7 @@ export class RunView {
   /** The node that most Sentinels report as the master now. Default: of the first master name. */
   currentMaster(masterName?: string): string | null {
     this.#checkMasterName(masterName, 'run.currentMaster');
+    noteStateRead(this.nowMs);
     return currentMaster(this.#cluster, masterName);
   }
 
@@ -139,6 +141,7 @@ export class RunView {
     checkOptions('run.look', { node }, { node: oneOf('node', [...this.servers, ...this.sentinels]) }, [
       'node',
     ]);
+    noteStateRead(this.nowMs);
     return detailedViewsOf(this.#cluster, node);
   }
 
@@ -148,6 +151,7 @@ export class RunView {
   }
 
   #processOf<State>(node: string): { status: NodeView['status']; state: State | null } {
+    noteStateRead(this.nowMs);
     const { status, state } = processOf(this.#cluster, node);
     if (status === 'down' || status === 'booting') return { status: 'down', state: null };
     return { status: status === 'stopped' ? 'paused' : status, state: state as State };

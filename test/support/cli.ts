@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import { rememberTypedArgs } from '../../src/cli/typedOptions.ts';
 import { onStoredScripts } from '../../src/domain/secrets/scriptNotice.ts';
 import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
@@ -33,6 +34,7 @@ export function withHost<Status>(
       process.chdir(originalFolder);
       onIgnoredFlags(null);
       onStoredScripts(null);
+      rememberTypedArgs([]);
       forgetPasswords();
     }
   });

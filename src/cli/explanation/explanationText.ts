@@ -126,7 +126,12 @@ function textOf(part: Step | Note): string {
 }
 
 /** The decisive steps and the fixes of the most important findings, in at most `maxLines` lines. */
-export function summaryLines(explanation: Explanation, maxLines: number, paint: Paint): string[] {
+export function summaryLines(
+  explanation: Explanation,
+  maxLines: number,
+  paint: Paint,
+  { hasCommandLine = true } = {},
+): string[] {
   const { findings, durationMs } = explanation;
   if (findings.length === 0) return [nothingFound(explanation)];
   const blocks = rankFindings(findings, durationMs).map(
@@ -143,7 +148,7 @@ export function summaryLines(explanation: Explanation, maxLines: number, paint: 
       ...blocks
         .filter((block) => shown.has(block))
         .map((block) => blockLines(block, shown, paint, clockOf(explanation))),
-      omittedLines(blocks, shown).map(paint.dim),
+      hasCommandLine ? omittedLines(blocks, shown).map(paint.dim) : [],
     ].flatMap((lines, index) => (index === 0 || lines.length === 0 ? lines : ['', ...lines]));
   for (const [block, part] of partsByPriority(blocks.slice(0, MAX_FINDINGS))) {
     const text = 'finding' in part ? null : textOf(part);

@@ -20,7 +20,7 @@ import {
   isFault,
   meaningOf,
 } from '../../domain/runResult/actions/classifyActions.ts';
-import { sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { sentenceAbout, sentenceAboutParts } from '../../domain/runResult/actions/timelineEntryText.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
@@ -215,7 +215,8 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   const description = describeAction(action);
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];
-  if (description.startsWith('its ')) return [sentenceAbout(action.pods ?? nodes, description)];
+  const partText = meaningOf(action)?.partText;
+  if (partText !== undefined) return [sentenceAboutParts(action.pods ?? nodes, partText)];
   const textOf = (node: string): string => {
     if (action.do === 'start') return restartText(context, node, action.t) ?? description;
     if (action.do === 'stop' && !action.pods && isAlreadyDown(context, node, action.t))

@@ -4,7 +4,12 @@ import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
-import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
+import {
+  describeAction,
+  isFault,
+  isRepair,
+  meaningOf,
+} from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf, isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
@@ -82,9 +87,9 @@ export function describeDomainAction(
   if (actionRowOf(action.do).affectsMachines)
     return { nodes, text: `${label} ${describeAction({ do: action.do, args: action.args })}` };
   if (nodes.length === 1 || action.pods?.length === 1) return null;
-  const what = describeAction(action);
+  const partText = meaningOf(action)?.partText;
   return {
     nodes,
-    text: what.startsWith('its ') ? `${label}: each ${what.slice(4)}` : `every node of ${label} ${what}`,
+    text: partText ? `${label}: each ${partText}` : `every node of ${label} ${describeAction(action)}`,
   };
 }

@@ -16,11 +16,16 @@ export interface NodeViewModel {
   readonly epoch?: { readonly number: number; readonly text: string } | undefined;
 }
 
-export interface ServerViewModel extends NodeViewModel {
+interface Described {
+  /** The detail as it follows the node's name in a sentence, if that needs other words. */
+  readonly predicate?: string | undefined;
+}
+
+export interface ServerViewModel extends NodeViewModel, Described {
   readonly shape: 'dead' | 'replica' | 'writable' | 'refuses';
 }
 
-export interface SentinelViewModel extends NodeViewModel {
+export interface SentinelViewModel extends NodeViewModel, Described {
   readonly isUp: boolean;
   /** The node that the Sentinel reports as master. */
   readonly host: string;
@@ -28,6 +33,10 @@ export interface SentinelViewModel extends NodeViewModel {
   /** Time without a valid reply as a fraction of `down-after-milliseconds`, from 0 to 1. */
   readonly silence: number;
 }
+
+type Texts = Pick<NodeViewModel, 'detail'> & Described;
+
+const withVerb = (verb: string, detail: string): Texts => ({ detail, predicate: `${verb} ${detail}` });
 
 export function trackEntryAt<Snapshot>(
   track: Track<Snapshot>,
@@ -101,23 +110,26 @@ export function serverViewModel(
 ): ServerViewModel {
   const { snapshot } = trackEntryAt(trace.servers[name]!, t);
   const { status, role, master } = snapshot;
-  if (status === 'down')
+  if (status === 'down') {
+    const detail = downSinceText(trace.servers[name]!, t);
+    const predicate = detail === '' ? 'is down' : `has been down ${detail}`;
+    return { shape: 'dead', head: 'down', detail, predicate, brief: 'down', tone: 'bad' };
+  }
+  if (status === 'booting')
     return {
       shape: 'dead',
-      head: 'down',
-      detail: downSinceText(trace.servers[name]!, t),
-      brief: 'down',
-      tone: 'bad',
+      head: 'starting',
+      detail: '',
+      predicate: 'is starting',
+      brief: 'starting',
+      tone: 'plain',
     };
-  if (status === 'booting')
-    return { shape: 'dead', head: 'starting', detail: '', brief: 'starting', tone: 'plain' };
   const pausedText = status === 'stopped' ? 'paused' : '';
   if (role === 'master') return masterViewModel(trace, name, t, snapshot, pausedText, showsLaterLoss);
-  const detail = pausedText || replicationText(snapshot);
   return {
     shape: 'replica',
     head: 'replica',
-    detail,
+    ...(pausedText === '' ? replicationTexts(snapshot) : withVerb('is', pausedText)),
     brief: snapshot.isResyncing
       ? 'full resync'
       : snapshot.link === 'up'
@@ -133,19 +145,21 @@ function downSinceText(track: Track<ServerSnapshot>, t: number): string {
   return lastUpIndex < 0 ? '' : `since t = ${formatRoughTime(track[lastUpIndex + 1]!.t)}`;
 }
 
-function replicationText({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): string {
-  if (master === null) return '';
-  if (isResyncing) return `full resync from ${master}`;
-  if (link !== 'up') return `no link to ${master}`;
-  return isMasterReachable ? `replicates from ${master}` : `no data from ${master}`;
+function replicationTexts({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): Texts {
+  if (master === null) return { detail: '', predicate: 'has no master' };
+  if (isResyncing) return withVerb('is in a', `full resync from ${master}`);
+  if (link !== 'up') return withVerb('has', `no link to ${master}`);
+  return isMasterReachable
+    ? { detail: `replicates from ${master}` }
+    : withVerb('receives', `no data from ${master}`);
 }
 
-const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, string>> = {
-  NOREPLICAS: 'rejects writes (NOREPLICAS)',
-  LOADING: 'loading its dataset',
-  MISCONF: 'rejects writes (MISCONF)',
-  OOM: 'rejects writes (OOM)',
-  READONLY: 'rejects writes',
+const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, Texts>> = {
+  NOREPLICAS: { detail: 'rejects writes (NOREPLICAS)' },
+  LOADING: withVerb('is', 'loading its dataset'),
+  MISCONF: { detail: 'rejects writes (MISCONF)' },
+  OOM: { detail: 'rejects writes (OOM)' },
+  READONLY: { detail: 'rejects writes' },
 };
 
 function masterViewModel(
@@ -157,12 +171,18 @@ function masterViewModel(
   showsLaterLoss: boolean,
 ): ServerViewModel {
   if (pausedText !== '')
-    return { shape: 'refuses', head: 'master', detail: pausedText, brief: pausedText, tone: 'bad' };
+    return {
+      shape: 'refuses',
+      head: 'master',
+      ...withVerb('is', pausedText),
+      brief: pausedText,
+      tone: 'bad',
+    };
   if (snapshot.refuses !== null)
     return {
       shape: 'refuses',
       head: 'master',
-      detail: REFUSALS[snapshot.refuses],
+      ...REFUSALS[snapshot.refuses],
       brief: 'rejects writes',
       tone: 'good',
     };
@@ -171,6 +191,7 @@ function masterViewModel(
       shape: 'writable',
       head: 'master',
       detail: 'its writes will be lost',
+      predicate: 'accepts writes that will be lost',
       brief: 'loses writes',
       tone: 'bad',
     };
@@ -178,9 +199,9 @@ function masterViewModel(
     const { server, isolation, everyMs, failure } = trackEntryAt(track, t).snapshot;
     return server === name && isolation === snapshot.isolation && everyMs !== null && failure === null;
   });
-  const detail = isUsed ? 'accepts writes' : 'ready for writes';
+  const texts = isUsed ? { detail: 'accepts writes' } : withVerb('is', 'ready for writes');
   const tone = snapshot.isolation === 0 ? 'good' : 'bad';
-  return { shape: 'writable', head: 'master', detail, brief: 'master', tone };
+  return { shape: 'writable', head: 'master', ...texts, brief: 'master', tone };
 }
 
 /** Shorter gaps between replies are just the normal PING interval. */
@@ -202,7 +223,7 @@ export function sentinelViewModel(trace: Trace, name: string, master: string, t:
       isLeading: false,
       silence: 0,
       head: name,
-      detail: 'down',
+      ...withVerb('is', 'down'),
       brief: 'down',
       tone: 'bad',
     };
@@ -250,27 +271,35 @@ const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], 
 function sentinelLabels(
   snapshot: SentinelSnapshot,
   silentMs: number,
-): Pick<NodeViewModel, 'detail' | 'brief' | 'tone'> {
+): Texts & Pick<NodeViewModel, 'brief' | 'tone'> {
   const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
-  const labels = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
-  if (status === 'stopped') return labels('paused', 'paused', 'bad');
-  if (tilt) return labels('in TILT mode', 'TILT', 'bad');
-  if (state === 'wait_start' && odown) return labels('ODOWN: requests votes', 'candidate');
+  const labels = (texts: string | Texts, brief: string, tone: Tone = 'plain') => ({
+    ...(typeof texts === 'string' ? { detail: texts } : texts),
+    brief,
+    tone,
+  });
+  const withQuorum = (text: string): Texts => ({
+    detail: `ODOWN: ${text}`,
+    predicate: `has reached the quorum (ODOWN): ${text}`,
+  });
+  if (status === 'stopped') return labels(withVerb('is', 'paused'), 'paused', 'bad');
+  if (tilt) return labels(withVerb('is', 'in TILT mode'), 'TILT', 'bad');
+  if (state === 'wait_start' && odown) return labels(withQuorum('requests votes'), 'candidate');
   const stateLabels = FAILOVER_STATE_LABELS[state];
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
   if (state !== 'none')
     return labels(`reports ${snapshot.reportedHost} as master`, `reports ${snapshot.reportedHost}`);
   const voted = vote && `voted for ${vote.candidate}`;
-  if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, voted ?? 'ODOWN', 'bad');
+  if (odown) return labels(withQuorum(`${agree} of ${known} agree`), voted ?? 'ODOWN', 'bad');
   if (sdown) return labels(`marks ${host} as down (SDOWN)`, voted ?? 'SDOWN', 'bad');
   if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
     return labels(
-      `only errors from ${host} for ${formatRoughTime(silentMs)}`,
+      withVerb('receives', `only errors from ${host} for ${formatRoughTime(silentMs)}`),
       `errors ${formatRoughTime(silentMs)}`,
     );
   if (silentMs > MIN_SHOWN_SILENCE_MS)
     return labels(
-      `no reply from ${host} for ${formatRoughTime(silentMs)}`,
+      withVerb('has', `no reply from ${host} for ${formatRoughTime(silentMs)}`),
       `no reply ${formatRoughTime(silentMs)}`,
     );
   if (known === 1 && snapshot.discovered?.replicas.length === 0)

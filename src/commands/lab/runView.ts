@@ -51,9 +51,6 @@ export function heldConditionsOf(
   );
 }
 
-/** The page has no command line. */
-const withoutFlags = (item: string): string => item.replace(/ \((?:try )?--[^)]*\)/, '');
-
 export function analyzeRun(
   prepared: PreparedRun,
   seed: number,
@@ -63,7 +60,7 @@ export function analyzeRun(
   const explanation = explainRun(prepared, seed);
   return {
     ...analysisWithoutNarration(document),
-    assumptions: [...assumptionItems(assumptionsOfRun(prepared)).map(withoutFlags), `seed ${seed}`],
+    assumptions: [...assumptionItems(assumptionsOfRun(prepared), { hasCommandLine: false }), `seed ${seed}`],
     heldConditions: heldConditionsOf(conditions, document, prepared.scenario),
     outages: outagesOf(prepared, document),
     pods: podHistoriesOf(document, prepared.scenario.deployment),

@@ -4,22 +4,6 @@ import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import { formatList } from '../../util/text/format.ts';
 import { sentinelViewModel, serverViewModel, trackEntryAt } from './nodeViewModels.ts';
 
-/** Rewrites that let a label of the diagram follow the node's name, such as `no link` → `has no link`. */
-const LABEL_REWRITES: readonly (readonly [RegExp, string])[] = [
-  [/^down since/, 'has been down since'],
-  [/^(?=down|paused|starting|loading|ready|in TILT)/, 'is '],
-  [/^(?=no link|no reply from)/, 'has '],
-  [/^(?=no data|only errors)/, 'receives '],
-  [/^replica$/, 'has no master'],
-  [/^its writes will be lost/, 'accepts writes that will be lost'],
-  [/^ODOWN: /, 'has reached the quorum (ODOWN): '],
-];
-
-export function labelToPredicate(label: string): string {
-  const [pattern, replacement] = LABEL_REWRITES.find(([each]) => each.test(label)) ?? ['', ''];
-  return label.replace(pattern, replacement);
-}
-
 const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }: ServerSnapshot) =>
   status === 'running' &&
   isolation === 0 &&
@@ -32,20 +16,19 @@ const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }
 export function describeUnhealthyNodes(trace: Trace, t: number): string[] {
   const servers = Object.entries(trace.servers).flatMap(([name, track]) => {
     if (isHealthy(trackEntryAt(track, t).snapshot)) return [];
-    const { head, detail } = serverViewModel(trace, name, t);
-    const text = head === 'down' ? `${head} ${detail}`.trim() : detail || head;
-    return [[name, labelToPredicate(text)] as const];
+    const { shape, tone, detail, predicate = detail } = serverViewModel(trace, name, t);
+    return { name, predicate, isOnlyDown: shape === 'dead' && tone === 'bad' && detail === '' };
   });
   const sentinels = Object.entries(trace.sentinels).flatMap(([name, histories]) =>
     Object.keys(histories).flatMap((master) => {
-      const { isUp, silence, tone, detail } = sentinelViewModel(trace, name, master, t);
-      return isUp && silence === 0 && tone !== 'bad' ? [] : [[name, labelToPredicate(detail)] as const];
+      const { isUp, silence, tone, detail, predicate = detail } = sentinelViewModel(trace, name, master, t);
+      return isUp && silence === 0 && tone !== 'bad' ? [] : { name, predicate, isOnlyDown: !isUp };
     }),
   );
   const all = [...servers, ...sentinels];
-  const down = [...new Set(all.flatMap(([name, text]) => (text === 'is down' ? [name] : [])))];
-  const sentences = all.map(([name, text]) =>
-    text === 'is down' && down.length > 1 ? `${formatList(down)} are down` : `${name} ${text}`,
+  const down = [...new Set(all.flatMap(({ name, isOnlyDown }) => (isOnlyDown ? name : [])))];
+  const sentences = all.map(({ name, predicate, isOnlyDown }) =>
+    isOnlyDown && down.length > 1 ? `${formatList(down)} are down` : `${name} ${predicate}`,
   );
   return [...new Set(sentences)];
 }

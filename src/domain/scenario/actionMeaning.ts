@@ -13,6 +13,8 @@ interface ActionTexts {
   readonly when?: string;
   /** Describes what happens to the target nodes. */
   readonly description: string;
+  /** Set if that happens to a part of each: the description without "its", such as `pod is deleted`. */
+  readonly partText?: string;
   /** A label of at most 7 characters. */
   readonly brief: string;
   /** A plain verb phrase that follows a node name and mentions no signals, such as `crashes`. */

@@ -182,21 +182,20 @@ function rollingUpdateOf(deployment: Deployment): Fault {
   return target.length === 0 ? { begin: [], end: [] } : rollingUpdate(target);
 }
 
-const machineLabel = (nodes: Machine) => `the host of ${nodes[0]}`;
-
-type Describe = (machines: FaultTarget, forText: string, name: string) => string;
+/** `unit` is what a machine stands for: a host, a site or a Kubernetes node. */
+type Describe = (machines: FaultTarget, forText: string, name: string, unit: string) => string;
 
 /** For each fault kind, a sentence that names the target, the fault and its duration. */
 const FAULT_DESCRIPTIONS: Readonly<Record<StudyFaultKind, Describe>> = {
   crash: ([nodes = []], time) => `${nodes[0]} crashes and restarts after ${time}`,
   death: ([nodes = []]) => `${nodes[0]} crashes and stays down`,
-  'power-off': (machines, time) =>
-    `${machines.length > 1 ? 'every host' : machineLabel(machines[0]!)} is down for ${time}`,
+  'power-off': ([nodes = [], other], time, _, unit) =>
+    `${other ? `every ${unit}` : `the ${unit} of ${nodes[0]}`} is down for ${time}`,
   pause: ([nodes = []], time) => `${nodes[0]} pauses for ${time}`,
-  isolate: ([nodes = []], time) => `${machineLabel(nodes)} is partitioned for ${time}`,
-  cut: ([one = [], other = []], time) =>
-    `the hosts of ${one[0]} and ${other[0]} are partitioned from each other for ${time}`,
-  loss: ([nodes = []], time) => `${machineLabel(nodes)} loses packets for ${time}`,
+  isolate: ([nodes = []], time, _, unit) => `the ${unit} of ${nodes[0]} is partitioned for ${time}`,
+  cut: ([one = [], other = []], time, _, unit) =>
+    `the ${unit}s of ${one[0]} and ${other[0]} are partitioned from each other for ${time}`,
+  loss: ([nodes = []], time, _, unit) => `the ${unit} of ${nodes[0]} loses packets for ${time}`,
   upgrade: (_, time) => `a rolling restart stops each host for ${time}`,
   shutdown: ([nodes = []], time) => `${nodes[0]} shuts down and restarts after ${time}`,
   failover: () => 'an operator sends SENTINEL FAILOVER',
@@ -221,9 +220,8 @@ export function describeInjection(
   { kubernetes }: Deployment,
 ): string {
   const describe = (kubernetes && POD_FAULT_DESCRIPTIONS[mishap]) ?? FAULT_DESCRIPTIONS[mishap];
-  const text = describe(machines, formatYearlyDuration(forMs), name);
-  if (hitsSite) return text.replace(/^the host/, 'the site');
-  return kubernetes === undefined ? text : text.replace(/^(the|every) host/, '$1 node');
+  const host = kubernetes === undefined ? 'host' : 'node';
+  return describe(machines, formatYearlyDuration(forMs), name, hitsSite ? 'site' : host);
 }
 
 export function injectionsOf(

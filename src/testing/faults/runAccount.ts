@@ -100,9 +100,9 @@ function clusterLines(run: RunningTest, result: TestResult): string[] {
   if (explanation.findings.length === 0)
     return ['No master was replaced or marked as down before the test ended.'];
   const findings = explanation.findings.map(withoutFixes);
-  const lines = summaryLines({ ...explanation, findings }, EXPLANATION_LINES, createPaint(false));
-  // The summary's last lines may refer to an option of the command line.
-  return lines.at(-1)!.startsWith('--verbose') ? lines.slice(0, -2) : lines;
+  return summaryLines({ ...explanation, findings }, EXPLANATION_LINES, createPaint(false), {
+    hasCommandLine: false,
+  });
 }
 
 export function runAccountLines(run: RunningTest, result: TestResult): string[] {

@@ -1,4 +1,5 @@
 /** Laws that only pods can break, because a replaced pod has a new address and may have new files. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
@@ -6,6 +7,7 @@ import { fullResyncReasonOf } from '../../../src/domain/metrics/resyncs.ts';
 import { failoverStartAt, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { preparedRunOf } from '../../support/diagnosis.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { withoutClaims } from './smallDeployments.ts';
 
 const runOf = (target, faults) =>
   replay(preparedRunOf([target, ...faults.flatMap((each) => ['--fault', each])]), 1);
@@ -26,10 +28,7 @@ test.each(['delete-pod redis-2', 'crash redis-2 for 5s'])(
   'after "%s", only an AOF on a lasting volume explains a full resync',
   (fault) => {
     const lasting = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
-    const ephemeral = lasting
-      .replace(/^ {2}volumeClaimTemplates:\n(?: {3,}.*\n)+/m, '')
-      .replace(/^( +)volumes:\n/m, '$&$1  - { name: data, emptyDir: {} }\n');
-    const namesAof = [lasting, ephemeral].map((text) => {
+    const namesAof = [lasting, withoutClaims(lasting)].map((text) => {
       const { document, prepared } = runOf(writeFiles({ 'redis.yaml': text }), [fault]);
       return fullResyncReasonOf(document.fullResyncs[0], document, prepared.scenario.deployment).includes(
         'AOF',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
-import { describeUnhealthyNodes, labelToPredicate } from '../../../src/commands/lab/unhealthyNodes.ts';
+import { describeUnhealthyNodes } from '../../../src/commands/lab/unhealthyNodes.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 test('unhealthy nodes are described in full sentences', () => {
@@ -17,14 +17,15 @@ test('unhealthy nodes are described in full sentences', () => {
   expect(describeUnhealthyNodes(paused, -1000)).toEqual(['r3 is paused']);
 });
 
-test.each([
-  ['ready for writes', 'is ready for writes'],
-  ['replica', 'has no master'],
-  ['its writes will be lost', 'accepts writes that will be lost'],
-  ['no reply from r1 for 2.0 s', 'has no reply from r1 for 2.0 s'],
-  ['marks r1 as down (SDOWN)', 'marks r1 as down (SDOWN)'],
-  ['ODOWN: 2 of 3 agree', 'has reached the quorum (ODOWN): 2 of 3 agree'],
-  ['no data from r1', 'receives no data from r1'],
-])('the label "%s" becomes "%s" after a node name', (label, sentence) => {
-  expect(labelToPredicate(label)).toBe(sentence);
+test('each label of a failover in a partition has a verb after the name of its node', () => {
+  const trace = recordTrace(prepare('examples/causes/old-master-kept-running.yaml'), 1);
+  const sentences = Array.from({ length: 800 }, (_, step) => describeUnhealthyNodes(trace, 50 * step)).flat();
+  expect(sentences).toEqual(
+    expect.arrayContaining([
+      'r2 receives no data from r1',
+      expect.stringMatching(/^s1 has no reply from r1 for /),
+      expect.stringMatching(/^s\d marks r1 as down/),
+    ]),
+  );
+  expect(sentences.filter((each) => !/^\w+ [a-z]+s /.test(each))).toEqual([]);
 });

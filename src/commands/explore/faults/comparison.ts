@@ -140,13 +140,15 @@ function endingText({ otherEndings, seeds }: FaultVariant): string {
   return `${count} of ${seeds} runs ${verb}: ${text} (--seed ${seed}).`;
 }
 
-/** A Cause is long, so with several they follow all the numbers and seeds. */
+/** A Cause is long, so with several they follow all the numbers and seeds. Failing variants share the row `Cause`. */
 export function otherEndingSentences(variants: readonly FaultVariant[]): string[] {
   const affected = variants.filter(({ otherEndings }) => otherEndings);
   const endings = [...groupBy(affected, endingText)].map(
     ([text, alike]) => `With ${namesOf(alike, variants)}, ${text}`,
   );
-  const causes = [...groupBy(affected, ({ otherEndings }) => otherEndings!.cause)];
+  const causes = [
+    ...groupBy(affected, ({ verdict, otherEndings }) => (verdict === 'FAIL' ? null : otherEndings!.cause)),
+  ];
   if (endings.length === 1 && causes.length === 1 && causes[0]![0] !== null)
     return [`${endings[0]} Cause: ${causes[0]![0]}.`];
   const known = causes.filter(([cause]) => cause !== null);

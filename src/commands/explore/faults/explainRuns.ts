@@ -8,7 +8,7 @@ import { fitsOneRun, withThresholds } from '../../../experiment/requirements/run
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
-import type { FaultVariant } from '../shared/faultAnswer.ts';
+import type { ExplainedRun } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 
 /** A configuration that has a timeline. */
@@ -48,7 +48,7 @@ export function causeAndFixOfSeed(
   loaded: LoadedConfiguration,
   study: FaultStudy,
   seed: number,
-): Pick<FaultVariant, 'cause' | 'fix'> {
+): Pick<ExplainedRun, 'cause' | 'fix'> {
   const { cause, fixes } = causeAndFixOfRun(diagnosisOf(loaded, study, seed).advice(), false);
   return { cause, fix: fixes?.[0] };
 }

@@ -13,7 +13,7 @@ import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
-import type { FaultAnswer, FaultVariant } from '../shared/faultAnswer.ts';
+import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { codesInFilesOf } from '../shared/studyFailures.ts';
 import {
@@ -25,8 +25,7 @@ import {
 } from './comparison.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
-import { causeAndFixOfSeed, causeOfSeed } from './explainRuns.ts';
-import { failedExampleOf } from './failedExample.ts';
+import { withExplainedFailure } from './explainFailure.ts';
 import { withValue } from './faultStudy.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { movedPartSentences } from './movedParts.ts';
@@ -144,19 +143,6 @@ function rangesOf(
       },
     }),
   };
-}
-
-/** Explains one failure. If a variant passes, that is the fix, and no other is sought. */
-function withExplainedFailure(judged: readonly Judged[], study: FaultStudy): FaultVariant[] {
-  const variants = judged.map(({ variant }) => variant);
-  const example = failedExampleOf(variants);
-  return judged.map(({ trial, variant }) => {
-    const seed = trial.unmetFindings[0]?.counterexample?.seed;
-    if (variant !== example || seed === undefined || !hasTimeline(trial.prepared)) return variant;
-    if (variants.some(({ verdict }) => verdict === 'PASS'))
-      return { ...variant, cause: causeOfSeed(trial, study, seed) };
-    return { ...variant, ...causeAndFixOfSeed(trial, study, seed) };
-  });
 }
 
 /** @throws InputError if a threshold is invalid. */

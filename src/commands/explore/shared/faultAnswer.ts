@@ -52,6 +52,15 @@ export interface JudgedThreshold extends WorstFigure {
   readonly verdict: 'met' | 'missed' | 'open';
 }
 
+/** A failing run, with the Cause and the Fix that `command` gives. */
+export interface ExplainedRun {
+  readonly seed: number;
+  readonly command: string;
+  readonly cause: string | undefined;
+  /** Only if no variant passes. `options` apply it. */
+  readonly fix?: { readonly text: string; readonly options?: readonly string[] } | undefined;
+}
+
 export interface FaultVariant {
   /** In a range, the value as text. */
   readonly name: string;
@@ -65,10 +74,8 @@ export interface FaultVariant {
   readonly failure: string | null;
   /** For a FAIL: what breaks, without the fault and the details. */
   readonly briefFailure?: string;
-  /** Set for one variant that fails under named faults or a timeline: the Cause of the run of `command`. */
-  readonly cause?: string | undefined;
-  /** The Fix of that run, if no variant passes. `options` apply it. */
-  readonly fix?: { readonly text: string; readonly options?: readonly string[] } | undefined;
+  /** Set for one variant that fails under named faults or a timeline. */
+  readonly explainedRun?: ExplainedRun;
   /** The command that shows the failure, or else a run. */
   readonly command: string;
   readonly seeds: number;

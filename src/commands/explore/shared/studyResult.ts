@@ -150,6 +150,8 @@ export interface VariantAnswer {
   /** True if the variant equals the deployment's current configuration. */
   readonly isCurrent: boolean;
   readonly isRecommended: boolean;
+  /** Set for the variant by which the answer compares a later target with the first. */
+  readonly isComparedTarget?: true;
   /** Why `test` fails it with the same thresholds. Only variants that would be recommended, and compared targets, are tested. */
   readonly testFailure?: string;
   /** Under the scenario's timeline. Set with {@link Answer.timelines}. */

@@ -22,6 +22,7 @@ import type {
   YearFigureDescription,
   YearFigures,
 } from '../shared/studyResult.ts';
+import { comparedVariantsOf } from './comparedTargets.ts';
 import { quantileEstimate } from './evaluateRequirement.ts';
 import { yearlyRate } from './faultCases.ts';
 import { YEAR_FIGURES } from './sample.ts';
@@ -154,6 +155,7 @@ export function buildStudyResult(
       isYearly,
     }),
   );
+  const compared = comparedVariantsOf(stats);
   const variants = candidates.map((candidate): VariantAnswer => {
     const { variant } = candidate;
     const { name, label, settings, isCurrent } = variant;
@@ -165,6 +167,7 @@ export function buildStudyResult(
       settings,
       isCurrent,
       isRecommended: candidate === best,
+      ...(compared.includes(candidate) && { isComparedTarget: true }),
       ...(candidate.test?.failure && { testFailure: clausesText(candidate.test.failure) }),
       versusCurrent: stats.comparison(candidate),
       runs: runCountOf(candidate),

@@ -21,8 +21,10 @@ export interface ActionDescription<V extends Action> {
   instruction(action: V): string;
   readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
   /** Replaces the texts of the meaning if the action affected pods. A graceful end takes time there, as does a start. */
-  readonly onPods?: Pick<ActionMeaning, 'description' | 'life'>;
+  readonly onPods?: Pick<ActionMeaning, 'description' | 'partText' | 'life'>;
 }
+
+const ofPart = (partText: string) => ({ description: `its ${partText}`, partText });
 
 const between = ([left, right]: TargetGroups, link: string) =>
   `${formatList(left!)} ${link} ${formatList(right!)}`;
@@ -69,7 +71,7 @@ function operation<V extends ActionOf<OperationName>>(verb: string, plainText: s
 export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
   kill: {
     instruction: ({ target }) => `kill ${formatList(target)} (SIGKILL)`,
-    onPods: { description: 'its pod is killed (SIGKILL, no hooks)', life: 'ends' },
+    onPods: { ...ofPart('pod is killed (SIGKILL, no hooks)'), life: 'ends' },
     meanings: [
       {
         effect: 'fault',
@@ -84,7 +86,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   stop: {
     instruction: ({ target }) => `stop ${formatList(target)} (SIGTERM)`,
-    onPods: { description: 'its pod is deleted, and is not replaced yet' },
+    onPods: { ...ofPart('pod is deleted, and is not replaced yet') },
     meanings: [
       {
         effect: 'fault',
@@ -99,7 +101,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   start: {
     instruction: ({ target }) => `start ${formatList(target)}`,
-    onPods: { description: 'its pod may start again' },
+    onPods: { ...ofPart('pod may start again') },
     meanings: [{ effect: 'repair', description: 'restarts', brief: 'starts', life: 'begins' }],
   },
   pause: {
@@ -171,17 +173,17 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   clock: {
     recordedArgs: ({ byUs }, [names = []]) => [...names, byUs / 1000],
     instruction: ({ target, byUs }) => `the clock of ${formatList(target)} jumps by ${durationText(byUs)}`,
-    meanings: [{ effect: 'other', description: 'its wall clock jumps', brief: 'clock' }],
+    meanings: [{ effect: 'other', ...ofPart('wall clock jumps'), brief: 'clock' }],
   },
   restore: {
     recordedArgs: ({ backup }, [names = []]) => [...names, backup],
     instruction: ({ target, backup }) => `restore ${formatList(target)} from RDB backup ${backup}`,
-    meanings: [{ effect: 'other', description: 'its data is replaced by an RDB backup', brief: 'restore' }],
+    meanings: [{ effect: 'other', ...ofPart('data is replaced by an RDB backup'), brief: 'restore' }],
   },
   'power-off': {
     instruction: ({ target, wholeHost }) =>
       `power off ${wholeHost ? 'the host of ' : ''}${formatList(target)}`,
-    onPods: { description: 'its Kubernetes node loses power', life: 'ends' },
+    onPods: { ...ofPart('Kubernetes node loses power'), life: 'ends' },
     meanings: [
       {
         effect: 'fault',
@@ -225,34 +227,34 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
         when: 'unresolvable',
         effect: 'fault',
         endedBy: 'names',
-        description: 'its hostname stops resolving',
+        ...ofPart('hostname stops resolving'),
         meanwhile: 'could not be resolved',
         brief: 'DNS',
       },
-      { when: 'resolvable', effect: 'repair', description: 'its hostname resolves again', brief: 'DNS' },
+      { when: 'resolvable', effect: 'repair', ...ofPart('hostname resolves again'), brief: 'DNS' },
     ],
   },
   'crash-container': podFault('kill the container of', {
-    description: 'its container crashes (SIGKILL)',
+    ...ofPart('container crashes (SIGKILL)'),
     plainText: 'has a container crash',
     meanwhile: 'was down',
     brief: 'crash',
     life: 'ends',
   }),
   'delete-pod': podFault('delete the pod of', {
-    description: 'its pod is deleted',
+    ...ofPart('pod is deleted'),
     plainText: 'is deleted',
     meanwhile: 'was deleted',
     brief: 'delete',
   }),
   drain: podFault('drain the Kubernetes node of', {
-    description: 'its Kubernetes node is drained',
+    ...ofPart('Kubernetes node is drained'),
     plainText: 'is drained',
     meanwhile: 'was drained',
     brief: 'drain',
   }),
   rollout: podFault('start a rolling update of', {
-    description: 'its workload gets a rolling update',
+    ...ofPart('workload gets a rolling update'),
     plainText: 'gets a rolling update',
     meanwhile: 'got a rolling update',
     brief: 'rollout',
@@ -264,14 +266,14 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   deploy: operation('start deploying', 'is deployed again'),
   'add-node': {
     instruction: ({ target }) => `add ${formatList(target)}`,
-    onPods: { description: 'its pod is added' },
+    onPods: { ...ofPart('pod is added') },
     meanings: [
       { effect: 'change', description: 'is added', plainText: 'is added', brief: 'added', life: 'begins' },
     ],
   },
   'remove-node': {
     instruction: ({ target }) => `remove ${formatList(target)}`,
-    onPods: { description: 'its pod is removed permanently' },
+    onPods: { ...ofPart('pod is removed permanently') },
     meanings: [
       {
         effect: 'fault',

@@ -39,8 +39,11 @@ function namesText(names: readonly string[]): string {
   return formatList([...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`]);
 }
 
+export const sentenceAboutParts = (nodes: readonly string[], partText: string): string =>
+  `${namesText(nodes)}: ${partText}`;
+
 /** Puts the nodes before the description of an action. */
 export function sentenceAbout(nodes: readonly string[], description: string): string {
-  if (description.startsWith('its ')) return `${namesText(nodes)}: ${description.slice('its '.length)}`;
+  if (description.startsWith('its ')) return sentenceAboutParts(nodes, description.slice('its '.length));
   return `${namesText(nodes)} ${nodes.length === 1 ? description : toPluralVerb(description)}`;
 }

@@ -111,10 +111,11 @@ export function sentencesOf(answer: FaultAnswer): string[] {
 
 /** Of the variant that fails, or else of the check that fails beside the thresholds. */
 export function causeAndFixOfStudy(answer: FaultAnswer): CauseAndFix {
-  const failed = answer.variants.find(({ cause }) => cause !== undefined);
+  const failed = answer.variants.find(({ explainedRun }) => explainedRun?.cause);
   if (failed === undefined) return { cause: failuresOfQuestion(answer)[0]?.cause };
+  const { seed, cause, fix } = failed.explainedRun!;
   const name = failed.isCurrent ? 'the current configuration' : fullNameOf(failed);
-  return { cause: `With ${name}: ${failed.cause}`, fixes: failed.fix ? [failed.fix] : [] };
+  return { cause: `With ${name} (seed ${seed}): ${cause}`, fixes: fix ? [fix] : [] };
 }
 
 function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
@@ -128,7 +129,7 @@ function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
 
 function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
   const example = failedExampleOf(variants);
-  if (example !== undefined) return [example.command];
+  if (example !== undefined) return [example.explainedRun?.command ?? example.command];
   const replays = variants.flatMap(({ otherEndings }) => otherEndings?.command ?? []).slice(0, 1);
   if (!hasPage) return [...replays, '--html report.html (writes a report with charts)'];
   return [...replays, ...variants.map(({ command }) => command)].slice(0, 1);

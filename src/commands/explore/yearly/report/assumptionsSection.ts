@@ -40,19 +40,13 @@ function rateMarkup({ inAll, per, perYear }: StudyFault): Markup {
   return html`${formatYearlyCount(inAll)}${each}`;
 }
 
-/** Shows how long a fault lasts: the median, with the duration of its rare long cases below. */
-function durationMarkup(length: string): Markup {
-  const [median = '', ...rare] = length.split(', ');
-  return html`${prose(median)}${rare.length === 0 ? null : html`<small>${prose(rare.join(', '))}</small>`}`;
-}
-
 function rowOf({ fault, share }: FaultRow): Row {
   const { label, about, length, source, basis } = fault;
   return {
     head: html`<b>${label}</b> ${about === label ? null : prose(about)}<small>${prose(SOURCE_TEXTS[basis](source))}</small>`,
     cells: [
       { content: rateMarkup(fault) },
-      { content: durationMarkup(length) },
+      { content: prose(length) },
       { content: prose(estimateText(share.year.withoutWrites, 'ms')) },
     ],
   };

@@ -64,10 +64,9 @@ export function statusOf(answer: Answer, variant: VariantAnswer): string {
 
 /** Says in what each variant is worse, if its status calls it so and the summary does not. */
 export function worseVariantTexts(answer: Answer, shown = answer.variants): string[] {
-  return shown.flatMap(({ title, versusCurrent }) => {
-    if (versusCurrent?.standing !== 'worse' || answer.requirements.length > 0) return [];
-    const isInSummary = answer.sentences.some((text) => text.includes(changesText(versusCurrent.changes)));
-    return isInSummary ? [] : `“${title}” is worse: ${changesText(lossesOf(versusCurrent.changes))}.`;
+  return shown.flatMap(({ title, versusCurrent, isComparedTarget }) => {
+    if (versusCurrent?.standing !== 'worse' || answer.requirements.length > 0 || isComparedTarget) return [];
+    return `“${title}” is worse: ${changesText(lossesOf(versusCurrent.changes))}.`;
   });
 }
 

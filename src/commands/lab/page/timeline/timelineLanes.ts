@@ -6,6 +6,7 @@
 import type { ServerSnapshot } from '../../../../analysis/trace/nodeSnapshots.ts';
 import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTrace.ts';
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
+import { sentenceAbout, sentenceAboutParts } from '../../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
 import { formatList, formatRoughTime, pluralize } from '../../../../util/text/format.ts';
@@ -69,17 +70,9 @@ function markerText(action: RunAction): string {
   if (action.do === 'cut') return `${side} cut off from ${rest}`;
   if (action.do === 'heal') return 'the partition heals';
   const meaning = meaningOf(action);
-  const [happens = ''] = (meaning?.description ?? action.do).split(/[:,]| \(/);
   const names = args.filter((word) => !/^-?\d/.test(word) && word !== meaning?.when);
-  if (happens.startsWith('its ')) return `${formatList(names)}: ${happens.slice('its '.length)}`;
-  return `${formatList(names)} ${names.length > 1 ? withPluralVerb(happens) : happens}`;
-}
-
-function withPluralVerb(phrase: string): string {
-  return phrase.replace(
-    /^\w+/,
-    (verb) => ({ is: 'are', has: 'have' })[verb] ?? verb.replace(/(?<=sh)es$|s$/, ''),
-  );
+  if (meaning?.partText !== undefined) return sentenceAboutParts(names, meaning.partText);
+  return sentenceAbout(names, meaning?.plainText ?? meaning?.description ?? action.do);
 }
 
 /**
