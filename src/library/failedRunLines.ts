@@ -86,7 +86,7 @@ function describeRun(
     [
       'State',
       isOfMoment
-        ? `At ${formatRoughTime(run.document.durationMs)}, ${mastersText(simulation.cluster, prepared)}`
+        ? `At ${formatRoughTime(run.document.durationMs)}, ${mastersText(simulation.cluster)}`
         : undefined,
     ],
     [isEarlier ? 'Earlier' : 'Cause', text && capitalizeWord(text)],

@@ -34,7 +34,9 @@ export function nodeValuesOf(deployment: Deployment, setting: GroupSettingName):
   if (group === undefined) return [];
   const nodes = masterFieldOf(setting) ? group.sentinels : [...new Set([group.master, ...group.servers])];
   return nodes.map((node) => {
-    const { value, at } = sourcedSettingOf(nodeIn(deployment, node)!, setting, { masterName: group.name });
+    const { value, at } = sourcedSettingOf(deployment, nodeIn(deployment, node)!, setting, {
+      masterName: group.name,
+    });
     return { node, value: Number(value), at };
   });
 }

@@ -62,3 +62,30 @@ test.each([
   });
   expect(() => assertProperty(property, { out: temporaryFolder() })).toThrow(text);
 });
+
+/** Two failovers, of which the first takes longer. */
+function errorAfter(lastStep, check) {
+  const property = fc.property(fc.constant(0), () => {
+    const run = defineCluster({ downAfter: '1s', minReplicasToWrite: 0 }).start();
+    run.inject({ crash: ['redis-1', '@sentinels'], for: '20s' });
+    run.advance('1m');
+    run.inject(lastStep);
+    run.advance('5s');
+    check(run);
+  });
+  return () => assertProperty(property, { out: temporaryFolder() });
+}
+
+test('a failed wait is explained by the state at its end, and not by an earlier outage', () => {
+  const wait = (run) => run.waitFor('writes-refused', { within: '15s' });
+  expect(errorAfter({ crash: '@replicas' }, wait)).toThrow(
+    /\nState: At 80.0 s, the master \S+ has 0 replicas that answer, which meets min-replicas-to-write 0.*\nEarlier: /,
+  );
+});
+
+test.each([
+  ['the state', (run) => run.server('redis-1').keys, /\nState: .*\nCause: \S+ is paused \(since 60.0 s\)/],
+  ['the figures', (run) => run.summary().downtimeMs, /failovers?\.\nCause: .*crash/],
+])('a failed check of %s gets the Cause of what it has read', (_, read, text) => {
+  expect(errorAfter({ pause: '@master' }, (run) => expect(read(run)).toBe(-1))).toThrow(text);
+});

@@ -7,8 +7,7 @@ import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
-import { runningVersionOf } from '../../simulation/conditions/governingSetting.ts';
-import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
+import { sentinelSettingOf } from '../../simulation/conditions/governingSetting.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
@@ -31,10 +30,7 @@ export interface Reason {
 function evictionReason({ prepared, document }: Replay): Reason {
   const [master] = totalsOf(document).finalMasters;
   const node = nodeIn(prepared.scenario.deployment, master!)!;
-  const setting = sourcedSettingOf(node, 'maxmemory-policy', {
-    change: prepared.reading?.change,
-    deployment: prepared.scenario.deployment,
-  });
+  const setting = sourcedSettingOf(prepared.scenario.deployment, node, 'maxmemory-policy');
   const text = `with ${sourcedSettingText(setting)}, the master evicted earlier keys at maxmemory that it keeps in a run without actions`;
   return { text, setting: setting.name, eventsAtMs: [] };
 }
@@ -68,14 +64,7 @@ function leaderSettingText(
 ): string {
   const { cluster, zeroUs } = new Simulation(prepared, document.seed);
   cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * tryAt)));
-  const present = sentinelFactsOf(cluster, master).find((each) => each.name === leader)?.record;
-  const context = {
-    masterName: master,
-    present,
-    change: prepared.reading?.change,
-    deployment: prepared.scenario.deployment,
-  };
-  return sourcedSettingText(sourcedSettingOf(runningVersionOf(cluster, leader), name, context));
+  return sourcedSettingText(sentinelSettingOf(cluster, leader, master, name));
 }
 
 function minorityFailoverReason(run: Replay): Reason | undefined {

@@ -41,9 +41,6 @@ interface Loss {
   readonly cluster: Cluster;
 }
 
-const settingOf = ({ cluster, run }: Loss, server: string, name: string): SourcedSetting =>
-  serverSettingOf(cluster, server, name, run.prepared);
-
 /** A replica that is less behind than this only has writes in flight. */
 const IN_FLIGHT_MS = 1000;
 
@@ -58,9 +55,9 @@ function restartTexts(loss: Loss, { node, at }: WriteTrace): PartTexts {
   const end = run.document.actions.find(
     (each) => each.t >= writes[0]!.t && each.t <= at && endsProcess(each) && each.args.includes(node),
   );
-  const aof = settingOf(loss, node, 'appendonly');
+  const aof = serverSettingOf(loss.cluster, node, 'appendonly');
   if (aof.value === 'yes' && !isPowerLoss(end?.do ?? '')) return { text, reason: restart };
-  const setting = aof.value === 'yes' ? settingOf(loss, node, 'appendfsync') : aof;
+  const setting = aof.value === 'yes' ? serverSettingOf(loss.cluster, node, 'appendfsync') : aof;
   if (setting.value === 'always') return { text, reason: restart };
   return { text, reason: `with ${sourcedSettingText(setting)}, ${restart}`, setting };
 }
@@ -75,8 +72,8 @@ function unreplicatedText({ by, reason }: LostWrite, successor: string): string 
 /** The setting with which the master would have refused the last write, and a clause that says why it did not. */
 function refusingSettingOf(loss: Loss, mostReplicas: number): [SourcedSetting, string?] | undefined {
   const [write] = loss.writes as [LostWrite];
-  const minimum = settingOf(loss, write.by, 'min-replicas-to-write');
-  const lag = settingOf(loss, write.by, 'min-replicas-max-lag');
+  const minimum = serverSettingOf(loss.cluster, write.by, 'min-replicas-to-write');
+  const lag = serverSettingOf(loss.cluster, write.by, 'min-replicas-max-lag');
   const goodWithin = (lagSec: number): number => goodReplicaCount(loss.cluster, write.by, lagSec);
   const [minimumText, lagText] = [sourcedSettingText(minimum), sourcedSettingText(lag)];
   if (goodWithin(1) < Number(minimum.value)) {
@@ -147,7 +144,7 @@ function textsOf(loss: Loss): PartTexts {
   const { by, reason, trace } = loss.writes[0]!;
   const { because } = lossTextsOf(reason);
   if (reason === 'evicted') {
-    const setting = settingOf(loss, by, 'maxmemory-policy');
+    const setting = serverSettingOf(loss.cluster, by, 'maxmemory-policy');
     return {
       text: because,
       reason: `with ${sourcedSettingText(setting)}, the master evicted keys at maxmemory`,

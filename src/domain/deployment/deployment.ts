@@ -272,6 +272,8 @@ export interface Deployment {
   readonly allow?: readonly string[];
   /** The thresholds of `x-sentinelsim.require`. Omitted if there are none. */
   readonly require?: readonly { readonly text: string; readonly at: Position }[];
+  /** The names of the `--change` options that have altered the config of a node, so that reports cite them. Never stored. */
+  readonly changedSettings?: readonly string[];
   /** The secrets in its texts that only the readers can tell, such as one that came from `.env`. Never stored. */
   readonly valuesToMask?: {
     readonly passwords: readonly string[];

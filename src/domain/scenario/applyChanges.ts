@@ -34,6 +34,14 @@ function applySetting(deployment: Deployment, change: Change, isStored: boolean)
   return { deployment: { ...deployment, conditions: overriddenWorkload(conditions, read.conditions) } };
 }
 
+/** Records the name of a change, if that has altered the config of a node. */
+function withOrigin(before: Deployment, after: Deployment, name: string): Deployment {
+  const configsOf = ({ redis, sentinels }: Deployment): string =>
+    JSON.stringify([...redis, ...sentinels].map(({ config }) => config));
+  if (configsOf(before) === configsOf(after)) return after;
+  return { ...after, changedSettings: [...(after.changedSettings ?? []), name] };
+}
+
 /** Applies the `--change` options to a deployment. */
 export function applyChanges(
   deployment: Deployment,
@@ -48,7 +56,7 @@ export function applyChanges(
       reportUnknownSetting(problems, at, name, current);
       return current;
     }
-    if ('deployment' in next) return next.deployment;
+    if ('deployment' in next) return isStored ? next.deployment : withOrigin(current, next.deployment, name);
     addError(problems, at, next.refusal.message, {
       found: likelyPasswordsIn(`${withoutScope(name)}=${value}`).includes(value) ? '' : value,
       expected: next.refusal.expected,

@@ -148,6 +148,7 @@ const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
   libraries: NOT_DEPLOYED,
   pinned: NOT_DEPLOYED,
   allow: NOT_DEPLOYED,
+  changedSettings: NOT_DEPLOYED,
   valuesToMask: NOT_DEPLOYED,
   require: NOT_DEPLOYED,
   notes: NOT_DEPLOYED,

@@ -94,7 +94,15 @@ function factsOf(deployment: Deployment): unknown[] {
     ),
     ...[...dynamicAddresses].flatMap(([network, starts]) => members(`start ${network}`, starts.entries())),
     { ...otherWiring, localhostPorts: null },
-    { ...others, name: null, notes: null, valuesToMask: null, containerSetup: null, kubernetes: null },
+    {
+      ...others,
+      name: null,
+      notes: null,
+      changedSettings: null,
+      valuesToMask: null,
+      containerSetup: null,
+      kubernetes: null,
+    },
   ];
 }
 

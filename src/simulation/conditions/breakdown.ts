@@ -88,7 +88,7 @@ function sampleGap(
   plan: ClientPlan,
   [startMs, endMs]: Gap,
 ): Sample[] {
-  const { cluster, zeroUs, bus, prepared } = simulation;
+  const { cluster, zeroUs, bus } = simulation;
   const samples: Sample[] = [];
   let dueMs = startMs;
   const readSoon = (): void => {
@@ -101,7 +101,7 @@ function sampleGap(
     const nowMs = (fromMs + toMs) / 2;
     cluster.world.runUntil(zeroUs + Math.round(1000 * nowMs));
     if (nowMs >= dueMs) {
-      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan, prepared), fromMs);
+      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan), fromMs);
       const last = samples.at(-1);
       if (sample.condition !== last?.condition || sample.reason !== last.reason) samples.push(sample);
       dueMs = nowMs + RESOLUTION * (nowMs - samples.at(-1)!.fromMs);

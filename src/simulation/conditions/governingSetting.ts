@@ -3,12 +3,12 @@
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { masterByName, type SentinelState } from '../../../models/sentinel/state.ts';
 import { masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
 import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
 import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';
 import type { WriteFacts } from './writeFacts.ts';
@@ -16,30 +16,35 @@ import type { WriteFacts } from './writeFacts.ts';
 export interface GoverningSetting extends SourcedSetting<number> {}
 
 /** During a rollout, a replaced node has the files of the next version. */
-export function runningVersionOf(cluster: Cluster, name: string): RedisNode | SentinelNode {
+function runningVersionOf(cluster: Cluster, name: string): RedisNode | SentinelNode {
   const { deployment, next } = cluster.scenario;
   const replaced = next && processOf(cluster, name).isReplaced ? nodeIn(next.deployment, name) : undefined;
   return replaced ?? nodeIn(deployment, name)!;
 }
 
 /** On a server that does not run, the value with which it starts. */
-export function serverSettingOf(
-  cluster: Cluster,
-  server: string,
-  name: string,
-  { reading }: PreparedRun,
-): SourcedSetting {
+export function serverSettingOf(cluster: Cluster, server: string, name: string): SourcedSetting {
   const present = (processOf(cluster, server).state as RedisState | null)?.config;
-  return sourcedSettingOf(runningVersionOf(cluster, server), name, {
+  return sourcedSettingOf(cluster.scenario.deployment, runningVersionOf(cluster, server), name, { present });
+}
+
+export function sentinelSettingOf(
+  cluster: Cluster,
+  sentinel: string,
+  masterName: string,
+  name: string,
+): SourcedSetting {
+  const state = processOf(cluster, sentinel).state as SentinelState | null;
+  const present = (state && masterByName(state, masterName)) ?? undefined;
+  return sourcedSettingOf(cluster.scenario.deployment, runningVersionOf(cluster, sentinel), name, {
+    masterName,
     present,
-    change: reading?.change,
-    deployment: cluster.scenario.deployment,
   });
 }
 
 function sentinelSetting(
   name: string,
-  { cluster, sentinels, masterName, quorum, prepared }: WriteFacts,
+  { cluster, sentinels, masterName, quorum }: WriteFacts,
 ): SourcedSetting | undefined {
   if (sentinels.length === 0) return undefined;
   const field = masterFieldOf(name)!;
@@ -48,24 +53,15 @@ function sentinelSetting(
   const { record, name: sentinel } = ordered.slice(0, field === 'downAfterMs' ? quorum : 1).at(-1)!;
   // A leader needs a majority, however low the quorum is.
   if (field === 'quorum' && quorum <= majority(record.sentinelIds.length + 1)) return undefined;
-  const context = {
-    masterName,
-    present: record,
-    change: prepared.reading?.change,
-    deployment: prepared.scenario.deployment,
-  };
-  return sourcedSettingOf(runningVersionOf(cluster, sentinel), name, context);
+  return sentinelSettingOf(cluster, sentinel, masterName, name);
 }
 
-function serverSetting(
-  name: string,
-  { cluster, master, shortage, prepared }: WriteFacts,
-): SourcedSetting | undefined {
+function serverSetting(name: string, { cluster, master, shortage }: WriteFacts): SourcedSetting | undefined {
   // Each replica has a priority of its own.
   if (canonicalDirective(name) === null || name === 'replica-priority') return undefined;
   if (shortage?.setting === 'wait' && name.startsWith('min-replicas'))
     return { name: 'WAIT', value: String(shortage.needed) };
-  return serverSettingOf(cluster, name === 'repl-timeout' ? shortage!.awaited!.name : master, name, prepared);
+  return serverSettingOf(cluster, name === 'repl-timeout' ? shortage!.awaited!.name : master, name);
 }
 
 /** Undefined for a name that stands for no single value, such as `hosts`. */

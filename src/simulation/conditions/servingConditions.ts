@@ -69,8 +69,8 @@ export const SERVING_CONDITIONS: readonly WriteCondition[] = [
     text: 'the master refuses writes at maxmemory',
     settings: ['maxmemory', 'maxmemory-policy'],
     isUnmet: ({ server }) => server!.isFull,
-    reason: ({ cluster, master, prepared }, setting) =>
-      `${master} has reached ${setting} and can evict nothing with ${sourcedSettingText(serverSettingOf(cluster, master, 'maxmemory-policy', prepared))}, so it refuses writes (OOM)`,
+    reason: ({ cluster, master }, setting) =>
+      `${master} has reached ${setting} and can evict nothing with ${sourcedSettingText(serverSettingOf(cluster, master, 'maxmemory-policy'))}, so it refuses writes (OOM)`,
   },
   {
     name: 'disk',

@@ -137,9 +137,9 @@ export function cutOffReason(facts: WriteFacts): string {
   return `${cutOff}. It stays on ${other}, where its writes fail`;
 }
 
-export function diskReason({ cluster, master, server, prepared }: WriteFacts): string {
+export function diskReason({ cluster, master, server }: WriteFacts): string {
   const refusal = `${master} cannot write to its disk, so it refuses writes (MISCONF)`;
   // No setting lets a server go on after a failed write to its AOF.
   if (server!.config.appendonly) return refusal;
-  return `with ${sourcedSettingText(serverSettingOf(cluster, master, 'stop-writes-on-bgsave-error', prepared))}, ${refusal}`;
+  return `with ${sourcedSettingText(serverSettingOf(cluster, master, 'stop-writes-on-bgsave-error'))}, ${refusal}`;
 }

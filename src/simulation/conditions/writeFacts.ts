@@ -6,7 +6,6 @@ import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import { SYNC_EVENTS } from '../../domain/runResult/lostWrites.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { firstMaster, masterGroupsOf } from '../run/masterGroups.ts';
 import { isPresent, rootsByServer, runningRedis } from '../run/nodeRoles.ts';
@@ -17,7 +16,6 @@ import { hasEligibleReplica, type SentinelFacts, sentinelFactsOf } from './senti
 import type { RunInstant } from './unavailableNodes.ts';
 
 export interface WriteFacts extends RunInstant {
-  readonly prepared: PreparedRun;
   readonly client: ClientFacts;
   readonly masterName: string;
   /** The server that the running Sentinel with the highest config epoch names. If none runs, the last one named. */
@@ -78,7 +76,7 @@ function shortageOf({
   return isConfirmed ? undefined : { setting: 'wait', needed, awaited };
 }
 
-export function writeFactsOf(instant: RunInstant, plan: ClientPlan, prepared: PreparedRun): WriteFacts {
+export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts {
   const { cluster, document, nowMs } = instant;
   const { deployment } = cluster.scenario;
   const roots = rootsByServer(cluster);
@@ -97,7 +95,6 @@ export function writeFactsOf(instant: RunInstant, plan: ClientPlan, prepared: Pr
   const master = named ?? servers.find((name) => name === promoted) ?? root ?? firstMaster(deployment);
   const facts: WriteFacts = {
     ...instant,
-    prepared,
     client,
     masterName,
     master,

@@ -4,6 +4,10 @@ import { shareOf } from '../../support/share.ts';
 import { LAWS, observe } from './laws.ts';
 import { argsOf, SMALL_INCIDENTS } from './smallIncidents.ts';
 
+const incidents = shareOf(SMALL_INCIDENTS, 131);
+/** For each law, the number of incidents that have met its precondition. */
+const exercised = Object.fromEntries(Object.keys(LAWS).map((name) => [name, 0]));
+
 async function violationsOf(incident) {
   const observed = observe(argsOf(incident));
   const results = {};
@@ -11,8 +15,15 @@ async function violationsOf(incident) {
   return results;
 }
 
-test.each(shareOf(SMALL_INCIDENTS, 61))('$name', async (incident) => {
-  expect(Object.values(await violationsOf(incident)).flatMap((each) => each ?? [])).toEqual([]);
+test.each(incidents)('$name', async (incident) => {
+  const results = await violationsOf(incident);
+  for (const name of Object.keys(LAWS)) if (results[name] !== null) exercised[name]++;
+  expect(Object.values(results).flatMap((each) => each ?? [])).toEqual([]);
+});
+
+test.runIf(incidents.length === SMALL_INCIDENTS.length)('a fifth of all incidents exercise each law', () => {
+  process.stdout.write(`Of ${incidents.length} incidents: ${JSON.stringify(exercised)}\n`);
+  expect(Object.entries(exercised).filter(([, count]) => count < incidents.length / 5)).toEqual([]);
 });
 
 test('a replica that misses the failover exercises every law', async () => {

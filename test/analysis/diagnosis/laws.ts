@@ -2,6 +2,7 @@
  * What replays can refute of a diagnosis. Each law returns its violations, or null if the incident does not meet its
  * precondition. They read the screen where they can, so that they share no decision with the diagnosis.
  */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
@@ -10,6 +11,7 @@ import { diagnoseRun } from '../../../src/analysis/diagnosis/diagnoseRun.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../../../src/analysis/explain/figures.ts';
+import { figureOfCheck } from '../../../src/analysis/search/checkAdvice.ts';
 import { failedWorstFirst } from '../../../src/analysis/verdict/faultSummary.ts';
 import { asSentence, causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
@@ -70,7 +72,7 @@ function namesItsTimers({ args, run, advice, figure, screen }) {
       advice.breakdown?.parts.some(({ condition }) => condition === 'retry')
     )
       return false;
-    const step = 0.6 * value;
+    const step = Math.round(0.6 * value);
     const follows = (sign) => {
       const changed = replayWithValue(args, name, value + sign * step);
       return sign * (harmMsOf(changed) - harmMsOf(run)) > (step * unitMs) / 2;
@@ -297,14 +299,16 @@ async function summaryCauseOf(args) {
 
 /** The client of `test` begins to write earlier, so its run is another one. */
 async function testCauseOf({ args, run, figure }) {
-  const require = [LOSS_FIGURES.includes(figure) ? 'lostWrites atMost 0' : 'downtime within 100ms'];
-  const settings = { require, runs: 1 };
+  const thresholdOn = (name) =>
+    LOSS_FIGURES.includes(name) ? 'lostWrites atMost 0' : 'downtime within 100ms';
+  const settings = { require: [thresholdOn(figure)], runs: 1 };
   const test = await searchTest(run.prepared, settings);
   const { cause } = await diagnosisTexts(run.prepared, test, setupOf(settings));
-  const { prepared, seed } = failedWorstFirst(test.summary.findings)[0].counterexample;
+  const [{ check, counterexample }] = failedWorstFirst(test.summary.findings);
+  const { prepared, seed } = counterexample;
   const { clients, timeline, durationUs } = prepared.scenario;
   const sameRunOf = (more) => {
-    const own = preparedRunOf([...args, '--require', require[0], ...more]);
+    const own = preparedRunOf([...args, '--require', thresholdOn(figureOfCheck(check)), ...more]);
     return { ...own, scenario: { ...own.scenario, clients, timeline, durationUs } };
   };
   const reload = (changes) =>

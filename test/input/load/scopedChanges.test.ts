@@ -36,10 +36,10 @@ test.each([
 });
 
 test('only the named nodes have their value from the change', () => {
-  const change = changesOf('@replicas.min-slaves-to-write=1');
+  const change = changesOf('@replicas.min-slaves-to-write=2');
   const { deployment } = scenarioOf(change);
   const settings = deployment.redis.map((node) =>
-    sourcedSettingOf(node, 'min-replicas-to-write', { change, deployment }),
+    sourcedSettingOf(deployment, node, 'min-replicas-to-write'),
   );
   expect(settings.map(({ origin }) => origin)).toEqual(['line', 'change', 'change']);
 });

@@ -29,11 +29,6 @@ interface SettingContext {
   readonly present?: Settings | undefined;
 }
 
-/** The deployment says which nodes a change names. */
-type Changes =
-  | { readonly change: readonly { readonly name: string }[] | undefined; readonly deployment: Deployment }
-  | { readonly change?: never; readonly deployment?: never };
-
 const DEFAULTS = { redis: defaultRedisConfig(), sentinel: defaultMonitoredMaster('', '', 0, 0) };
 
 function valueIn(settings: Settings, name: string): string {
@@ -51,19 +46,21 @@ export function lineOf(
 }
 
 export function sourcedSettingOf(
+  deployment: Deployment,
   node: RedisNode | SentinelNode,
   name: string,
-  { masterName = '', present, change = [], deployment }: SettingContext & Changes = {},
+  { masterName = '', present }: SettingContext = {},
 ): SourcedSetting {
   const initial =
     node.kind === 'redis' ? node.config : node.config.masters.find((each) => each.name === masterName);
   const value = valueIn(present ?? initial!, name);
   if (initial === undefined || value !== valueIn(initial, name)) return { name, value, origin: 'run-time' };
-  const changed = change.flatMap((each) => settingOnNode(each.name, node.name, deployment!) ?? []);
+  const changed = (deployment.changedSettings ?? []).flatMap(
+    (each) => settingOnNode(each, node.name, deployment) ?? [],
+  );
   if (changed.some((each) => (canonicalDirective(each) ?? each) === name))
     return { name, value, origin: 'change' };
   const at = lineOf(node, name, masterName);
-  if (at?.file.startsWith('--change')) return { name, value, origin: 'change' };
   if (at !== undefined) return { name, value, origin: 'line', at };
   if (value === valueIn(DEFAULTS[node.kind], name)) return { name, value, origin: 'default' };
   return { name, value };

@@ -6,7 +6,6 @@
 import type { ServerSnapshot } from '../../../../analysis/trace/nodeSnapshots.ts';
 import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTrace.ts';
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
-import { sentenceAbout, sentenceAboutParts } from '../../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
 import { formatList, formatRoughTime, pluralize } from '../../../../util/text/format.ts';
@@ -70,9 +69,17 @@ function markerText(action: RunAction): string {
   if (action.do === 'cut') return `${side} cut off from ${rest}`;
   if (action.do === 'heal') return 'the partition heals';
   const meaning = meaningOf(action);
+  const [happens = ''] = (meaning?.partText ?? meaning?.description ?? action.do).split(/[:,]| \(/);
   const names = args.filter((word) => !/^-?\d/.test(word) && word !== meaning?.when);
-  if (meaning?.partText !== undefined) return sentenceAboutParts(names, meaning.partText);
-  return sentenceAbout(names, meaning?.plainText ?? meaning?.description ?? action.do);
+  if (meaning?.partText !== undefined) return `${formatList(names)}: ${happens}`;
+  return `${formatList(names)} ${names.length > 1 ? withPluralVerb(happens) : happens}`;
+}
+
+function withPluralVerb(phrase: string): string {
+  return phrase.replace(
+    /^\w+/,
+    (verb) => ({ is: 'are', has: 'have' })[verb] ?? verb.replace(/(?<=sh)es$|s$/, ''),
+  );
 }
 
 /**
