@@ -103,7 +103,7 @@ function takeoverTexts({ writes, run }: Loss, node: string, takeover: string): P
   const [write] = writes as [LostWrite];
   return {
     text: unreplicatedText(write, node),
-    reason: `${node} was down while ${write.by} acknowledged writes, and then ${takeover} without them`,
+    reason: `${node} was down while ${write.by} acknowledged writes, and then ${takeover}`,
     takeoverMs: discardedCopyOf(write)?.discard?.t ?? run.document.durationMs,
   };
 }
@@ -115,8 +115,9 @@ function unreplicatedTexts(loss: Loss, { node, gap }: WriteTrace): PartTexts {
   // More would also stop the writes that no fault threatens.
   const mostReplicas = Math.max(1, runningPeerCount(cluster, write.by));
   if (gap === 'down' && startedAsMaster(run, node, write.t))
-    return takeoverTexts(loss, node, 'started as a master');
-  if (gap === 'down' && holders.length >= mostReplicas) return takeoverTexts(loss, node, 'was promoted');
+    return takeoverTexts(loss, node, 'started as a master without them');
+  if (gap === 'down' && holders.length >= mostReplicas)
+    return takeoverTexts(loss, node, `was promoted: only ${formatList([write.by, ...holders])} had them`);
   const text = unreplicatedText(write, node);
   const lost = `${write.by} acknowledged writes that did not reach ${node}, which ${gap === 'down' ? 'was down then and ' : ''}became the master`;
   const waitReplicas = run.prepared.scenario.workload?.waitReplicas ?? 0;

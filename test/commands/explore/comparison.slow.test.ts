@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { asSentence } from '../../../src/cli/causeAndFix.ts';
 import { faultStudyPage } from '../../../src/commands/explore/faults/report/page.ts';
 import { faultStudyText } from '../../../src/commands/explore/faults/report/text.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
@@ -73,7 +74,7 @@ test('the typical figures lead, and a rare second failover gets its seed and Cau
   expect(figures[0].runs.filter(({ value }) => value > 10_000)).toHaveLength(otherEndings.count);
   expect(otherEndings.text).toContain('2 failovers');
   const { out } = await runCli(splitCommandLine(otherEndings.command).words.slice(1));
-  expect(out.replace(/\s+/g, ' ')).toContain(otherEndings.cause);
+  expect(out.replace(/\s+/g, ' ')).toContain(`Cause ${asSentence(otherEndings.cause)}`);
 });
 
 test('each figure of a grid is charged to the setting that moves it', async () => {

@@ -60,7 +60,7 @@ export function failureSentences(listed: readonly Judged[]): string[] {
   const keysOf = ({ trial }: Judged): string[] =>
     trial.unmetFindings.map(({ check, verdict }) => `${verdict} ${check.name}`);
   const failed = listed.filter(({ variant }) => variant.failure !== null);
-  return firstOfEach(failed, (each) => keysOf(each)[0]).map((first) => {
+  return firstOfEach(failed, (each) => keysOf(each)[0]).flatMap((first) => {
     const alike = failed
       .filter((each) => keysOf(each).includes(keysOf(first)[0]!))
       .map(({ variant }) => variant);
@@ -68,13 +68,16 @@ export function failureSentences(listed: readonly Judged[]): string[] {
     const { name, requirement } = first.trial.unmetFindings[0]!.check;
     const stopped = all.filter((each) => alike.includes(each) || hasSameOutage(first.variant, each));
     if (name === 'writes-go-on' && verdict === 'FAIL' && stopped.length > alike.length)
-      return `Writes stop with ${namesOf(stopped, all)}, but that fails a check only with ${namesOf(alike, all)}. Its time limit grows with down-after-milliseconds. The failure: ${failure}.`;
+      return [
+        `Writes stop with ${namesOf(stopped, all)}, but that fails a check only with ${namesOf(alike, all)}.`,
+        `Its time limit grows with down-after-milliseconds. The failure: ${failure}.`,
+      ];
     const lead = `With ${namesOf(alike, all)},`;
     if (alike.every((each) => each.failure === failure)) return `${lead} ${failure}.`;
     const example = `For example, with ${plainNameOf(first.variant)}, ${failure}.`;
-    if (verdict !== 'FAIL') return `${lead} the runs are inconclusive. ${example}`;
+    if (verdict !== 'FAIL') return [`${lead} the runs are inconclusive.`, example];
     // The table has the figures of a threshold.
     if (requirement !== null && hasTypicalRuns(all)) return `${lead} "${name}" is not met.`;
-    return `${lead} the same check fails. ${example}`;
+    return [`${lead} the same check fails.`, example];
   });
 }
