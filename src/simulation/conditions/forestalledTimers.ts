@@ -4,10 +4,13 @@ import type { Gap } from '../../domain/metrics/writeOutage.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 
+const marksMasterDown = ({ event, message }: RunEvent): boolean =>
+  event === '+sdown' && parseInstance(message).type === 'master';
+
 /** The events that show that a timer has run out. */
 const EXPIRIES: Readonly<Record<string, (event: RunEvent) => boolean>> = {
-  'down-after-milliseconds': ({ event, message }) =>
-    event === '+sdown' && parseInstance(message).type === 'master',
+  'down-after-milliseconds': marksMasterDown,
+  'master-reboot-down-after-period': marksMasterDown,
   'failover-timeout': ({ event }) =>
     /^(?:\+try-failover|-failover-abort-|\+failover-end-for-timeout|\+fix-slave-config)/.test(event),
   'repl-timeout': ({ event }) => event === 'replica-link-lost',

@@ -94,7 +94,7 @@ const REPORT_MS = 2500;
 
 /** Precondition: a part lasts long enough for the events to refute it. */
 function spansAgree({ run }) {
-  const { failovers, actions, events } = run.document;
+  const { failovers, actions, events, fullResyncs } = run.document;
   const spans = (run.breakdown()?.parts ?? [])
     .filter(({ condition }) => [...LACKS_VOTES, ...LACKS_REPLICA].includes(condition))
     .flatMap(({ condition, spans }) => spans.map(([from, to]) => ({ condition, from, to })))
@@ -105,11 +105,8 @@ function spansAgree({ run }) {
       ({ promotedAt }) => promotedAt !== null && promotedAt < to - REPORT_MS,
     );
     const isUndisturbed = (sinceMs) =>
-      !actions.some(({ t }) => t > sinceMs && t < to - REPORT_MS) &&
-      !events.some(
-        ({ t, event }) =>
-          ['role-changed', 'replica-dropped'].includes(event) && t > sinceMs && t < to - REPORT_MS,
-      );
+      ![...actions, ...fullResyncs].some(({ t }) => t > sinceMs && t < to - REPORT_MS) &&
+      !events.some(({ t, event }) => event === 'role-changed' && t > sinceMs && t < to - REPORT_MS);
     if (failover === undefined) return [];
     if (LACKS_VOTES.includes(condition)) {
       const hasNewFault = actions.some(({ t }) => t > failover.tryAt && t < from + REPORT_MS);
@@ -139,10 +136,10 @@ function claimsAgree({ run, advice }) {
     ...[...cause.matchAll(/ down \(([\w -]+) at [\d.]+ s\)/g)].map(([text, fault]) =>
       unless(STOPPING_FAULTS.test(fault), `this stops no process:${text}`),
     ),
-    ...[...cause.matchAll(/(\S+) (?:need\w+ a full resync, because it )?restarted/g)]
+    ...[...cause.matchAll(/(\S+) (?:need\w+ \w+ full resync, because it )?restarted/g)]
       .filter(([, node]) => events.some((each) => each.node === node))
       .map(([text, node]) => unless(countOf('ready', node) > 1, `it has started only once: ${text}`)),
-    ...[...cause.matchAll(/(\S+) needs a full resync[^.]*\. The master delays/g)].map(([text, node]) => {
+    ...[...cause.matchAll(/(\S+) needs \w+ full resync[^.]*\. The master delays/g)].map(([text, node]) => {
       const tries = run.document.fullResyncs.filter(({ replica }) => replica === node).length;
       return unless(tries <= countOf('full-resync-done', node) + 1, `its resyncs fail: ${text}`);
     }),

@@ -43,6 +43,7 @@ export const failuresOfQuestion = ({ knownFailures = [] }: Study): StudyFailure[
 export function fileWarningTexts({ knownFailures = [] }: Study): string[] {
   const [first, ...others] = knownFailures.filter(({ isOfFiles }) => isOfFiles);
   if (first === undefined) return [];
+  if (first.cause !== undefined) return [`The files fail sentinelsim test. ${first.cause}`];
   const [[brief] = []] = divisionsOf(first.sentences ?? [first.text]);
   const count = others.length === 0 ? '' : ` and ${pluralize(others.length, 'more problem')}`;
   if (![first, ...others].every(isInFiles)) return [`${brief} sentinelsim test explains this${count}.`];
