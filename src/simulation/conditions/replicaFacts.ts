@@ -142,8 +142,11 @@ export function hasSilentLink(cluster: Cluster, name: string): boolean {
   return processOf(cluster, name).ends.some((end) => end?.open && end.retransmission !== null);
 }
 
-/** True for a known replica of another server, once no leader repoints replicas (S-ROLE-6). */
-export function hasMissedFailover(
+/**
+ * True for a known replica of another server, once no leader repoints replicas (S-ROLE-6). A Sentinel acts on a reply
+ * to INFO, so a failover-timeout within that period delays nothing.
+ */
+export function awaitsFailoverTimeout(
   cluster: Cluster,
   name: string,
   sentinels: readonly SentinelFacts[],
@@ -152,7 +155,10 @@ export function hasMissedFailover(
   if (sentinels.some(({ attempt }) => attempt === 'reconfiguration')) return false;
   return sentinels.some((each) =>
     each.replicas.some(
-      ({ address, obstacle }) => obstacle !== 'down' && nodeOfInstance(cluster, each.name, address) === name,
+      ({ address, obstacle, infoPeriodMs }) =>
+        obstacle !== 'down' &&
+        each.record.failoverTimeoutMs > infoPeriodMs &&
+        nodeOfInstance(cluster, each.name, address) === name,
     ),
   );
 }
@@ -202,7 +208,7 @@ export function unsyncedServersOf(instant: RunInstant): UnsyncedServer[] {
         const citedMs: number[] = [];
         const isDue =
           each.stage === 'not-repointed' &&
-          hasMissedFailover(cluster, each.name, sentinelFactsOf(cluster, group.name));
+          awaitsFailoverTimeout(cluster, each.name, sentinelFactsOf(cluster, group.name));
         return {
           ...each,
           master,

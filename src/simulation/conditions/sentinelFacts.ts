@@ -2,6 +2,7 @@
 
 import { NONE, O_DOWN, RECONF_SLAVES, S_DOWN, WAIT_START } from '../../../models/sentinel/flags.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
+import { infoPeriodMs } from '../../../models/sentinel/pacing.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { type Ineligibility, ineligibility } from '../../../models/sentinel/selection.ts';
 import { nextAttemptUs } from '../../../models/sentinel/starting.ts';
@@ -42,6 +43,7 @@ export interface SentinelFacts {
   readonly replicas: readonly {
     readonly address: Address;
     readonly obstacle: Ineligibility['test'] | undefined;
+    readonly infoPeriodMs: number;
   }[];
 }
 
@@ -106,7 +108,11 @@ export function sentinelFactsOf(cluster: Cluster, masterName: string): SentinelF
       mustWait: wallUs < nextAttemptUs(record),
       replicas: record.replicaIds
         .map((id) => state.instances[id]!)
-        .map((replica) => ({ address: replica.address, obstacle: obstacleOf(state, replica, wallUs) })),
+        .map((replica) => ({
+          address: replica.address,
+          obstacle: obstacleOf(state, replica, wallUs),
+          infoPeriodMs: infoPeriodMs(state, replica),
+        })),
     };
   });
 }

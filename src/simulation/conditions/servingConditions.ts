@@ -10,7 +10,7 @@ import { forwardedServersOf } from './clientFacts.ts';
 import { serverSettingOf } from './governingSetting.ts';
 import { packetLossBetween, reaches } from './reachability.ts';
 import type { ReplicaFacts } from './replicaFacts.ts';
-import { hasMissedFailover, hasSilentLink, repeatsResync } from './replicaFacts.ts';
+import { awaitsFailoverTimeout, hasSilentLink, repeatsResync } from './replicaFacts.ts';
 import {
   awaitedSentinelOf,
   cutOffReason,
@@ -122,7 +122,7 @@ export const SERVING_CONDITIONS: readonly WriteCondition[] = [
         name: 'failover-timeout',
         text: 'they do so only after',
         applies: ({ cluster, shortage, sentinels }) =>
-          hasMissedFailover(cluster, shortage!.awaited!.name, sentinels),
+          awaitsFailoverTimeout(cluster, shortage!.awaited!.name, sentinels),
       },
     ],
     settings: ['min-replicas-to-write', 'replicas', 'parallel-syncs'],

@@ -124,9 +124,10 @@ export function mustReplaceMaster(facts: WriteFacts): boolean {
   if (sentinels.length > 0 && !sentinels.some((each) => hasAddressOfMaster(facts, each))) return true;
   const missing = sentinels.filter(({ name }) => !reaches(cluster, name, master));
   // With a minority of the Sentinels, it is the client that is cut off.
-  const isMissed = missing.length >= quorum || 2 * missing.length >= Math.max(1, sentinels.length);
+  const canReplace = missing.length >= quorum && missing.some((each) => canLead(each, each.reached));
+  const isMissed = canReplace || 2 * missing.length >= Math.max(1, sentinels.length);
   if (!reaches(cluster, client.process, master) && isMissed) return true;
-  return missing.length >= quorum && facts.shortage !== undefined;
+  return isMissed && missing.length >= quorum && facts.shortage !== undefined;
 }
 
 export function isMarkedDown({ sentinels, master, quorum }: WriteFacts): boolean {

@@ -391,7 +391,13 @@ function blamesWhatMatters(observed) {
   return charges.flatMap((charge) => {
     const { name, value, figure, partOf } = charge;
     const totalOf = (each) => sizeOf(figuresOf(each)[figure]);
-    const lessens = (harmOf) => (other) => harmOf(replayWithValue(args, name, other)) < 0.9 * harmOf(run);
+    const lessens = (harmOf) => (other) => {
+      // A timer can be a small share of a long wait, so half of its own change is enough.
+      const stepMs =
+        name in TIMERS && figure === 'downtimeMs' ? Math.abs(value - other) * TIMERS[name] : Infinity;
+      const margin = Number.isFinite(harmOf(run)) ? Math.min(harmOf(run) / 10, stepMs / 2) : 0;
+      return harmOf(replayWithValue(args, name, other)) < harmOf(run) - margin;
+    };
     const others = otherValuesOf(charge, run).filter((other) => String(other) !== String(value));
     const forPart = name in TIMERS ? [0.8, 0.95, 4].map((factor) => Math.floor(factor * value)) : others;
     return unless(
