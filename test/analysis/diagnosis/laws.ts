@@ -337,7 +337,7 @@ async function hasOneCause({ otherCauses }) {
 
 const upTo = (count) => Array.from({ length: count + 1 }, (_, index) => index);
 
-function otherValuesOf({ name, value }, { document, prepared }) {
+function otherValuesOf({ name, value, onsetMs }, { lostWrites, prepared }) {
   const { redis, sentinels } = prepared.scenario.deployment;
   if (name in TIMERS) {
     const least = name.startsWith('down-after') ? 1000 : 1;
@@ -348,7 +348,7 @@ function otherValuesOf({ name, value }, { document, prepared }) {
   if (name === 'appendfsync') return ['always'];
   if (name === 'quorum') return upTo(sentinels.length).slice(1);
   // To need a server that is down would only trade the loss for an outage.
-  const wasOneDown = document.clients.some(({ lost }) => lost?.reasons['stale-server']);
+  const wasOneDown = lostWrites().some(({ t, reason }) => t === onsetMs && reason === 'stale-server');
   if (name === 'min-replicas-to-write' || name === 'wait') return upTo(redis.length - (wasOneDown ? 2 : 1));
   throw new Error(`no other values of ${name}`);
 }
@@ -362,6 +362,7 @@ function chargesOf({ run, advice, figure, screen }) {
     .filter(({ setting }) => hasRows && setting !== undefined)
     .map(({ setting, condition, onsetMs }) => ({
       ...setting,
+      onsetMs,
       figure: isLoss ? figure : 'downtimeMs',
       partOf: (each) =>
         isLoss
