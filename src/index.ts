@@ -13,6 +13,7 @@ export {
   type Verb,
 } from './deprecated.ts';
 export type { Deployment, RedisNode, SentinelNode } from './domain/deployment/deployment.ts';
+export type { CrashTrial, NextCrash } from './domain/runResult/nextCrash.ts';
 export type {
   eventsWithStartUp,
   FinalView,

@@ -41,7 +41,7 @@ export interface CauseAndFix {
 
 export const asSentence = (clause: string): string => capitalizeWord(clause).replace(/(?<!\.\)?)$/, '.');
 
-function rowLines(label: string, { text, options = [] }: Instruction): string[] {
+export function rowLines(label: string, { text, options = [] }: Instruction): string[] {
   if (label === 'Replay') return withLabelColumn(label, [text], LABEL_WIDTH);
   const width = PAGE_WIDTH - LABEL_WIDTH;
   // The line breaks must not depend on where the package is installed.

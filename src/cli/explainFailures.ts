@@ -1,13 +1,13 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
-import type { BadEnd } from '../analysis/search/badEnds.ts';
 import { generateRun } from '../analysis/search/generateRuns.ts';
-import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
+import { isNextCrashFailure } from '../analysis/verdict/nextCrashFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
 import { type JudgedTest, type TestSetup, testDeployment } from '../analysis/verdict/testDeployment.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import type { OperationResult } from '../experiment/runner/operationRuns.ts';
 import { joinSentences } from '../util/text/format.ts';
@@ -25,16 +25,20 @@ interface FailureSources {
   /** The test that another command has seen fail. */
   readonly test?: { readonly base: PreparedRun; readonly setup: TestSetup };
   readonly splitVoteReplay?: string | null | undefined;
-  readonly search?: Pick<JudgedTest, 'plan' | 'summary'>;
+  readonly search?: Pick<JudgedTest, 'plan' | 'summary' | 'nextCrash'>;
 }
 
 /** The advice of `run` on the seed that ends badly, without its search for fixes. */
-async function adviceOnBadEnd({ seed, outcome }: BadEnd, plan: SearchPlan): Promise<Partial<KnownFailure>> {
+async function adviceOnRun(
+  prepared: PreparedRun,
+  seed: number,
+  outcome?: BadOutcome,
+): Promise<Partial<KnownFailure>> {
   const { replay } = await import('../analysis/diagnosis/replay.ts');
   const { causeOf, causeText, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
   const { defectFixesOf } = await import('../analysis/diagnosis/adviseOnRun.ts');
-  const cause = causeOf(replay(generateRun(plan, seed - plan.seed).prepared, seed), {
-    missed: [figureOfOutcome(outcome)],
+  const cause = causeOf(replay(prepared, seed), {
+    missed: [outcome ? figureOfOutcome(outcome) : 'spoiltFailover'],
   });
   const [text, fix] = [causeText(cause), defectFixesOf(cause)[0]];
   return { ...(text && { cause: asSentence(text) }), ...(fix && { fix: asSentence(fix) }) };
@@ -55,7 +59,12 @@ async function adviceOn(
   { operation, operationRun, libraries, splitVoteReplay, search, test }: FailureSources,
 ): Promise<Partial<KnownFailure>> {
   const badEnd = search?.summary.figures.badEnds?.find(({ outcome }) => outcome === failure.code);
-  if (search && badEnd) return adviceOnBadEnd(badEnd, search.plan);
+  if (search && badEnd) {
+    const { seed, outcome } = badEnd;
+    return adviceOnRun(generateRun(search.plan, seed - search.plan.seed).prepared, seed, outcome);
+  }
+  if (isNextCrashFailure(failure) && search?.plan.space.kind === 'around')
+    return adviceOnRun(search.plan.space.base, search.nextCrash()!.seed!);
   if (failure.code === 'split-vote' && splitVoteReplay) return { replay: splitVoteReplay };
   if (isOperationFailure(failure) && operation) {
     const { state, replay, remedies } = operation;

@@ -3,12 +3,14 @@
 import type { EventName } from '../../models/events.ts';
 import { explainRun } from '../analysis/explain/explain.ts';
 import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
+import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { actionDurationUs } from '../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
+import { asDerived, defaultDurationUs, extendedRunLength } from '../domain/scenario/timeSpans.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import {
   type ArbitraryRun,
@@ -19,7 +21,9 @@ import {
 import { withTestClients } from '../experiment/faults/testClients.ts';
 import { breakdownOf } from '../simulation/conditions/breakdown.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
-import { Simulation } from '../simulation/run/simulation.ts';
+import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
+import { copyOfRun, judgeNextCrash } from '../simulation/run/nextCrash.ts';
+import { Simulation, simulatorFor } from '../simulation/run/simulation.ts';
 import { lazy, memoize } from '../util/memoize.ts';
 import {
   aBoolean,
@@ -27,6 +31,7 @@ import {
   type Duration,
   durationUs,
   isRecord,
+  oneOf,
   warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
@@ -239,6 +244,24 @@ export class ClusterRun extends RunView {
         return breakdownOf(prepared, documentAfter(setUp, replay));
       }),
     });
+  }
+
+  /**
+   * Crashes the master in a copy of the run, once its timeline is over and the cluster has settled. This run stays as it is.
+   * It is always there, and optional only because the type was released without it.
+   * @param masterName Default: the worst of the masters that the run has touched.
+   */
+  nextCrash?(masterName?: string): NextCrash {
+    const { prepared, nowUs, seed } = this.#simulation;
+    const { scenario } = prepared;
+    const names = masterGroupsOf(scenario.deployment).map(({ name }) => name);
+    if (names.length === 0) throw new Error('run.nextCrash: the cluster has no Sentinel.');
+    if (masterName !== undefined) oneOf('master name', names)(masterName, 'run.nextCrash');
+    const ended = { ...scenario, durationUs: nowUs };
+    const length = asDerived(extendedRunLength(ended, defaultDurationUs));
+    const simulate = simulatorFor(seed);
+    const copy = copyOfRun({ ...prepared, scenario: { ...ended, ...length } }, simulate);
+    return judgeNextCrash(copy, simulate, masterName)!;
   }
 
   /** The run result up to now. */

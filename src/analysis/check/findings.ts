@@ -2,6 +2,7 @@
 
 import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { FILE_RULES } from '../../input/lint/allRules.ts';
@@ -41,7 +42,7 @@ const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
  */
 function validateExtension(context: LintContext): void {
   const problems: Problems = [];
-  const ids = [...LINT_RULES.map(({ id }) => id), SURVIVES_RESTARTS, SURVIVES_ROLLOUT];
+  const ids = [...LINT_RULES.map(({ id }) => id), SURVIVES_RESTARTS, SURVIVES_ROLLOUT, SURVIVES_NEXT_CRASH];
   for (const { id, at } of context.draft.allowed ?? []) {
     if (ids.includes(id) || id.startsWith(notCheckedId(''))) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };

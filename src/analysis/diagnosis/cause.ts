@@ -68,10 +68,14 @@ function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause
   const loss = others.find(
     ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm!.figure),
   );
-  const next = loss ?? others.find(isNew);
+  const spoilt = others.find(({ figure }) => figure === 'spoiltFailover');
+  const outage = others.find(
+    ({ figure, needsFix }) => harm!.figure === 'spoiltFailover' && figure === 'downtimeMs' && needsFix,
+  );
+  const next = spoilt ?? loss ?? outage ?? others.find(isNew);
   const reason = next && harmReasonOf(next.figure, run);
   if (reason === undefined) return undefined;
-  return { text: reason.text, isMinor: loss === undefined && !next!.needsFix };
+  return { text: reason.text, isMinor: next !== loss && !next!.needsFix };
 }
 
 /** What the run itself shows: everything but the defect. */

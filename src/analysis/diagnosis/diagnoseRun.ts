@@ -1,10 +1,12 @@
 /** What `run` and `explain` both find out about one run. */
 
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
+import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
 import { lazy } from '../../util/memoize.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
@@ -31,6 +33,8 @@ export interface RunDiagnosis {
   readonly problemWithoutFaults: string | null;
   /** Set if the stated duration ends the run during a write outage that would end later. */
   readonly outlook: string | null;
+  /** Undefined without a Sentinel. */
+  readonly nextCrash: NextCrash | undefined;
   /** These take replays, so each is computed on its first call. */
   original(): Replay;
   explanation(): Explanation;
@@ -78,6 +82,7 @@ export function diagnoseRun(
     likelyCause,
     problemWithoutFaults: mayBeBroken(prepared, result) ? problemWithoutFaults(prepared.scenario) : null,
     outlook: outlookAfterDuration(prepared, document),
+    nextCrash: nextCrashOfRun(prepared, document.seed),
     original,
     explanation: () => explanationOfRun(original()),
     otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),

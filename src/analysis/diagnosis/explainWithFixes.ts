@@ -1,13 +1,12 @@
 /** Explains a run with its files at hand: with the defect that fits it, and the fixes that a replay has confirmed. */
 
-import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { asLowerBound, formatDowntime, formatList, joinSentences } from '../../util/text/format.ts';
+import { asLowerBound, formatDowntime, joinSentences } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/figures.ts';
 import { triedFixText } from '../explain/fixText.ts';
@@ -55,13 +54,13 @@ function ownerOf(
 
 /** The figures of `run` that apply only to some runs. */
 function totalsTexts({ prepared, document }: Replay): string[] {
-  const { totalDowntimeMs, outages, finalMasters } = totalsOf(document);
+  const { totalDowntimeMs, outages } = totalsOf(document);
   const stale = hasTimeline(prepared) && staleReadsText(staleReadsOf(prepared, document), document);
   return [
     ...(outages! > 1
       ? [`${asLowerBound(formatDowntime(totalDowntimeMs!), writeDowntimeOf(document)?.isOpen)} in total`]
       : []),
-    ...(promotionsOf(document).length > 1 ? [`final master ${formatList(finalMasters) || 'none'}`] : []),
+
     ...(stale ? [`stale reads: ${stale}`] : []),
   ];
 }

@@ -8,9 +8,12 @@ import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
 import { sentinelSettingOf } from '../../simulation/conditions/governingSetting.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
+import { obstacleOfNextCrash } from '../../simulation/conditions/nextCrashObstacle.ts';
+import { copyOfRun } from '../../simulation/run/nextCrash.ts';
+import { Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
+import { memoize } from '../../util/memoize.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
-import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, NEXT_CRASH_FIGURES, sizeOf } from '../explain/figures.ts';
 import { separateFailoverPartOf } from './failoverPart.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossPartsOf } from './lossParts.ts';
@@ -116,10 +119,26 @@ function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
   return { text: `${resync.replica} needed a full resync, because ${why}`, eventsAtMs: [] };
 }
 
+export const nextCrashPartOf = memoize(
+  ({ prepared, document, nextCrash }: Replay): DowntimePart | undefined =>
+    obstacleOfNextCrash(copyOfRun(prepared, simulatorFor(document.seed)), nextCrash()!),
+);
+
+function nextCrashReason(run: Replay): Reason | undefined {
+  const part = nextCrashPartOf(run);
+  if (part === undefined) return undefined;
+  return {
+    text: part.reason,
+    setting: part.setting?.name,
+    eventsAtMs: (part.eventsAtMs ?? []).filter((atMs) => atMs <= run.document.durationMs),
+  };
+}
+
 /** Undefined if the run does not show one. */
 export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
   if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
   if (figure === 'downtimeMs') return downtimeReason(run);
+  if (NEXT_CRASH_FIGURES.includes(figure)) return nextCrashReason(run);
   if (figure === 'failoverMs') return reasonOfPart(separateFailoverPartOf(run)!);
   if (figure === 'unsyncedReplicas') return unsyncedReason(run);
   if (figure === 'falseFailovers') return minorityFailoverReason(run) ?? falseFailoverReason(run);

@@ -6,6 +6,7 @@ import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
+import { MINOR_LOSS_WRITES } from '../../domain/runResult/nextCrashText.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
@@ -23,9 +24,6 @@ export interface Harm {
   /** False for what an ordinary failover costs, and for what the fault itself is. */
   readonly needsFix: boolean;
 }
-
-/** A crash can lose the writes in flight, whatever the settings are. */
-export const MINOR_LOSS_WRITES = 3;
 
 /** An ordinary failover spends at most this long on other conditions than its own steps. */
 const MAX_EXTRA_DOWNTIME_MS = 3000;
@@ -97,6 +95,7 @@ function hasAvoidableResync({ document }: Replay): boolean {
 
 /** A missing or slow failover is told as downtime, unless most of that has another reason. */
 export function harmOfMissed(name: FigureName, run: Replay): FigureName {
+  if (name === 'failedNextCrash' && run.nextCrash()?.isSpoilt) return 'spoiltFailover';
   return name === 'failoverMs' && separateFailoverPartOf(run) === undefined ? 'downtimeMs' : name;
 }
 
@@ -116,6 +115,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     [loss, outcome === 'data-lost' || has('lostKeys')],
     ['downtimeMs', outcome === 'writes-stop'],
     ...missedHarms.map((name) => [name, has(name)] as const),
+    ['spoiltFailover', has('spoiltFailover')],
     ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],

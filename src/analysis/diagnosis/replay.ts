@@ -8,25 +8,19 @@ import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
-import { packetLossBetween } from '../../simulation/conditions/reachability.ts';
 import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
 import { findClientLostWrites } from '../../simulation/run/clientLostWrites.ts';
-import type { Cluster } from '../../simulation/run/cluster.ts';
 import {
   clusterStateOf,
   hasExtraMaster,
+  hasPartition,
   healthProblemsOf,
   isServing,
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
-import {
-  currentMaster,
-  masterForClient,
-  runningRedis,
-  runningSentinels,
-} from '../../simulation/run/nodeRoles.ts';
+import { currentMaster, masterForClient } from '../../simulation/run/nodeRoles.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
+import { nextCrashOfRun, Simulation } from '../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../simulation/run/timeline.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
@@ -62,13 +56,7 @@ function canEndEarly({ test, cluster: { scenario } }: Simulation): boolean {
   );
 }
 
-/** The nodes notice a partition only after their timeouts, so until then they seem healthy. */
-function hasPartition(cluster: Cluster): boolean {
-  const nodes = [...runningRedis(cluster), ...runningSentinels(cluster)];
-  return nodes.some((one) => nodes.some((other) => packetLossBetween(cluster, one.name, other.name) === 1));
-}
-
-/** True if writes succeed, and all running nodes have their roles. */
+/** True if writes succeed, and all running nodes have their roles. They notice a partition only after their timeouts. */
 function isSettled({ cluster, timeline }: Simulation): boolean {
   return (
     !timeline.isOperating &&
@@ -165,6 +153,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
     strandedWrites: stranded.length,
     evictedKeys: lazy(() => addedEvictionsOf(simulation.prepared, document)),
+    nextCrash: () => nextCrashOfRun(prepared, document.seed),
     events: cluster.world.handled,
     breakdown: (client) =>
       client === undefined || client === breakdown()?.client

@@ -1,5 +1,6 @@
 /** Replays a run with the edit of the files that `check` gives for a defect. */
 
+import { crashResultText } from '../../domain/runResult/nextCrashText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
 import {
@@ -13,8 +14,8 @@ import {
 } from '../explain/figures.ts';
 import { deploymentSource, Revision } from '../repair/revision.ts';
 import { filesOf } from '../verdict/filesOf.ts';
-import { endsWorse } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
+import { endDifferenceOf } from './fixes/runEnd.ts';
 import { type Replay, replay } from './replay.ts';
 
 /** Null if the run has no files. */
@@ -60,8 +61,14 @@ export function withReplayedFix<Problem extends PermanentProblem>(
     before.downtimeMs?.isOpen ||
     [...LOSS_FIGURES, 'failedSteps' as const].some((name) => sizeOf(before[name]) > 0);
   const helps = FIGURE_NAMES.some((name) => name !== 'fullResyncs' && clearlyImproves(name, before, after));
-  if (helps && !endsWorse(original, fixed))
-    return { ...withNote(`Replayed: ${effectsText(effectsOf(before, after))}`), isFixConfirmed: true };
+  const end = helps ? endDifferenceOf(original, fixed) : 'worse';
+  if (end !== 'worse') {
+    const limit = end === 'weaker' ? `. But ${crashResultText(fixed.nextCrash()!)}` : '';
+    return {
+      ...withNote(`Replayed: ${effectsText(effectsOf(before, after))}${limit}`),
+      isFixConfirmed: true,
+    };
+  }
   // The defect may have shown in another run, such as a restart of a pod.
   return withNote(hasFailed ? 'In a replay, this alone is not enough' : 'This run does not show its effect');
 }

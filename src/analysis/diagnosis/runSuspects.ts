@@ -9,6 +9,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { withDeployedLogin } from '../../simulation/run/trialClients.ts';
 import { lineText, type Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, joinSentences } from '../../util/text/format.ts';
@@ -56,6 +57,8 @@ function settingCommandOf({ verb }: TimelineEntry): string {
   return `${command} ${formatList(names.slice(0, end))}`;
 }
 
+const LOGIN_COMMAND = 'the command that changes a password or a user';
+
 /** An action that could have been avoided, unlike a crash, with the advice against it. */
 function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] | undefined {
   const { verb } = entry;
@@ -69,7 +72,7 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] |
   const command = settingCommandOf(entry);
   if (command === 'logins')
     return [
-      'the command that changes a password or a user',
+      LOGIN_COMMAND,
       'Undo it, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
     ];
   return command === '' ? undefined : [command, 'Undo that command'];
@@ -100,10 +103,14 @@ function* actionSuspectsOf({ prepared }: Replay): Generator<Suspect> {
   const { scenario } = prepared;
   for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
+    const clients = scenario.clients.map((client) => withDeployedLogin(client, scenario));
     yield {
       fix: mistakeOf(entries[0]!)![1],
       condition: `without ${name}`,
-      prepared: { ...prepared, scenario: { ...scenario, timeline } },
+      prepared: {
+        ...prepared,
+        scenario: { ...scenario, timeline, ...(name === LOGIN_COMMAND && { clients }) },
+      },
     };
   }
 }

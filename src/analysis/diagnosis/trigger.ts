@@ -87,8 +87,15 @@ function commandName([name = '', second = '', third = '']: readonly string[]): s
 function actionText(action: RunAction, { document, prepared }: Replay): string {
   const { args } = action;
   const [left, right] = args.flatMap((arg) => (Array.isArray(arg) ? formatList(arg) : []));
-  if (action.do === 'command')
-    return `${args[0]} receives ${escapeLine(commandName(args.slice(1).map(String)))}`;
+  if (action.do === 'command') {
+    const words = args.slice(1).map(String);
+    const receivers = document.actions
+      .filter(
+        (each) => each.t === action.t && each.do === 'command' && each.args.slice(1).join() === words.join(),
+      )
+      .map((each) => String(each.args[0]));
+    return `${formatList(receivers)} ${receivers.length === 1 ? 'receives' : 'receive'} ${escapeLine(commandName(words))}`;
+  }
   if (action.do === 'cut-one-way') return `packets from ${left} to ${right} are dropped`;
   if (action.do === 'cut') return `a partition separates ${left} from ${right}`;
   const isNode = (name: string): boolean =>
@@ -124,14 +131,25 @@ function entryOf(action: RunAction, timeline: readonly TimelineEntry[]): Timelin
   return own.at(-1) ?? timeline.findLast(({ atUs, verb }) => toMs(atUs) <= action.t && isOperation(verb.do));
 }
 
+/** One command to several roles can take several entries. */
+function entriesAlike(entry: TimelineEntry, timeline: readonly TimelineEntry[]): TimelineEntry[] {
+  if (entry.verb.do !== 'command') return [entry];
+  const words = entry.verb.words.join();
+  return timeline.filter(
+    ({ atUs, verb }) => atUs === entry.atUs && verb.do === 'command' && verb.words.join() === words,
+  );
+}
+
 /** Undefined if the harm needs no action, or a few replays do not find it. */
 export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined {
   const { latestMs, earliestMs = Infinity, occursIn } = onsetOf(figure, run);
   const { actions, seed } = run.document;
   const { timeline } = run.withActualDuration.scenario;
-  const candidates = actions.filter(
-    (each) => each.t <= latestMs && !isRepair(each) && each.remainingMs !== 0,
-  );
+  const earlier = actions.filter((each) => each.t <= latestMs && !isRepair(each) && each.remainingMs !== 0);
+  const commands = earlier.filter((each) => each.do === 'command');
+  // A fault may only bring out what a command has spoilt, as when it ends the connections that hid a new password.
+  const candidates =
+    figure === 'spoiltFailover' ? [...earlier.filter((each) => each.do !== 'command'), ...commands] : earlier;
   const immediate = candidates.filter(({ t }) => t >= earliestMs);
   if (immediate.length === 1 && candidates.length === 1) return triggerFrom(immediate[0]!, run);
   const occursWithout = (entries: readonly TimelineEntry[]): boolean => {
@@ -145,7 +163,7 @@ export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined 
     if (removed.has(entry)) continue;
     if (removed.size === MAX_REPLAYS) return undefined;
     removed.add(entry);
-    if (occursWithout([...removed])) continue;
+    if (occursWithout([...removed].flatMap((each) => entriesAlike(each, timeline)))) continue;
     if (isOperation(entry.verb.do) && action.t < earliestMs) return triggerOfOperation(entry);
     const trigger = triggerFrom(action, run);
     const fault = candidates.findLast(

@@ -10,7 +10,9 @@ import {
   lostWritesOf,
   promotionsOf,
 } from '../../domain/metrics/runMetrics.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { longestGap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
@@ -29,11 +31,23 @@ const FIGURES = {
   failoverMs: { label: 'failover time', unit: 'ms', format: formatDowntime },
   falseFailovers: { label: 'false failovers', unit: 'count', format: formatNumber },
   unsyncedReplicas: { label: 'replicas that stay out of sync', unit: 'count', format: formatNumber },
+  totalDowntimeMs: { label: 'downtime in total', unit: 'ms', format: formatDowntime },
+  spoiltFailover: {
+    label: 'next failover',
+    unit: 'count',
+    format: (count) => (count > 0 ? 'spoilt' : 'intact'),
+  },
+  failedNextCrash: {
+    label: 'next crash',
+    unit: 'count',
+    format: (count) => (count > 0 ? 'not survived' : 'survived'),
+  },
 } as const satisfies Record<string, { label: string; unit: FigureUnit; format(value: number): string }>;
 
 export type FigureName = keyof typeof FIGURES;
-/** The last three count only for a change that is meant for them. */
-export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -3) as FigureName[];
+/** The last six count only for a change that is meant for them. */
+export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -6) as FigureName[];
+export const NEXT_CRASH_FIGURES: readonly FigureName[] = ['spoiltFailover', 'failedNextCrash'];
 export const LOSS_FIGURES: readonly FigureName[] = [
   'lostKeys',
   'lostWrites',
@@ -68,6 +82,8 @@ export interface MeasuredRun {
   readonly strandedWrites: number;
   /** The earlier keys that the master would not have evicted without the timeline. */
   evictedKeys(): number;
+  /** Takes further runs. Undefined without a Sentinel. */
+  nextCrash(): NextCrash | undefined;
 }
 
 const figureOf = (value: number | null | undefined, isOpen = false): Figure | null =>
@@ -75,7 +91,7 @@ const figureOf = (value: number | null | undefined, isOpen = false): Figure | nu
 
 /** With a client's name, the downtimes are those of that client. */
 export function figuresOf(
-  { document, tests, datasetKeys, strandedWrites, evictedKeys }: MeasuredRun,
+  { document, tests, datasetKeys, strandedWrites, evictedKeys, nextCrash }: MeasuredRun,
   client: string | null = null,
 ): Figures {
   const downtime = writeDowntimeOf(document, client);
@@ -85,6 +101,7 @@ export function figuresOf(
   const [from, to] = longestGap(readGaps) ?? [0, 0];
   const [failover] = promotionsOf(document);
   const lostKeys = lostKeysOf(document, datasetKeys);
+  const totals = totalsOf(document, client);
   return {
     lostKeys: figureOf(lostKeys === null ? null : lostKeys + evictedKeys()),
     lostWrites: figureOf(lostWritesOf(document.clients)),
@@ -106,6 +123,15 @@ export function figuresOf(
       document.final.filter((view) => 'link' in view && view.link === 'down').length +
         failedServersOf(document).length,
     ),
+    totalDowntimeMs: figureOf(totals.totalDowntimeMs, downtime?.isOpen),
+    get spoiltFailover() {
+      const next = nextCrash();
+      return figureOf(next?.trial ? Number(next.isSpoilt) : null);
+    },
+    get failedNextCrash() {
+      const next = nextCrash();
+      return figureOf(next?.trial ? Number(!next.survives) : null);
+    },
   };
 }
 
@@ -122,6 +148,8 @@ export function differenceIn(name: FigureName, before: Figures, after: Figures):
 const MAX_REMAINING_SHARE = 0.8;
 
 export function clearlyImproves(name: FigureName, before: Figures, after: Figures): boolean {
+  // To split an outage is no gain.
+  if (name === 'downtimeMs' && differenceIn('totalDowntimeMs', before, after) !== 'better') return false;
   const [old, now] = [before[name], after[name]];
   return (
     now !== null &&
@@ -132,13 +160,21 @@ export function clearlyImproves(name: FigureName, before: Figures, after: Figure
   );
 }
 
+/** True if further outages make the total change clearly otherwise than the longest one does. */
+function hasOtherTotal(before: Figures, after: Figures): boolean {
+  if (before.downtimeMs?.isOpen || after.downtimeMs?.isOpen) return false;
+  const restMsOf = (figures: Figures): number => sizeOf(figures.totalDowntimeMs) - sizeOf(figures.downtimeMs);
+  return compareFigure(restMsOf(before), restMsOf(after), 'ms') === 'worse';
+}
+
 /** Lost writes and write downtime, and each other figure that has changed. */
 export function effectsOf(before: Figures, after: Figures, names = FIGURE_NAMES): Effect[] {
-  return names
+  const total: FigureName[] = hasOtherTotal(before, after) ? ['totalDowntimeMs'] : [];
+  return [...names, ...total]
     .filter((name) =>
       name === 'lostWrites' || name === 'downtimeMs'
         ? sizeOf(before[name]) + sizeOf(after[name]) > 0 || (before[name] === null) !== (after[name] === null)
-        : after[name] !== null && differenceIn(name, before, after) !== 'undecided',
+        : after[name] !== null && (total.includes(name) || differenceIn(name, before, after) !== 'undecided'),
     )
     .map((figure) => ({ figure, before: before[figure], after: after[figure] }));
 }

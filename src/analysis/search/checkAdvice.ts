@@ -5,6 +5,7 @@ import { howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
 import { findCrowdedHost } from '../../domain/deployment/platforms/pods.ts';
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
@@ -68,6 +69,7 @@ const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'takes-over': 'downtimeMs',
   'writes-go-on': 'downtimeMs',
   'comes-back': 'unsyncedReplicas',
+  [SURVIVES_NEXT_CRASH]: 'failedNextCrash',
   ...FIGURE_BY_THRESHOLD,
 };
 

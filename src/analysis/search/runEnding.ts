@@ -52,6 +52,17 @@ export function endingOf(run: EndedRun): RunEnding {
   };
 }
 
+/** Equal for runs that end with the same roles and links, and with the same knowledge in their Sentinels. */
+export function endStateOf(run: Pick<RunDocument, 'final' | 'failovers'>): string {
+  const views = run.final.map((view) => {
+    if ('down' in view) return 'down';
+    return 'link' in view
+      ? [view.master, view.link]
+      : [view.master, view.flags, view.replicas, view.sentinels];
+  });
+  return JSON.stringify([views, promotionsOf(run).length]);
+}
+
 /** The timers of Sentinel and Redis alone move a figure by a few seconds. */
 const differsClearly = (aMs: number, bMs: number, marginMs: number): boolean =>
   Math.abs(aMs - bMs) > Math.max(marginMs, Math.min(aMs, bMs) / 2);

@@ -32,7 +32,7 @@ import {
 import { masterFaultOf } from './masterFaults.ts';
 import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
 import { type RepeatedCase, repeatCase } from './repeatCase.ts';
-import { endingOf } from './runEnding.ts';
+import { endingOf, endStateOf } from './runEnding.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
 import type { RunOutcome } from './tally.ts';
@@ -142,6 +142,7 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
               missedSelection: missedSelectionOf(document, run.prepared.scenario),
             })),
       ...figures,
+      ...(isOwnTimeline && !hasRandomFaults(plan) && { endState: endStateOf(document) }),
       ...(isOwnTimeline &&
         'stopsEarly' in plan.space && { ending: endingOf({ document, prepared: run.prepared }) }),
       isVariation: plan.space.kind === 'single' && variationOf(plan.space, index) > 0,

@@ -36,6 +36,8 @@ export interface RunOutcome {
   readonly isVariation?: boolean;
   /** Set for a run of a timeline in a study. */
   readonly ending?: RunEnding;
+  /** Set for a run of the user's timeline alone. */
+  readonly endState?: string;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */

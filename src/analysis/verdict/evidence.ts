@@ -20,6 +20,7 @@ import { shortageFailures } from './exhaustedResources.ts';
 import { type Facts, factsOf, type KnownFacts } from './facts.ts';
 import { ineffectiveActionFailures } from './ineffectiveActionFailures.ts';
 import { lintFailures } from './lintFailures.ts';
+import { nextCrashFailures } from './nextCrashFailures.ts';
 import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
@@ -104,6 +105,16 @@ export const EVIDENCE = {
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab'], [NO_THRESHOLDS[0], 'survive', 'simulate']],
+  },
+  nextCrash: {
+    when: 'Your actions leave a cluster that does much worse in [the next crash](#the-next-crash).',
+    find: ({ nextCrash, deployment }) => nextCrashFailures(nextCrash(), deployment),
+    rank: () => 'leading',
+    skippedBy: [
+      [OWN_CODE[0], 'assertions'],
+      [NO_RECOVERY, 'check', 'alerts'],
+      [OTHER_ROW, 'survive', 'lab'],
+    ],
   },
   unmeasuredLoss: {
     when: "A limit on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",

@@ -3,6 +3,7 @@
 import { intendedActionsOf } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
@@ -12,6 +13,7 @@ import { type OperationResults, runOperations } from '../../experiment/runner/op
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
+import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
 import { lazy } from '../../util/memoize.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
@@ -19,6 +21,7 @@ import type { BadEnd } from '../search/badEnds.ts';
 import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { filesOf } from './filesOf.ts';
+import type { NextCrashOfSeed } from './nextCrashFailures.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
 import { independentFailuresOfRun } from './unknownValues.ts';
 
@@ -51,6 +54,7 @@ export interface KnownFacts {
   readonly forecasts?: Forecasts | null;
   readonly operations?: OperationResults | null;
   readonly splitVote?: SplitVote | null;
+  readonly nextCrash?: NextCrashOfSeed | null;
 }
 
 const knownOr = <Fact>(known: Fact | undefined, measure: () => Fact): (() => Fact) =>
@@ -87,6 +91,10 @@ export function factsOf(known: KnownFacts) {
     lintContext: lazy(() => filesOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
     operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),
+    nextCrash: knownOr(known.nextCrash, () => {
+      if (run === undefined && !hasTimeline(prepared)) return null;
+      return nextCrashOfRun(prepared, seed) ?? null;
+    }),
     splitVote: knownOr(known.splitVote, () =>
       requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),
     ),

@@ -1,12 +1,14 @@
 /** The test of a deployment: its plan, search, evidence and verdict. It seeks no cause or fix, and prints nothing. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import { untestedLibrariesOf, withClientLibraries } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { failoversIn } from '../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { lazy } from '../../util/memoize.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
@@ -17,6 +19,7 @@ import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureClauses } from './faultSummary.ts';
+import { type NextCrashOfSeed, nextCrashOfRuns } from './nextCrashFailures.ts';
 import { withOtherValues } from './unknownValues.ts';
 
 /** The test that a command would run. */
@@ -28,6 +31,8 @@ export interface TestSetup {
 }
 
 export interface DeploymentTest extends RecordedSearch {
+  /** The worst after the runs of the user's timeline. Takes further runs. Undefined without a timeline. */
+  nextCrash(): NextCrashOfSeed | undefined;
   /** Takes further runs, which a search spares the candidates that it discards. `files` are edits in memory. */
   judge(files?: ReadonlyMap<string, string>): Promise<JudgedTest>;
 }
@@ -51,6 +56,19 @@ function operationsOf(prepared: PreparedRun, { plan, summary }: RecordedSearch):
   if (summary.interrupted || startFailuresOf(prepared.scenario.deployment).length > 0) return null;
   if (!requiresRestarts && !(space.kind === 'single' && passesBuiltInChecks({ summary }))) return null;
   return runOperations(prepared, seed, { failovers: space.kind === 'single' ? failoversIn(space) : [] });
+}
+
+/** Random faults are not the user's actions, so the timeline is then tried alone. */
+function nextCrashOfTest({
+  plan: { space, seed },
+  outcomes,
+  summary,
+}: RecordedSearch): NextCrashOfSeed | undefined {
+  if (space.kind !== 'around' || !hasTimeline(space.base) || summary.interrupted) return undefined;
+  const runs = outcomes.flatMap(({ index, endState }) =>
+    endState === undefined ? [] : { seed: seed + index, endState },
+  );
+  return nextCrashOfRuns(space.base, runs.length > 0 ? runs : [{ seed, endState: '' }]);
 }
 
 /** A test with the generic client says little about an application whose library keeps waiting for the old master. */
@@ -123,6 +141,7 @@ async function judgeTest(
     prepared,
     splitVote,
     operations,
+    nextCrash: (await interruptibly(test.nextCrash)) ?? null,
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     independentFailures: await independentFailuresOfTest(test, setup),
     unboundedFigures: summary.figures.unbounded,
@@ -161,6 +180,7 @@ export async function testDeployment(
   };
   const summary = await search(plan, options, setup.stop);
   const judge: DeploymentTest['judge'] = (files) => judgeTest(prepared, test, setup, files);
-  const test = { plan, summary, outcomes, judge };
+  const nextCrash = lazy(() => nextCrashOfTest({ plan, summary, outcomes }));
+  const test = { plan, summary, outcomes, nextCrash, judge };
   return test;
 }

@@ -17,6 +17,7 @@ import {
   partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
 import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { afterLines } from '../afterRow.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
 import { labelledText } from '../screen.ts';
@@ -147,6 +148,11 @@ export function fullAdviceParagraphs(advice: RunAdvice): string[][] {
     sectionLines(breakdownSection(advice.breakdown, true)),
     causeAndFixLines(causeAndFixOfRun(advice, true)),
   ];
+}
+
+export function afterRowOf({ nextCrash, deployment, tests }: ReportContext): string[] {
+  // A `--fault` would replace the built-in failover test.
+  return deployment === undefined ? [] : afterLines(nextCrash, deployment, tests.length === 0);
 }
 
 export function otherSeedsLines({ otherEndings }: Pick<ReportContext, 'otherEndings'>): string[] {

@@ -11,7 +11,7 @@ import {
   mainFullResyncOf,
   resyncCountText,
 } from '../../domain/metrics/resyncs.ts';
-import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -37,14 +37,8 @@ function keyFiguresOf(
 ): Figure[] {
   const writers = document.clients.filter(isWriter);
   const downtime = downtimeText(document) + (hasLibraries ? ' with the generic client' : '');
-  const { totalDowntimeMs, outages, finalMasters } = totalsOf(document);
+  const { totalDowntimeMs, outages } = totalsOf(document);
   const total = asLowerBound(formatDowntime(totalDowntimeMs ?? 0), writeDowntimeOf(document)?.isOpen);
-  const promotions = promotionsOf(document);
-  // The headline names the master after a single failover.
-  const isMasterTold =
-    promotions.length === 0 ||
-    (promotions.length === 1 && String(finalMasters) === promotions[0]!.to) ||
-    tests.length > 1;
   const stale = staleReadsText(staleReads ?? null, document);
   const splitMs = splitBrainMs(document);
   const unmeasured = document.unmeasuredSplitBrain?.[0];
@@ -59,7 +53,7 @@ function keyFiguresOf(
     ...receiversFigure(document),
     ...(stale === null ? [] : [['Stale reads', stale] as const]),
     ...splitBrain,
-    ...(isMasterTold ? [] : [['Final master', formatList(finalMasters) || 'none'] as const]),
+
     ...replicationFigures(document, deployment),
     ...podRestartFigures(podRestarts),
   ];

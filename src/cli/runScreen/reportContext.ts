@@ -7,6 +7,7 @@ import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
 import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { Footer } from '../footer.ts';
@@ -40,6 +41,7 @@ export interface ReportContext extends VerdictContext {
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */
   readonly advice?: () => RunAdvice;
+  readonly nextCrash?: NextCrash | undefined;
   readonly otherEndings?: () => OtherEndings | null;
   /** Set by `explain`, which gives no verdict: the steps of the protocol that it adds. */
   readonly steps?: readonly Step[];

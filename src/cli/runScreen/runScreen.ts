@@ -11,7 +11,14 @@ import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import { causeAndFixLines } from '../causeAndFix.ts';
 import { shortFooterLines } from '../footer.ts';
 import { noteLines } from '../screen.ts';
-import { causeAndFixOfRun, doesLossLead, isCauseMinor, otherSeedsLines, partsSection } from './adviceRows.ts';
+import {
+  afterRowOf,
+  causeAndFixOfRun,
+  doesLossLead,
+  isCauseMinor,
+  otherSeedsLines,
+  partsSection,
+} from './adviceRows.ts';
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
@@ -74,6 +81,7 @@ export function runScreenText(
     failedChecksSection(document, context, paint),
     partsSection(advice, steps, hidesCause),
     fixedSection([
+      ...afterRowOf(context),
       ...causeAndFixLines(hidesCause ? { ...rows, cause: undefined } : rows),
       ...otherSeedsLines(context),
     ]),

@@ -3,6 +3,7 @@
 import { harmText } from '../../analysis/diagnosis/harmText.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
+import { isNextCrashFailure } from '../../analysis/verdict/nextCrashFailures.ts';
 import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
@@ -15,6 +16,7 @@ import {
   longestOutageMs,
   writeDowntimeOf,
 } from '../../domain/metrics/writeOutage.ts';
+import { spoiltText } from '../../domain/runResult/nextCrashText.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
 import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
@@ -150,6 +152,7 @@ function leadingTexts(
     : worst?.text;
   const clauses = [
     worst?.outcome === 'writes-stop' && outlook ? null : worstText,
+
     outlook,
     ...writers.map(hangingText),
   ];
@@ -159,6 +162,18 @@ function leadingTexts(
     ...(worst?.outcome === 'data-lost' ? texts : []),
     `${capitalize(BROKEN_CLUSTER)}${isExplained ? '' : `: ${problemWithoutFaults}`}.`,
   ];
+}
+
+/** Undefined if the headline has the same as the reason of its WARN. */
+export function spoiltClauseOf({
+  nextCrash,
+  verdict,
+  knownFailures: [first] = [],
+}: Pick<ReportContext, 'nextCrash' | 'knownFailures'> & { readonly verdict: Verdict | null }):
+  | string
+  | undefined {
+  if (!nextCrash?.isSpoilt || (verdict === 'WARN' && first && isNextCrashFailure(first))) return undefined;
+  return spoiltText(nextCrash);
 }
 
 /** The paragraphs of a WARN that are not about this run. */
@@ -183,14 +198,23 @@ function textsInCause({ knownFailures = [], advice }: ReportContext): string[] {
 }
 
 /** What the run has cost, and what became of the master. */
-function resultTexts(document: RunDocument, context: ReportContext, outcome: MasterOutcome): string[] {
+function resultTexts(
+  document: RunDocument,
+  context: ReportContext,
+  outcome: MasterOutcome,
+  spoilt: string | undefined,
+): string[] {
   const [test, another] = context.tests;
   const advice = context.advice?.();
   const harm = harmText(document, context.datasetKeys ?? 0, advice?.harm, advice?.evictedKeys);
-  if (harm === null || another !== undefined) return [outcome.text];
-  if (test === undefined) return [asSentence(harm), outcome.text];
-  if (hasFailed(test) || test.tookMs === null) return [outcome.text, asSentence(harm)];
-  return [`Failover in ${formatDowntime(test.tookMs)}: ${harm}.`];
+  const after = spoilt === undefined ? [] : [asSentence(spoilt)];
+  if (harm === null || another !== undefined) return [...after, outcome.text];
+  if (test === undefined) {
+    const isCalm = spoilt !== undefined && promotionsOf(document).length === 0;
+    return isCalm ? [asSentence(`${harm}, but ${spoilt}`)] : [...after, asSentence(harm), outcome.text];
+  }
+  if (hasFailed(test) || test.tookMs === null) return [outcome.text, ...after, asSentence(harm)];
+  return [...after, `Failover in ${formatDowntime(test.tookMs)}: ${harm}.`];
 }
 
 /** The outcome without what the rows Cause and Fix say. */
@@ -220,11 +244,12 @@ export function runVerdictSection(
   const outcome = isVerbose ? outcomeOf(document, tests, noFailover) : briefOutcomeOf(document, context);
   const omitted = isVerbose ? [] : [...asideTexts(document, context), ...textsInCause(context)];
   const podFailure = podFailureText(context);
+  const spoilt = spoiltClauseOf({ ...context, verdict });
   const sentences = [
     ...(verdict === null ? [] : expectationsText(document)),
     ...(podFailure === null ? [] : [capitalize(podFailure)]),
     // The verbose report of a failover test has the figures in its next paragraph.
-    ...(isVerbose && tests.length > 0 ? [outcome.text] : resultTexts(document, context, outcome)),
+    ...(isVerbose && tests.length > 0 ? [outcome.text] : resultTexts(document, context, outcome, spoilt)),
   ];
   const notes = [
     ...separateRunTexts(checks, context),

@@ -163,7 +163,7 @@ function simulationText(
         ...explainWithFixes(diagnosis),
         ...(thresholds.length > 0 && { thresholds }),
       },
-      result.document,
+      { ineffectiveActions, nextCrash: diagnosis.nextCrash },
     );
   const paint = createPaint(output.colour);
   const head = thresholdLines(thresholds, paint);

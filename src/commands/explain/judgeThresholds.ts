@@ -23,6 +23,8 @@ export interface JudgedThreshold {
 
 function reasonsFor(expectation: Expectation, prepared: PreparedRun, seed: number): string[] {
   const client = 'client' in expectation ? expectation.client : null;
+  // The row After and the Cause say why.
+  if (expectation.kind === 'check') return [];
   if (expectation.kind === 'downtime') return largestPartTexts(prepared, seed, client);
   const kinds = thresholdNamed(expectation.kind)?.causes ?? [];
   const { findings, durationMs } = explainRun(withActualDuration(prepared, seed), seed, lintContextOf);

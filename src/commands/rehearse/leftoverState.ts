@@ -17,7 +17,7 @@ export interface Leftover {
   readonly sentence: string;
 }
 
-const changesCluster = ({ lineResults }: StepRun): boolean =>
+export const changesCluster = ({ lineResults }: StepRun): boolean =>
   lineResults.some(({ records }) =>
     records.some(
       (record) =>

@@ -2,12 +2,16 @@
 
 import { relative, resolve } from 'node:path';
 import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import { isNextCrashFailure } from '../../analysis/verdict/nextCrashFailures.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
+import { afterText } from '../../domain/runResult/nextCrashText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
@@ -64,7 +68,10 @@ export interface RehearsalReport {
   readonly assumptions: Assumptions | null;
   /** True if a slow DNS failure, which is not simulated, could prevent a failover. */
   readonly needsFastDns: boolean;
-  readonly notChecked: readonly KnownFailure[];
+  readonly knownFailures: readonly KnownFailure[];
+  readonly nextCrash: NextCrash | undefined;
+  /** The sentences of the row `After`. Empty without a next crash. */
+  readonly after: string;
   readonly seed: number;
 }
 
@@ -170,6 +177,8 @@ export async function rehearse(
   const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
   const { prepared, play } = rehearsal.simulated ?? {};
   const deployment = prepared?.scenario.deployment;
+  const { nextCrash, cause } = (await rehearsal.end?.()) ?? {};
+  const evidence = prepared ? gatherEvidence('rehearse', { prepared, nextCrash: nextCrash ?? null }) : [];
   return {
     file,
     text: runbook.text,
@@ -190,7 +199,9 @@ export async function rehearse(
     startsAsWritten: rehearsal.startProblem === null,
     assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
     needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
-    notChecked: prepared === undefined ? [] : gatherEvidence('rehearse', { prepared }),
+    knownFailures: evidence.map((each) => (isNextCrashFailure(each) ? { ...each, cause } : each)),
+    nextCrash,
+    after: nextCrash ? afterText(nextCrash, masterGroupsOf(deployment!).length > 1) : '',
     seed,
   };
 }

@@ -1,10 +1,14 @@
 /** Rehearses a runbook on one deployment, whether or not that starts. */
+
 import { dirname, join, resolve } from 'node:path';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { findProjectFiles } from '../../input/compose/parser/findFiles.ts';
+import { withStandIns } from '../../simulation/run/trialClients.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import { formatList } from '../../util/text/format.ts';
+import type { RunbookEnd } from './crashAfterRunbook.ts';
+import { endOfRunbook } from './crashAfterRunbook.ts';
 import { definitionsElsewhere, documentedFiles } from './deployment/documentedSetup.ts';
 import { type DeploymentChoice, folderOf, rootOf } from './deployment/findDeployment.ts';
 import { type LoadedDeployment, loadForRehearsal, type StartProblem } from './deployment/loadForRehearsal.ts';
@@ -25,6 +29,8 @@ export interface StepResult extends Judgement {
 export interface Rehearsal {
   readonly results: ReadonlyMap<Step, StepResult>;
   readonly startProblem: StartProblem | null;
+  /** Tries the next crash, which ends the use of the play's host. */
+  end?(): Promise<RunbookEnd | undefined>;
   /** Null if nothing of the deployment can be simulated. */
   readonly simulated: { readonly prepared: PreparedRun; readonly stage: Stage; readonly play: Play } | null;
 }
@@ -45,7 +51,8 @@ function stageOf(
 ): Stage {
   const given = loaded.prepared!;
   // The clients of the failover test would add keys that the document does not expect.
-  const prepared = given.isDeployment ? { ...given, scenario: { ...given.scenario, clients: [] } } : given;
+  const clients = given.isDeployment ? [] : given.scenario.clients;
+  const prepared = { ...given, scenario: withStandIns({ ...given.scenario, clients }) };
   const folder = folderOf(prepared.path);
   const root = rootOf(runbook.file, prepared.path);
   const own = resolve(dirname(runbook.file));
@@ -176,5 +183,6 @@ export async function rehearseOn(
     if (!isOwnFailure)
       results.set(start, startResultOf(start, startProblem!, consequence, results.get(start)));
   }
-  return { results, startProblem, simulated: { prepared, stage: plainStage, play } };
+  const end = () => endOfRunbook(runbook, play, stage);
+  return { results, startProblem, end, simulated: { prepared, stage: plainStage, play } };
 }

@@ -4,9 +4,13 @@ import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../analysis/diagnosis/cause.ts';
 import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
+import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import type { NextCrashOfSeed } from '../../analysis/verdict/nextCrashFailures.ts';
+import { nextCrashOfRuns } from '../../analysis/verdict/nextCrashFailures.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import { independentFailuresOfRun } from '../../analysis/verdict/unknownValues.ts';
+import { afterLines } from '../../cli/afterRow.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -57,7 +61,7 @@ import { breakdownOf, largestPartTexts } from '../../simulation/conditions/break
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
-import { withEventTimes } from '../../simulation/run/simulation.ts';
+import { nextCrashOfRun, withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -169,6 +173,7 @@ async function runOnce(
     ...cornerFields(prepared.scenario.deployment, evidence),
     ...(staleReads && { staleReads }),
     ...(breakdown && { breakdown }),
+    nextCrash: isStored ? nextCrashOfRun(prepared, request.seed) : undefined,
   };
   if (isStored) checkMasking(prepared, result.document.seed);
   const text = isStored ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields) : '';
@@ -268,16 +273,19 @@ interface Batch extends Required<VerdictContext> {
   readonly first: RunResult;
   readonly runs: readonly RunSummary[];
   readonly verdict: Verdict | null;
+  readonly nextCrash: NextCrashOfSeed | undefined;
 }
 
 /** The paragraphs of a summary besides its figures: the diagnosis of the worst run, and lint warnings. */
 function summaryTexts(
   request: RunRequest,
   prepared: PreparedRun,
-  { first, runs, podRestarts, verdict }: Batch,
+  { first, runs, podRestarts, verdict, nextCrash }: Batch,
 ) {
   if (runs.length === 0) return { details: [], warnings: [], advice: {} };
-  const { seed } = worstRunOf(runs);
+  const worst = worstRunOf(runs);
+  const isSpoiltFirst = nextCrash?.isSpoilt && worst.unmet.length === 0 && worst.worstOutcome === undefined;
+  const seed = isSpoiltFirst ? nextCrash.seed! : worst.seed;
   const result = seed === request.seed ? first : simulate(prepared, seed);
   const { document, tests } = result;
   const { deployment } = prepared.scenario;
@@ -353,11 +361,15 @@ async function runMany(
     const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);
     context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
   }
+  const nextCrash = interrupted.aborted ? undefined : nextCrashOfRuns(prepared, runs);
+  const facts = { prepared, nextCrash: nextCrash ?? null };
+  context = withFailures(context, gatherEvidence('run', facts, [EVIDENCE.nextCrash]));
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {
     ...verdictFields(interrupted.aborted ? null : verdict, context.knownFailures),
     ...cornerFields(prepared.scenario.deployment, context),
+    nextCrash,
   };
   if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
   else
@@ -365,7 +377,7 @@ async function runMany(
       request,
       withSharedThresholds(prepared, namedRuns),
       output,
-      { ...context, first, runs, verdict },
+      { ...context, first, runs, verdict, nextCrash },
       speed,
       interrupted.aborted,
     );
@@ -401,6 +413,7 @@ function printSummary(
     ...batch,
     ...summaryTexts(request, prepared, batch),
     scenario: prepared.scenario.name,
+    after: afterLines(batch.nextCrash, prepared.scenario.deployment, false),
     isInterrupted,
     replay: (seed: number) => replayCommand(request, seed),
     speed,

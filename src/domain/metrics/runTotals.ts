@@ -11,8 +11,11 @@ export interface RunTotals {
   readonly finalMasters: readonly string[];
 }
 
-export function totalsOf(run: Pick<RunDocument, 'clients' | 'final'>): RunTotals {
-  const [gaps] = applicationClientsOf(run)
+export function totalsOf(
+  run: Pick<RunDocument, 'clients' | 'final'>,
+  clientName: string | null = null,
+): RunTotals {
+  const [gaps] = applicationClientsOf(run, clientName)
     .filter(isWriter)
     .map((client) => client.gaps)
     .sort((a, b) => totalOutageMs.wholeGap(b) - totalOutageMs.wholeGap(a));

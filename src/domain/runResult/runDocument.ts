@@ -1,6 +1,8 @@
 /** The run result: everything that a run reports, as plain data. Times are in ms relative to time zero. */
+
 import type { ReceivedKind } from '../../../models/client/tasks.ts';
 import type { ImportedLogs } from './importedLogs.ts';
+import type { NextCrash } from './nextCrash.ts';
 import type { FailoverOutcome } from './outcomeTexts.ts';
 
 export interface RunEvent {
@@ -225,6 +227,8 @@ export interface RunDocument {
   /** Absent if there are none, and from a recording. */
   readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
   readonly final: readonly FinalView[];
+  /** Set in the JSON of `sentinelsim run`, if the deployment has a Sentinel. */
+  readonly nextCrash?: NextCrash | undefined;
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */
   readonly unmodelled: readonly string[];

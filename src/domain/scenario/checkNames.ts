@@ -4,6 +4,8 @@ export const CHECK_STATEMENTS = {
   'takes-over': 'a failed master is replaced',
   'writes-go-on': 'writes resume before the fault is repaired',
   'comes-back': 'the cluster recovers after the fault',
+  // It is checked only where a threshold or a scenario asks for it.
+  'survives-next-crash': 'survives the next crash',
 } as const;
 
 export type CheckName = keyof typeof CHECK_STATEMENTS;

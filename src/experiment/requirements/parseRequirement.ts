@@ -1,5 +1,6 @@
 /** Parses the text of a requirement, such as `p99 downtime within 15s of app`. */
 
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
@@ -27,6 +28,8 @@ const RELATIONS = ['within', 'atMost', 'atLeast'] as const;
 /** A deadline can only have an upper limit. */
 const DEADLINE_RELATIONS = ['within', 'atMost'] as const;
 const EXAMPLES = 'failover within 10s, no failover, downtime within 15s of app, p99 lostWrites atMost 0';
+
+const NEXT_CRASH = /^survives?[\s-]+(?:the[\s-]+)?next[\s-]+crash$/i;
 
 interface Token {
   readonly text: string;
@@ -116,6 +119,10 @@ export function parseRequirement(text: string, problems: Problems = []): ParsedR
 }
 
 function parseCondition(text: string, file: string, problems: Problems): ParsedRequirement | null {
+  if (NEXT_CRASH.test(text.trim())) {
+    const yaml = `{ check: ${SURVIVES_NEXT_CRASH} }`;
+    return { yaml, columnOf: () => 1, percentile: null, isYearly: false, textFor: () => text };
+  }
   const all = mergeKeywords(tokenize(text));
   const percentile = parsePercentile(all[0]);
   const isYearly = isWord(all.at(-1), 'a year');

@@ -1,8 +1,6 @@
 /** Runs one operation until the cluster is back, or has had all the time that it could need. */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { placementOf } from '../../domain/deployment/placement.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -21,12 +19,11 @@ import {
 } from '../../simulation/run/clusterHealth.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
 import { type MasterGroup, masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
-import { nextMasterNameOf } from '../../simulation/run/nextClients.ts';
-import { currentMaster, isPresent } from '../../simulation/run/nodeRoles.ts';
 import { finalViews } from '../../simulation/run/nodeViews.ts';
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
+import { spoiltLossOf } from './crashAfterOperation.ts';
 import type { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 
@@ -113,60 +110,6 @@ function membershipOf({ cluster }: Simulation, { name }: MasterGroup): string {
     .join();
 }
 
-/** The harder one first. */
-const MASTER_LOSSES = ['power-off', 'kill'] as const;
-
-/**
- * Takes the master of `version` down, or its whole host. If a replica takes over and accepts writes, the run is rewound;
- * otherwise it goes on to the master's return.
- */
-function failsOver(
-  experiment: Experiment,
-  version: Deployment,
-  name: string | undefined,
-  loss: (typeof MASTER_LOSSES)[number],
-): boolean {
-  const { simulation } = experiment;
-  const { cluster, nowUs } = simulation;
-  const { scenario } = cluster;
-  const master = currentMaster(cluster, name)!;
-  const forUs =
-    1000 *
-    Math.max(
-      ...[scenario, { ...scenario, deployment: version }].map((each) => recoveryMs(each, 'thirdAttempt')),
-    );
-  const host = placementOf(version).hosts.find(({ nodes }) => nodes.includes(master))!;
-  const target =
-    loss === 'kill' || platformOf(version) === 'pods'
-      ? [master]
-      : host.nodes.filter((node) => isPresent(cluster, node));
-  const isReplaced = (): boolean =>
-    currentMaster(cluster, name) !== master &&
-    simulation.nowUs > nowUs + 2 * STEP_US &&
-    (loss === 'kill' || (isWritable(cluster) && simulation.nowUs < nowUs + forUs));
-  const rewind = simulation.checkpoint();
-  simulation.endAt(nowUs + forUs + 2 * STEP_US);
-  simulation.add({ atUs: nowUs + STEP_US, verb: { do: loss, target, forUs } });
-  experiment.runUntil({ stepUs: STEP_US, stopWhen: isReplaced });
-  if (!isReplaced()) return false;
-  rewind();
-  return true;
-}
-
-/** A rollout must survive only what the cluster has survived before it. */
-function hardestSurvivedLoss(
-  experiment: Experiment,
-  { name }: MasterGroup,
-): (typeof MASTER_LOSSES)[number] | undefined {
-  const { simulation } = experiment;
-  const rewind = simulation.checkpoint();
-  return MASTER_LOSSES.find((loss) => {
-    const isSurvived = failsOver(experiment, simulation.cluster.scenario.deployment, name, loss);
-    rewind();
-    return isSurvived;
-  });
-}
-
 export function judgeOperation(
   experiment: Experiment,
   entry: TimelineEntry,
@@ -178,7 +121,7 @@ export function judgeOperation(
   const groups = masterGroupsOf(scenario.deployment);
   const before = groups.map((group) => membershipOf(simulation, group));
   const next = entry.verb.do === 'deploy' ? scenario.next?.deployment : undefined;
-  const survived = next && groups.map((group) => hardestSurvivedLoss(experiment, group));
+  const start = { prepared: simulation.prepared, atUs: simulation.nowUs };
   simulation.add(entry);
   runUntilBack(experiment, entry, afterwards);
   const run = simulation.said;
@@ -211,21 +154,15 @@ export function judgeOperation(
       : fail('never-in-sync', 'comes-back', 'not all nodes rejoin', state);
   }
   const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
-  // Sentinels that have lost or doubled their peers look healthy until they are needed.
   for (const [index, group] of groups.entries()) {
-    const hasOtherMembers = membershipOf(simulation, group) !== before[index];
-    const loss = survived ? survived[index] : hasOtherMembers && 'kill';
-    const name = next ? nextMasterNameOf(scenario.deployment, next, group.name) : group.name;
-    if (!loss || failsOver(experiment, next ?? scenario.deployment, name, loss)) continue;
-    const state = next
-      ? `writes stop once the master${loss === 'kill' ? ' crashes' : "'s host is lost"}`
-      : 'the Sentinels no longer know the same peers and replicas';
-    return fail(
-      'writes-stop',
-      'writes-go-on',
-      next ? 'the next failover fails' : 'no failover is possible',
-      state,
-    );
+    const mustPromote = next === undefined && membershipOf(simulation, group) !== before[index];
+    const spoilt = spoiltLossOf(simulation, { start, masterName: group.name, next, mustPromote });
+    if (spoilt === undefined) continue;
+    const text = next || spoilt.trial.promoted ? 'the next failover fails' : 'no failover is possible';
+    const state = mustPromote
+      ? 'the Sentinels no longer know the same peers and replicas'
+      : `writes stop once the master${spoilt.loss === 'process' ? ' crashes' : "'s host is lost"}`;
+    return fail('writes-stop', 'writes-go-on', text, state);
   }
   return { downtimeMs };
 }

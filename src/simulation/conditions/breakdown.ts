@@ -57,12 +57,18 @@ export const STEP_MS = 50;
 /** Unless a node has announced something, the state is read again once a sample has grown by this share. */
 const RESOLUTION = 0.02;
 
-function sampleOf(state: WriteFacts, fromMs: number): Sample {
+interface BreakdownOptions {
+  /** Set if the caller tells what is wrong with the master. */
+  readonly omitsMasterProblem?: boolean;
+}
+
+function sampleOf(state: WriteFacts, fromMs: number, { omitsMasterProblem }: BreakdownOptions): Sample {
   const condition = unmetConditionOf(state);
   const { name, text, settings: [first = ''] = [], timers = [] } = condition;
   const facts = { ...state, citedMs: [] as number[] };
   // A condition of the failover matters only because of the master's problem, so that comes first.
-  const problem = FAILOVER_CONDITIONS.includes(condition) ? masterProblemText(facts) : undefined;
+  const problem =
+    FAILOVER_CONDITIONS.includes(condition) && !omitsMasterProblem ? masterProblemText(facts) : undefined;
   const [masterFaultAtMs] = facts.citedMs;
   const timer = timers.find(({ applies }) => applies(facts));
   const own = governingSettingOf(first, facts);
@@ -87,6 +93,7 @@ function sampleGap(
   document: RunDocument,
   plan: ClientPlan,
   [startMs, endMs]: Gap,
+  options: BreakdownOptions,
 ): Sample[] {
   const { cluster, zeroUs, bus } = simulation;
   const samples: Sample[] = [];
@@ -101,7 +108,7 @@ function sampleGap(
     const nowMs = (fromMs + toMs) / 2;
     cluster.world.runUntil(zeroUs + Math.round(1000 * nowMs));
     if (nowMs >= dueMs) {
-      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan), fromMs);
+      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan), fromMs, options);
       const last = samples.at(-1);
       if (sample.condition !== last?.condition || sample.reason !== last.reason) samples.push(sample);
       dueMs = nowMs + RESOLUTION * (nowMs - samples.at(-1)!.fromMs);
@@ -140,9 +147,10 @@ export function breakDownGap(
   document: RunDocument,
   client: RunClient,
   gap: Gap,
+  options: BreakdownOptions = {},
 ): DowntimeBreakdown {
   const plan = simulation.cluster.scenario.clients.find(({ name }) => name === client.name)!;
-  const samples = sampleGap(simulation, document, plan, gap);
+  const samples = sampleGap(simulation, document, plan, gap, options);
   return {
     client: client.name,
     fromMs: gap[0],

@@ -60,10 +60,10 @@ export interface BuiltInCheck {
 
 const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
 
-const ENDS_PROCESS = /^(SHUTDOWN|SENTINEL SIMULATE-FAILURE)\b/i;
+export const ENDS_PROCESS = /^(SHUTDOWN|SENTINEL SIMULATE-FAILURE)\b/i;
 
 /** True if the timeline ends the node and does not start it again. */
-function isLeftDown(node: string, { actions }: CheckedRun, deployment: Deployment): boolean {
+export function isLeftDown(node: string, { actions }: CheckedRun, deployment: Deployment): boolean {
   const own = actions.filter(({ args }) => args.includes(node));
   // A replica exits if it cannot write to its disk, and only a pod's is restarted in the simulation.
   if (deployment.kubernetes === undefined && own.some((action) => action.do === 'disk')) return true;

@@ -82,6 +82,7 @@ export interface Cluster {
   readonly nameByAddress: ReadonlyMap<string, string>;
 }
 
+export const OPERATOR_PREFIX = 'operator@';
 const NO_BOOT_TIME = { min: 0, max: 0 };
 const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
@@ -380,7 +381,7 @@ function addOperators(
 
 function operatorProgram(at: string, machine: number, spec: OperatorSpec): Program {
   const times = { bootUs: NO_BOOT_TIME, killTeardownUs: NO_BOOT_TIME };
-  return createProgram(`operator@${at}`, machine, 0, operatorBehaviour, spec, times);
+  return createProgram(OPERATOR_PREFIX + at, machine, 0, operatorBehaviour, spec, times);
 }
 
 function siteLinks(deployment: Scenario['deployment']): Scenario['network']['overrides'] {

@@ -3,9 +3,12 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
+import { canReach } from './clientReach.ts';
 import type { Cluster } from './cluster.ts';
+import { OPERATOR_PREFIX } from './cluster.ts';
 import { lastWritableUs } from './idleTime.ts';
 import type { MasterGroup } from './masterGroups.ts';
 import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
@@ -149,16 +152,29 @@ export function hasExtraMaster({ final }: ClusterState, deployment: Deployment):
 /** A client counts as writing if a write has succeeded within this time, or would have. */
 export const RECENT_ACK_US = SECOND_US;
 
+/** True if the client could write just now. */
+export function isWriting(cluster: Cluster, client: ClientPlan): boolean {
+  const sinceUs = cluster.world.nowUs - RECENT_ACK_US;
+  return writeRecordsOf(cluster, client).some((record) => lastWritableUs(cluster, record) > sinceUs);
+}
+
 /** True if each of the application's clients that writes could do so just now. */
 export function isWritable(
   cluster: Cluster,
   clients: readonly ClientPlan[] = cluster.scenario.clients,
 ): boolean {
-  return clients.every((client) => {
-    if (client.writeUs === null || client.measuresLossOnly) return true;
-    const sinceUs = cluster.world.nowUs - RECENT_ACK_US;
-    return writeRecordsOf(cluster, client).some((record) => lastWritableUs(cluster, record) > sinceUs);
-  });
+  return clients.every(
+    (client) => client.writeUs === null || client.measuresLossOnly || isWriting(cluster, client),
+  );
+}
+
+/** True if no packet gets from some running process to another. */
+export function hasPartition(cluster: Cluster): boolean {
+  const running = cluster.world.state.processes.filter(
+    ({ name, status }) => status === 'running' && !name.startsWith(OPERATOR_PREFIX),
+  );
+  const names = firstOfEach(running, ({ machine }) => machine).map(({ name }) => name);
+  return names.some((one) => names.some((other) => !canReach(cluster, one, other)));
 }
 
 /** True if writes succeed, and no group has a second master. Nodes may still be down or out of sync. */

@@ -9,6 +9,8 @@ import {
 } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
+import { crashFigureText } from '../../domain/runResult/nextCrashText.ts';
 import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
 import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
@@ -157,10 +159,20 @@ function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenari
     case 'elapsed':
       return evaluateElapsed(expectation, run);
     case 'check': {
+      if (expectation.name === SURVIVES_NEXT_CRASH) return evaluateNextCrash(run);
       const { violation, witnessed } = evaluateBuiltInChecks(run, scenario, [expectation.name])[0]!;
       return witnessed ? { held: violation === null, observed: violation ?? 'yes' } : CHECK_NOT_EXERCISED;
     }
   }
+}
+
+function evaluateNextCrash({ nextCrash }: EvaluatedRun): Evaluation {
+  if (nextCrash === undefined)
+    return { held: false, observed: 'no crash was tried', needs: 'a simulation with Sentinels' };
+  const evaluation = { held: nextCrash.survives, observed: crashFigureText(nextCrash) };
+  if (nextCrash.noTrial === 'limit') return { ...evaluation, needs: 'a shorter run, or fewer writes' };
+  if (nextCrash.noTrial === 'unfinished-timeline') return { ...evaluation, needs: 'a longer duration' };
+  return evaluation;
 }
 
 function clientsOf(run: EvaluatedRun, name: string | null): readonly RunClient[] {

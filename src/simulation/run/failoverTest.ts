@@ -16,7 +16,7 @@ import { MasterFailoverTest } from './masterFailoverTest.ts';
 import { firstMaster } from './masterGroups.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
-const WRITE_US = 100_000;
+export const GENERIC_WRITE_US = 100_000;
 
 /**
  * Returns the test's client for one master. It discovers the master through the Sentinels and has the
@@ -34,7 +34,7 @@ function testClient(
     ...(index === 0 ? {} : { master: group.name }),
     // Without Sentinels the client connects directly.
     ...(group.sentinels.length === 0 ? { discover: null, connect: group.master } : {}),
-    writeUs: WRITE_US,
+    writeUs: GENERIC_WRITE_US,
     ...(kubernetes === undefined ? {} : { fromUs: EARLY_WRITES_FROM_US }),
     ...assumedCredentials(server.config),
   };
@@ -95,7 +95,7 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
       name: isTaken ? pinnedClientName(service) : service,
       discover: null,
       connect: node,
-      writeUs: WRITE_US,
+      writeUs: GENERIC_WRITE_US,
       ...assumedCredentials(server.config),
     };
   });
@@ -112,7 +112,7 @@ export function proxyClients({ deployment: { proxies = [], redis } }: Scenario):
     name: proxyClientName(proxy.name),
     discover: null,
     connect: proxy.name,
-    writeUs: WRITE_US,
+    writeUs: GENERIC_WRITE_US,
     ...assumedCredentials(redis.find(({ name }) => name === proxy.server)!.config),
   }));
 }
@@ -173,7 +173,9 @@ export class FailoverTest {
   /** Returns one verdict per master. Call it after the run has ended. */
   verdicts(run: RunDocument): MasterVerdict[] {
     // A scenario may bring its own clients. One that writes rarely may send nothing during a step.
-    const writers = this.#scenario.clients.filter(({ writeUs }) => writeUs !== null && writeUs <= WRITE_US);
+    const writers = this.#scenario.clients.filter(
+      ({ writeUs }) => writeUs !== null && writeUs <= GENERIC_WRITE_US,
+    );
     const clients = run.clients.filter((client) => writers.some(({ name }) => name === client.name));
     return this.#plans.map((plan, index) => {
       const result = this.#tests[index]!.verdict(run);

@@ -8,9 +8,10 @@ import { splitBrainWithin } from '../../domain/metrics/splitBrain.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
 import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { memoize } from '../../util/memoize.ts';
+import { lazy, memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
@@ -43,7 +44,10 @@ export class LazyDocument implements RunDocument {
   #clients: RunClient[] | null = null;
   #final: RunDocument['final'] | null = null;
 
-  constructor(context: SimulationContext, timeline: Timeline) {
+  readonly #tryNextCrash: () => NextCrash | undefined;
+
+  constructor(context: SimulationContext, timeline: Timeline, tryNextCrash: () => NextCrash | undefined) {
+    this.#tryNextCrash = lazy(tryNextCrash);
     this.#context = context;
     this.#timeline = timeline;
   }
@@ -134,6 +138,11 @@ export class LazyDocument implements RunDocument {
   /** Not a part of the stored result. */
   get unfinished(): readonly HealthProblem[] {
     return unfinishedWorkOf(this.#context.cluster);
+  }
+
+  /** Takes further runs, so `toPlain` leaves it out. */
+  get nextCrash(): RunDocument['nextCrash'] {
+    return this.#tryNextCrash();
   }
 
   get expectations(): RunDocument['expectations'] {

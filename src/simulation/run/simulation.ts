@@ -7,6 +7,7 @@
 import type { Emitter } from 'mitt';
 import { EVENTS } from '../../../models/events.ts';
 import { bitsOf, within } from '../../../models/random.ts';
+import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -20,6 +21,7 @@ import {
 } from '../../domain/scenario/timeSpans.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
+import { memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ActionResult } from './applyAction.ts';
 import { timeAwaitedEntries } from './awaitedEvents.ts';
@@ -33,6 +35,8 @@ import { recordIdleTime } from './idleTime.ts';
 import { LazyDocument } from './lazyRunResult.ts';
 import { connectionNamesOf } from './machineLayout.ts';
 import { setAbsent } from './membership.ts';
+import type { Simulate } from './nextCrash.ts';
+import { copyOfRun, judgeNextCrash } from './nextCrash.ts';
 import { detailedViewsOf } from './nodeViews.ts';
 import { addOomRestarts } from './oomRestarts.ts';
 import { outageWaitOf } from './outageWait.ts';
@@ -40,6 +44,7 @@ import { resyncWaitOf } from './resyncWait.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import { constructSteadyState } from './steadyStart.ts';
 import { Timeline } from './timeline.ts';
+import { isStandIn } from './trialClients.ts';
 import { startWriteLoad } from './writeLoad.ts';
 
 const DEFAULT_MODE: SimulationMode = { literalTicks: false };
@@ -56,6 +61,21 @@ export function withEventTimes(prepared: PreparedRun, seed: number, mode = DEFAU
   });
   const timed = timeAwaitedEntries(scenario.timeline, trial);
   return { ...prepared, scenario: { ...trial.prepared.scenario, timeline: timed } };
+}
+
+export const simulatorFor =
+  (seed: number, mode = DEFAULT_MODE): Simulate<Simulation> =>
+  (prepared, absent) =>
+    new Simulation(prepared, seed, { ...mode, absent });
+
+const nextCrashesOf = memoize((_: PreparedRun) => new Map<number, NextCrash | undefined>());
+
+/** What one more crash would cost after this run. Undefined without a Sentinel. */
+export function nextCrashOfRun(prepared: PreparedRun, seed: number): NextCrash | undefined {
+  if (prepared.scenario.deployment.sentinels.length === 0) return undefined;
+  const [known, simulate] = [nextCrashesOf(prepared), simulatorFor(seed)];
+  if (!known.has(seed)) known.set(seed, judgeNextCrash(copyOfRun(prepared, simulate), simulate));
+  return known.get(seed);
 }
 
 export class Simulation implements SimulationContext {
@@ -255,7 +275,10 @@ export class Simulation implements SimulationContext {
    * keeps the simulation in memory.
    */
   get said(): LazyDocument {
-    return new LazyDocument(this, this.timeline);
+    return new LazyDocument(this, this.timeline, () => {
+      const scenario = { ...this.prepared.scenario, durationUs: this.nowUs, derivedDurationUs: undefined };
+      return nextCrashOfRun({ ...this.prepared, scenario }, this.seed);
+    });
   }
 
   /** Returns the run result up to now. */
@@ -280,7 +303,7 @@ export class Simulation implements SimulationContext {
   #startClients(): void {
     const { world, scenario, processByName } = this.cluster;
     const reach = clientReachOf(this.cluster);
-    for (const client of scenario.clients) {
+    for (const client of scenario.clients.filter((each) => !isStandIn(each))) {
       for (const name of connectionNamesOf(client, scenario.deployment)) {
         const process = processByName.get(name);
         if (process === undefined) continue;

@@ -1,12 +1,11 @@
 /** Replays an incident with each fix that may suit it, and keeps those that clearly help. */
 
 import { briefTradeOff, withPrecaution } from '../../../domain/deployment/changes/tradeOffs.ts';
-import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
+import { crashResultText } from '../../../domain/runResult/nextCrashText.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
-import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
 import type { TriedFix } from '../../explain/explanation.ts';
@@ -20,17 +19,20 @@ import {
   type FigureName,
   figuresOf,
   LOSS_FIGURES,
+  NEXT_CRASH_FIGURES,
   sizeOf,
   unitOf,
 } from '../../explain/figures.ts';
 import { lostMsOf } from '../../search/runEnding.ts';
 import { separateFailoverPartOf } from '../failoverPart.ts';
+import { nextCrashPartOf } from '../harmReasons.ts';
 import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
 import { otherSeedsOf, type Replay, replay } from '../replay.ts';
 import { actionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
 import { MINOR_LOSS_MS, rankTrials, selectTrials, type Trial } from './rankTrials.ts';
+import { endDifferenceOf, endsWorse, hasWorstEnd } from './runEnd.ts';
 import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
 import { outageFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';
@@ -44,6 +46,8 @@ const MIN_TRIED = 4;
 
 function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
   if (harm === 'failoverMs') yield* partFixes(run, [separateFailoverPartOf(run)!]);
+  const nextPart = NEXT_CRASH_FIGURES.includes(harm) ? nextCrashPartOf(run) : undefined;
+  if (nextPart !== undefined) yield* partFixes(run, [nextPart]);
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
@@ -60,25 +64,14 @@ function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
 /** A fix after which writes stay down so much longer than without it counts as stopping them permanently. */
 const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
-/** True if the run ends in a state that is worse than any figure. */
-export function endsWorse(original: Replay, fixed: Replay): boolean {
-  const statesOf = (run: Replay) => [
-    sizeOf(figuresOf(run).downtimeMs) === Infinity,
-    hasExtraMaster(run.document, run.prepared.scenario.deployment),
-    lostDatasetText(run.document, run.prepared.scenario.deployment, run.datasetKeys) !== null,
-  ];
-  const before = statesOf(original);
-  return statesOf(fixed).some((isBad, index) => isBad && !before[index]);
-}
-
 /** A loss is graver than a downtime if the lost writes took longer to write. Both are graver than the other figures. */
 function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boolean {
   if (LOSS_FIGURES.includes(aim)) return false;
   const [before, after] = [figuresOf(original), figuresOf(fixed)];
   const addedLossMs = hasLoss(fixed) ? lostMsOf(fixed) - lostMsOf(original) : 0;
   if (aim === 'downtimeMs')
-    return addedLossMs > 0 && addedLossMs > sizeOf(before.downtimeMs) - sizeOf(after.downtimeMs);
-  return addedLossMs > 0 || differenceIn('downtimeMs', before, after) === 'worse';
+    return addedLossMs > 0 && addedLossMs > sizeOf(before.totalDowntimeMs) - sizeOf(after.totalDowntimeMs);
+  return addedLossMs > 0 || differenceIn('totalDowntimeMs', before, after) === 'worse';
 }
 
 const LAYOUT_SETTINGS: readonly string[] = ['replicas', 'sentinels', 'hosts', 'sites'];
@@ -183,6 +176,13 @@ export class FixSearch {
     return clearlyImproves(aim, before, figuresOf(shared)) && (hasLoss(run) || !hasLoss(shared));
   }
 
+  /** Only a Fix against a loss, or what ends an outage now, may weaken the cluster against the next crash. */
+  #leavesClusterNoWorse({ fix, run, aim }: Trial): boolean {
+    const difference = endDifferenceOf(this.#original, run);
+    if (difference !== 'weaker') return difference === 'no-worse';
+    return LOSS_FIGURES.includes(aim) || (fix.isImmediate === true && hasWorstEnd(this.#original));
+  }
+
   /** The first variant of the incident in which a change of settings does not help, or does harm. */
   #limitOf({ fix, run, after, aim }: Trial): Pick<Trial, 'limit' | 'stopsWrites'> {
     for (const { condition, isOtherFault, apply, unfixed } of fix.change ? this.#variants : []) {
@@ -210,16 +210,27 @@ export class FixSearch {
     return {};
   }
 
+  #withLimit(trial: Trial): Trial {
+    const limited = { ...trial, ...this.#limitOf(trial) };
+    if (limited.stopsWrites || endDifferenceOf(this.#original, trial.run) !== 'weaker') return limited;
+    return {
+      ...limited,
+      limit: [crashResultText(trial.run.nextCrash()!), limited.limit].filter(Boolean).join(', and '),
+    };
+  }
+
   /** The effect of a changed run on the harm, if it removes that harm with other seeds too. */
   cure(prepared: PreparedRun, aim: FigureName): Effect[] | null {
     if (this.#events > 2 * BUDGET_EVENTS) return null;
     const run = this.#replay(prepared);
     const [before, after] = [figuresOf(this.#original), figuresOf(run)];
+    const trial = { fix: { text: '', group: '' }, run, before, after, aim };
     const isCured =
       clearlyImproves(aim, before, after) &&
       (!isSerious(aim, run) || sizeOf(after[aim]) < sizeOf(before[aim]) / 3) &&
       !endsWorse(this.#original, run) &&
-      this.#isConfirmed({ fix: { text: '', group: '' }, run, before, after, aim });
+      this.#isConfirmed(trial) &&
+      this.#leavesClusterNoWorse(trial);
     return isCured ? [{ figure: aim, before: before[aim], after: after[aim] }] : null;
   }
 
@@ -271,9 +282,9 @@ export class FixSearch {
   /** The best first. Those against `harm` precede the others. `setting` is the one that the Cause names. */
   find(harm: FigureName, setting?: string): TriedFix[] {
     const isConfirmed = (trial: Trial): boolean =>
-      this.#isConfirmed(trial) && this.#holdsForNextMaster(trial);
+      this.#isConfirmed(trial) && this.#holdsForNextMaster(trial) && this.#leavesClusterNoWorse(trial);
     const selected = selectTrials(this.#tryCandidates(harm), harm, setting, isConfirmed);
-    const limited = selected.map((trial) => ({ ...trial, ...this.#limitOf(trial) }));
+    const limited = selected.map((trial) => this.#withLimit(trial));
     return rankTrials(limited, harm, setting).map(triedFixOf);
   }
 }

@@ -1,6 +1,7 @@
 /** Orders the replayed fixes of an incident, and chooses those to show. */
 
 import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { MINOR_LOSS_WRITES } from '../../../domain/runResult/nextCrashText.ts';
 import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
 import {
   clearlyImproves,
@@ -14,9 +15,10 @@ import {
   sizeOf,
 } from '../../explain/figures.ts';
 import { lostMsOf } from '../../search/runEnding.ts';
-import { hasLoss, MINOR_LOSS_WRITES } from '../harms.ts';
+import { hasLoss } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
+import { hasWorstEnd } from './runEnd.ts';
 
 const MAX_FIXES = 3;
 
@@ -39,7 +41,8 @@ function compareTrials(a: Trial, b: Trial): number {
   const isMinor = [a, b].every(({ run, aim }) =>
     aim === 'downtimeMs' ? lostMsOf(run) < MINOR_LOSS_MS : !hasLoss(run),
   );
-  for (const name of FIGURE_NAMES.filter((each) => each !== 'lostWrites' || !isMinor)) {
+  const names = FIGURE_NAMES.map((name) => (name === 'downtimeMs' ? 'totalDowntimeMs' : name));
+  for (const name of names.filter((each) => each !== 'lostWrites' || !isMinor)) {
     // The values of a setting are tried from the mildest, and a stricter one must be clearly better.
     const isClear = clearlyImproves(name, first, second) || clearlyImproves(name, second, first);
     if (a.fix.group === b.fix.group && !a.fix.isImmediate && !isClear) continue;
@@ -136,6 +139,7 @@ export function rankTrials(trials: readonly Trial[], harm: FigureName, setting?:
   return sortedBy(trials, (each) => [
     each.fix.isImmediate,
     !isSameHarm(each.aim, harm),
+    hasWorstEnd(each.run),
     weakensSafety(each),
     !each.fix.correctsAction,
     // Only settings are tried on variants, so a moved action would win by having no limit.

@@ -6,6 +6,7 @@ import type { Explanation, Step } from '../../../analysis/explain/explanation.ts
 import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
 import { gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
 import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
+import { afterLines } from '../../../cli/afterRow.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
 import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
@@ -80,12 +81,14 @@ export function verboseSimulationText(
 ): string {
   const explanation = explainWithDefects(diagnosis);
   const text = explanationText(explanation, paint);
-  const footer = footerOf(diagnosis.original().prepared, explanation, hasClientOption);
+  const { prepared } = diagnosis.original();
+  const footer = footerOf(prepared, explanation, hasClientOption);
   const { ineffectiveActions = [] } = diagnosis.original().document;
   const paragraphs = [
     ineffectiveActions.flatMap((each) => wrap(ineffectiveActionText(each), PAGE_WIDTH)),
     [text],
     labelledRow('Result', resultTexts(diagnosis)),
+    afterLines(diagnosis.nextCrash, prepared.scenario.deployment, !prepared.isDeployment),
     ...fullAdviceParagraphs(diagnosis.advice()),
     otherSeedsLines(diagnosis),
     [

@@ -1,8 +1,8 @@
 /** Says what changes between listed variants, and by how much. */
 
-import { MINOR_LOSS_WRITES } from '../../../analysis/diagnosis/harms.ts';
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
+import { MINOR_LOSS_WRITES } from '../../../domain/runResult/nextCrashText.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { FaultVariant, RunFigure, VariantFigure } from '../shared/faultAnswer.ts';

@@ -1,5 +1,5 @@
 /** The result of a study with named faults or a range. Every report is built from this JSON alone. */
-
+import type { NextCrashOfSeed } from '../../../analysis/verdict/nextCrashFailures.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { StudyFailure } from './studyFailures.ts';
@@ -62,6 +62,8 @@ export interface ExplainedRun {
 }
 
 export interface FaultVariant {
+  /** The worst after the named faults. Absent in the search of a range. */
+  readonly nextCrash?: NextCrashOfSeed | undefined;
   /** In a range, the value as text. */
   readonly name: string;
   readonly configuration: string;

@@ -80,6 +80,10 @@ export class Uncertainty {
     if (gap.reach in VOIDED_BY) this.#open = [...this.#open, gap];
   }
 
+  get isStateKnown(): boolean {
+    return this.#open.every(({ reach }) => !VOIDED_BY[reach]!.includes('state'));
+  }
+
   /** Notes a step that was not run. */
   skip(step: Step, reason: string): void {
     if (step.lines.some(({ text }) => CHANGES_NODES.test(text))) this.open({ reason, reach: 'state', step });

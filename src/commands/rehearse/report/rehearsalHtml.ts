@@ -7,6 +7,7 @@ import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {
   assumptionsSentence,
+  endSentences,
   failedSteps,
   headlineNotes,
   headlineText,
@@ -51,7 +52,7 @@ export function rehearsalHtml(report: RehearsalReport): string {
   return renderReportPage({
     about: `${file} on ${deployment}`,
     question: 'Does the document do what it says?',
-    answer: [headlineText(report), ...headlineNotes(report)],
+    answer: [headlineText(report), ...headlineNotes(report), ...endSentences(report)],
     condition: assumptionsSentence(report),
     sections: [
       tableSection('Failed steps', 'Step', failed.map(stepRow)),

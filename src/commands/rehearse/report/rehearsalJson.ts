@@ -8,7 +8,8 @@ import { rehearsalVerdictOf } from './rehearsalSummary.ts';
 export function rehearsalJson(report: RehearsalReport): string {
   const { steps, checklist, claims } = report;
   return JSON.stringify({
-    ...verdictFields(rehearsalVerdictOf(report), report.notChecked),
+    ...verdictFields(rehearsalVerdictOf(report), report.knownFailures),
+    nextCrash: report.nextCrash,
     blocks: steps.map(({ n, document, line, verdict, what, leftBy }) => ({
       n,
       document,

@@ -7,6 +7,7 @@ import { escapeMarkdown } from '../../../util/text/escapes.ts';
 import type { RehearsalReport } from '../rehearse.ts';
 import {
   assumptionsSentence,
+  endSentences,
   failedSteps,
   headlineNotes,
   headlineText,
@@ -52,7 +53,7 @@ export function rehearsalMarkdown(report: RehearsalReport): string {
     ...report.claims.map((claim) => `False claim: "${plainStatement(claim)}" (${claim.what})`),
   ];
   const summary = [
-    escapeMarkdown([headlineText(report), ...headlineNotes(report)].join(' ')),
+    escapeMarkdown([headlineText(report), ...headlineNotes(report), ...endSentences(report)].join(' ')),
     ...(failures.length === 0
       ? []
       : ['', ...failures.map((text) => `- ${symbolOf(false)} ${escapeMarkdown(text)}`)]),

@@ -5,6 +5,7 @@
 
 import { basename } from 'node:path';
 import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
+import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -65,7 +66,7 @@ export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
   const statements = [...failedChecklistItems(report), ...report.claims];
   return decideVerdict(checks, [
     ...statements.map(({ text }) => COMMAND_EVIDENCE.falseStatement.warn(text)),
-    ...report.notChecked,
+    ...report.knownFailures,
   ]);
 }
 
@@ -80,8 +81,15 @@ export function headlineSentence(report: RehearsalReport): string {
 /** The headline for Markdown and HTML. */
 export function headlineText(report: RehearsalReport): string {
   const verdict = rehearsalVerdictOf(report);
-  const failures = knownFailureTexts(verdict === 'WARN' ? report.notChecked : []);
+  const failures = knownFailureTexts(verdict === 'WARN' ? report.knownFailures : []);
   return [`${verdict}:`, headlineSentence(report), ...failures].join(' ');
+}
+
+/** The rows `After` and `Cause`, for Markdown and HTML. */
+export function endSentences({ after, knownFailures }: RehearsalReport): string[] {
+  if (after === '') return [];
+  const cause = knownFailures.find(isNextCrashFailure)?.cause;
+  return cause === undefined ? [`After: ${after}`] : [`After: ${after}`, `Cause: ${cause}`];
 }
 
 /** Sentences that a reader needs to interpret the headline, most important first. */

@@ -3,8 +3,10 @@
  * false claims; `--verbose` adds every step and the whole checklist.
  */
 
+import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
+import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
-import { headlineOf, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';
+import { headlineOf, labelledText, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn } from '../../../util/text/wrap.ts';
@@ -197,9 +199,11 @@ export function rehearsalText(
 ): string {
   const verdict = rehearsalVerdictOf(report);
   const [result, notes] = [headlineSentence(report), headlineNotes(report)];
-  const { lines, rest } = headlineOf({ verdict, result, knownFailures: report.notChecked, notes }, paint);
+  const { lines, rest } = headlineOf({ verdict, result, knownFailures: report.knownFailures, notes }, paint);
   const head = [...lines, ''];
-  const note = noteLines(rest);
+  const cause = report.knownFailures.find(isNextCrashFailure)?.cause;
+  const after = report.after === '' || detail === 'quiet' ? [] : labelledText('After', report.after);
+  const note = [...after, ...causeAndFixLines({ cause }), ...noteLines(rest)];
   if (detail === 'quiet') {
     const failures = failedSteps(report).flatMap((step) => failedStepLines(report, step, COMPLETE, paint));
     return [...head, ...failures, ...note].join('\n').trimEnd();

@@ -3,7 +3,7 @@
 import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { footerLines } from '../../../cli/footer.ts';
-import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
+import { afterRowOf, fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import { clientLibrarySection } from '../../../cli/runScreen/clientLibraryTable.ts';
 import { keyFigureLines } from '../../../cli/runScreen/keyFigures.ts';
 import type { ReportContext, ReportOptions } from '../../../cli/runScreen/reportContext.ts';
@@ -46,6 +46,7 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   yield sectionLines(runVerdictSection(document, context, paint, true));
   const forecasts = context.applications?.() ?? null;
   yield keyFigureLines(document, context, forecasts !== null);
+  yield afterRowOf(context);
   if (forecasts !== null) yield sectionLines(clientLibrarySection(forecasts, paint, true));
   const shownDocument =
     document.actions.length === 0 ? { ...document, events: eventsWithStartUp(document) } : document;

@@ -1,9 +1,11 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
+import { endStateOf } from '../../../analysis/search/runEnding.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
+import type { NextCrashOfSeed } from '../../../analysis/verdict/nextCrashFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
-import { type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
+import { asSentence, type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { podFailureText, podRunAssumptions } from '../../../cli/runScreen/cornerTexts.ts';
 import { figureLines } from '../../../cli/runScreen/keyFigures.ts';
@@ -17,7 +19,7 @@ import {
   type Section,
 } from '../../../cli/runScreen/screenLayout.ts';
 import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
-import { unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
+import { spoiltClauseOf, unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
 import { warningsSection } from '../../../cli/runScreen/warnings.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { clientsWithCountedLoss, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
@@ -70,6 +72,7 @@ export interface RunSummary {
   readonly figures: RunMetrics;
   readonly hasOpenOutage: boolean;
   readonly worstOutcome?: BadOutcome | undefined;
+  readonly endState: string;
   readonly promoted: readonly string[];
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
@@ -93,6 +96,7 @@ export function summarizeRun(
     hasOpenOutage: writeDowntimeOf(document)?.isOpen ?? false,
     worstOutcome:
       scenario && worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario))?.outcome,
+    endState: endStateOf(document),
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     refusals: applicationClientsOf(document).map(({ refused }) => refused),
     losses: clientsWithCountedLoss(clients).map(({ lost }) => lost?.reasons ?? {}),
@@ -109,6 +113,9 @@ export interface SummaryContext extends VerdictContext {
   readonly problemWithoutFaults?: string | null;
   /** Paragraphs below the verdict, such as why a master can never fail over. */
   readonly details: readonly string[];
+  readonly nextCrash?: NextCrashOfSeed | undefined;
+  /** The lines of the row `After`. */
+  readonly after: readonly string[];
   /** That of the worst run. */
   readonly advice: CauseAndFix;
   readonly warnings: readonly string[];
@@ -144,6 +151,7 @@ export function runsSummaryText(
   const seeds = runs.length === 1 ? `seed ${first.seed}` : `seeds ${first.seed} to ${runs.at(-1)!.seed}`;
   const worst = worstRunOf(runs);
   const { podRestarts = [] } = context;
+  const spoilt = spoiltClauseOf(context);
   const footer = {
     assumptions: context.assumptions,
     alsoAssumes: [seeds, ...podRunAssumptions(context)],
@@ -154,13 +162,17 @@ export function runsSummaryText(
     verdictSection(
       {
         verdict: context.isInterrupted ? null : context.verdict,
-        sentences: [...leadingTexts(runs, context), ...headlineTexts(runs, context)],
+        sentences: [
+          ...leadingTexts(runs, context),
+          ...(spoilt === undefined ? [] : [asSentence(spoilt)]),
+          ...headlineTexts(runs, context),
+        ],
         details: [...unexercisedTexts(runs.flatMap(({ unmet }) => unmet)), ...context.details],
       },
       context,
       paint,
     ),
-    fixedSection(causeAndFixLines(context.advice)),
+    fixedSection([...context.after, ...causeAndFixLines(context.advice)]),
     fixedSection(distributionLines(runs, paint)),
     fixedSection(figureLines(podRestartFigures(podRestarts))),
     talliesSection(runs, isVerbose),

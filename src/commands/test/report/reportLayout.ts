@@ -5,6 +5,7 @@ import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { afterLines } from '../../../cli/afterRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
 import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
@@ -167,8 +168,13 @@ export function assembleReport(
     failed.length === 0 || isVerbose || knownFailures[0]?.required
       ? knownAdviceLines(context, isVerbose)
       : [];
+  const after =
+    plan.space.kind === 'around' && (failed.length === 0 || isVerbose)
+      ? afterLines(context.nextCrash?.(), plan.space.base.scenario.deployment, false)
+      : [];
   const tail = [
     '',
+    ...after,
     ...known,
     ...(known.length > 0 && failed.length > 0
       ? labelledText('Finding', `Not met: ${formatList(failedTitlesOf(search))}.`)

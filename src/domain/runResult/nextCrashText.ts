@@ -1,0 +1,90 @@
+/** The words of the row `After`, and of the warning about a spoilt failover. */
+
+import {
+  formatDowntime,
+  formatExactMs,
+  formatList,
+  formatNumber,
+  joinSentences,
+  pluralize,
+} from '../../util/text/format.ts';
+import type { CrashedClient, CrashTrial, NextCrash, NoTrialReason } from './nextCrash.ts';
+import { hasResumed, longestDowntimeMsOf, mostHarmedClientOf } from './nextCrash.ts';
+
+/** A crash can lose the writes in flight, whatever the settings are. */
+export const MINOR_LOSS_WRITES = 3;
+
+const NO_TRIAL_TEXTS: Readonly<Record<NoTrialReason, string>> = {
+  'unfinished-timeline': 'the run ends before its timeline is over',
+  'no-single-master': 'there is no single master',
+  'writes-stopped': 'writes have not resumed',
+  'breaks-later': 'writes would fail even without it',
+  limit: 'it would exceed a limit of the simulator',
+};
+
+const namesOf = (clients: readonly CrashedClient[]): string => formatList(clients.map(({ name }) => name));
+
+function trialText(trial: CrashTrial): string {
+  const { master, clients, waitedMs, lostWrites, promoted } = trial;
+  const stopped = clients.filter((each) => !hasResumed(each));
+  if (stopped.length === clients.length) {
+    const what =
+      promoted === null
+        ? 'no replica would take over'
+        : `${promoted} would take over, but writes would not resume`;
+    return `if ${master} crashed, ${what} within ${formatExactMs(waitedMs)}`;
+  }
+  const isGeneric = stopped.length > 0 && clients.filter(hasResumed).every(({ isStandIn }) => isStandIn);
+  const whose = isGeneric ? 'the writes of a client that asks the Sentinels' : 'writes';
+  const loss = (lostWrites ?? 0) > MINOR_LOSS_WRITES ? `, and lose ${formatNumber(lostWrites!)}` : '';
+  const rest = stopped.length === 0 ? '' : `; those of ${namesOf(stopped)} would not resume`;
+  return `another crash would stop ${whose} for ${formatDowntime(longestDowntimeMsOf(trial))}${loss}${rest}`;
+}
+
+/** A clause. */
+export function crashResultText({ trial, noTrial }: NextCrash): string {
+  return trial === null
+    ? `no further crash was tried, because ${NO_TRIAL_TEXTS[noTrial!]}`
+    : trialText(trial);
+}
+
+/** A noun phrase, for what a threshold has observed. */
+export function crashFigureText({ trial, noTrial, downtimeMs }: NextCrash): string {
+  if (trial === null) return `no trial, because ${NO_TRIAL_TEXTS[noTrial!]}`;
+  if (downtimeMs !== null) return `${formatDowntime(downtimeMs)} of write downtime`;
+  const stopped = trial.clients.filter((each) => !hasResumed(each));
+  const whose = stopped.length < trial.clients.length ? ` of ${namesOf(stopped)}` : '';
+  return `no ${trial.promoted === null ? 'failover' : `write${whose}`} after a further crash of ${trial.master}`;
+}
+
+function rolesText({ masters, replicasInSync }: NextCrash): string {
+  if (masters.length === 0) return 'no master runs';
+  if (masters.length > 1)
+    return `${formatList(masters)} are ${masters.length === 2 ? 'both' : 'all'} masters`;
+  const replicas = replicasInSync.length === 0 ? 'no replica' : pluralize(replicasInSync.length, 'replica');
+  return `${masters[0]} is the master, with ${replicas} in sync`;
+}
+
+/** The sentences of the row `After`. `hasOtherMasters` if the row must say which master it is about. */
+export function afterText(next: NextCrash, hasOtherMasters: boolean): string {
+  const { masterName, down, trial, noTrial } = next;
+  const state = [rolesText(next)];
+  if (down.length > 0 && !next.survives && trial !== null)
+    state.push(`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`);
+  if (next.hasPartition) state.push('a partition is still open');
+  const sentences = [`${hasOtherMasters ? `For ${masterName}, ` : ''}${state.join('; ')}`];
+  // The headline has these two.
+  if (noTrial !== 'no-single-master' && noTrial !== 'writes-stopped') sentences.push(crashResultText(next));
+  return `${joinSentences(sentences)}.`;
+}
+
+/** A clause for a headline. */
+export function spoiltText(next: NextCrash): string {
+  const trial = next.trial!;
+  if (trial.promoted === null)
+    return `the cluster can no longer fail over${trial.isUndetected ? ' in time' : ''}`;
+  const client = mostHarmedClientOf(next);
+  if (hasResumed(client)) return 'the next failover would take much longer';
+  const whose = trial.clients.some(hasResumed) ? `the writes of ${client.name}` : 'writes';
+  return `${whose} would not resume after the next crash`;
+}
