@@ -121,6 +121,46 @@ test(
   },
 );
 
+test(
+  'whatever faults came and went, the next crash is failed over within the bound of the first',
+  TEST_TIMEOUT,
+  () => {
+    const cases = clusters.cases(({ downAfterMs, sentinels, replicas }) => ({
+      faults: fc.array(
+        fc.record({
+          kind: fc.constantFrom('crash', 'shutdown', 'pause', 'partition'),
+          node: between(0, sentinels + replicas),
+          waitMs: between(0, downAfterMs + 4000),
+          forMs: between(500, 2 * downAfterMs + 10_000),
+        }),
+        { minLength: 1, maxLength: 4 },
+      ),
+    }));
+    const property = fc.property(cases, (drawn) => {
+      const { run, master, replicas, sentinels } = clusters.start(drawn);
+      const nodes = [master, ...replicas, ...sentinels];
+      for (const { kind, node, waitMs, forMs } of drawn.faults) {
+        run.inject({ [kind]: nodes[node], for: `${forMs}ms` });
+        run.advance(`${waitMs}ms`);
+      }
+      // A start has no effect on a node that is still shutting down, so each gets another.
+      run.advance(`${Math.max(...drawn.faults.map(({ forMs }) => forMs)) + 30_000}ms`);
+      run.inject({ start: nodes });
+
+      const { trial, survives, isSpoilt } = run.nextCrash();
+      expect(trial).not.toBeNull();
+      expect(isSpoilt).toBe(false);
+      // Without the old master, min-replicas-to-write may need more replicas than are left.
+      expect(survives).toBe(drawn.minReplicas < drawn.replicas);
+      // A split vote adds the time to the next attempt.
+      fc.pre(trial.splitVotes === 0);
+      // Detection, agreement, election and promotion, as above.
+      expect(trial.failoverMs).within(0, drawn.downAfterMs + 3 * PERIOD_MS + 9 * TICK_MS);
+    });
+    assertProperty(property, { numRuns: 20, mustReach: ['failover'] });
+  },
+);
+
 test('each step of a failover comes in time under crashes and pauses', TEST_TIMEOUT, () => {
   const properties = [
     'sdown-within',

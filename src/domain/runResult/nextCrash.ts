@@ -22,6 +22,10 @@ export interface CrashTrial {
   readonly waitedMs: number;
   /** The server that the Sentinels made the master. Null if none. */
   readonly promoted: string | null;
+  /** From the crash until a Sentinel saw the promotion. Null if none did. */
+  readonly failoverMs: number | null;
+  /** The elections after the crash in which no Sentinel won. */
+  readonly splitVotes: number;
   /** Set if a Sentinel's down-after-milliseconds is longer than `waitedMs`. */
   readonly isUndetected?: true;
   readonly clients: readonly CrashedClient[];

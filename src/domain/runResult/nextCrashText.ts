@@ -37,8 +37,9 @@ function trialText(trial: CrashTrial): string {
   const isGeneric = stopped.length > 0 && clients.filter(hasResumed).every(({ isStandIn }) => isStandIn);
   const whose = isGeneric ? 'the writes of a client that asks the Sentinels' : 'writes';
   const loss = (lostWrites ?? 0) > MINOR_LOSS_WRITES ? `, and lose ${formatNumber(lostWrites!)}` : '';
+  const vote = trial.splitVotes > 0 ? ' (with a split vote)' : '';
   const rest = stopped.length === 0 ? '' : `; those of ${namesOf(stopped)} would not resume`;
-  return `another crash would stop ${whose} for ${formatDowntime(longestDowntimeMsOf(trial))}${loss}${rest}`;
+  return `another crash would stop ${whose} for ${formatDowntime(longestDowntimeMsOf(trial))}${vote}${loss}${rest}`;
 }
 
 /** A clause. */

@@ -3,7 +3,8 @@
 import { masterByName } from '../../../models/sentinel/state.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
-import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
+import { countElections } from '../../domain/metrics/elections.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
 import type { CrashedClient, CrashTrial } from '../../domain/runResult/nextCrash.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -109,6 +110,8 @@ function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial 
   const waitedMs = Math.min(plan.waitMs, simulation.nowUs / 1000 - atMs);
   const results = resultsOf(simulation, clients);
   const lost = lostWritesOf(results);
+  const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
+  const [promotion] = promotionsOf({ failovers });
   const isUndetected = runningSentinels(cluster).some(
     ({ state }) => (masterByName(state, masterName)?.downAfterMs ?? 0) > plan.waitMs,
   );
@@ -117,6 +120,8 @@ function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial 
     atMs,
     waitedMs,
     promoted: successorOf(cluster, plan),
+    failoverMs: promotion === undefined ? null : Math.round(promotion.promotedAt! - atMs),
+    splitVotes: countElections({ failovers }).split,
     ...(isUndetected && { isUndetected }),
     clients: clients.map(
       (client, index): CrashedClient => ({

@@ -51,6 +51,9 @@ const SETTLED_US = 12 * SECOND_US;
 /** An election lasts up to 10 s, and the timers of two failovers differ by a few more. */
 const ELECTION_MS = 15_000;
 
+/** Two failovers without a split vote differ by up to this. */
+const SAME_DELAY_MS = 3000;
+
 /** True if a Sentinel is in a state that ends by itself. */
 function hasUnsettledSentinel(cluster: Cluster, masterName: string): boolean {
   const { world } = cluster;
@@ -121,9 +124,10 @@ function settleAndCrash(simulation: TrialSimulation, group: MasterGroup): CrashT
   const isPartitioned = hasPartition(cluster);
   const first = crashWhen(() => !isPartitioned && isSettled(cluster, group) && !whyNoTrial(cluster, group));
   if (typeof first === 'string' || simulation.nowUs >= latestUs) return first;
-  if (delayMsOf(first) <= promptFailoverMs(scenario.deployment) + ELECTION_MS) return first;
+  if (first.splitVotes === 0 && delayMsOf(first) <= promptFailoverMs(scenario.deployment) + ELECTION_MS)
+    return first;
   const second = crashWhen(() => false);
-  return typeof second !== 'string' && delayMsOf(second) + ELECTION_MS < delayMsOf(first) ? second : first;
+  return typeof second !== 'string' && delayMsOf(second) + SAME_DELAY_MS < delayMsOf(first) ? second : first;
 }
 
 /** True for a fault that takes nodes down or separates them, and for its repair. */
