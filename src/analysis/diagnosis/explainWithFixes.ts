@@ -2,13 +2,15 @@
 
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
+import { crashResultText } from '../../domain/runResult/nextCrashText.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { asLowerBound, formatDowntime, joinSentences } from '../../util/text/format.ts';
+import { asLowerBound, capitalize, formatDowntime, joinSentences } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
-import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/figures.ts';
+import { figuresOf, figuresText, LOSS_FIGURES, NEXT_CRASH_FIGURES } from '../explain/figures.ts';
 import { triedFixText } from '../explain/fixText.ts';
 import { rankFindings } from '../explain/ranking.ts';
 import { defectFixesOf, type RunAdvice } from './adviseOnRun.ts';
@@ -30,6 +32,14 @@ function failedStartFindings({ scenario }: PreparedRun): Finding[] {
   }));
 }
 
+/** No event of the run tells of it. */
+function nextCrashFindings({ nextCrash, cause }: RunDiagnosis): Finding[] {
+  const figure = cause().harm?.figure;
+  if (!nextCrash?.isSpoilt && figure !== 'failedNextCrash') return [];
+  const title = capitalize(crashResultText(nextCrash!));
+  return [{ ...CAUSE_DEFAULTS, subject: SURVIVES_NEXT_CRASH, title, toChange: [] }];
+}
+
 /** An outage that outlasts a failover by more than this is told by the finding about the client. */
 const CLIENT_DELAY_MS = 5000;
 
@@ -42,6 +52,7 @@ function ownerOf(
   const downtime = writeDowntimeOf(document, client);
   const [from, to] = downtime?.gap ?? [0, 0];
   const fitOf = ({ kind, subject, at, until }: Finding): number => {
+    if (NEXT_CRASH_FIGURES.includes(aim)) return Number(subject === SURVIVES_NEXT_CRASH);
     if (LOSS_FIGURES.includes(aim)) return ['lost-writes', 'lost-dataset', 'cause'].indexOf(kind);
     if (aim === 'fullResyncs' || aim === 'unsyncedReplicas') return Number(kind === 'replication');
     if (aim === 'failoverMs') return Number(kind === 'failover');
@@ -115,9 +126,10 @@ export function explainWithFixes(diagnosis: RunDiagnosis): Explanation {
   const explanation = explainWithDefects(diagnosis);
   const advice = diagnosis.advice();
   const { fixes, failedTries, breakdown } = advice;
+  const findings = [...explanation.findings, ...nextCrashFindings(diagnosis)];
   return {
     ...explanation,
-    findings: withAdvice(explanation, advice, diagnosis.original()),
+    findings: withAdvice({ ...explanation, findings }, advice, diagnosis.original()),
     result: resultTexts(diagnosis),
     fixes,
     failedTries,

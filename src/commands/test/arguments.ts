@@ -60,6 +60,7 @@ operator, or of single kinds. An unknown name lists them all.
 ${THRESHOLD_HELP}
   p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
   survives restarts          of all nodes, also after a failover; otherwise only a warning
+  survives the next crash    of the master, after each run
 
 ${FAULT_HELP}
 

@@ -41,7 +41,7 @@ const CASES = ['example:basic', 'example:recommended'].flatMap((target) =>
 
 const counts = { cases: 0, spoilt: 0, withoutTrial: 0 };
 afterAll(() => {
-  if (process.env.SHARE === 'all') console.log(counts);
+  if (process.env.SHARE === 'all') process.stdout.write(`${JSON.stringify(counts)}\n`);
 });
 
 function plainRun(target, fault) {

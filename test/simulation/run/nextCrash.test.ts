@@ -53,7 +53,7 @@ test('the timers of the deployment decide, and a split vote is no excuse for mor
 });
 
 test.each([
-  [['crash all'], 'no-single-master'],
+  [['crash redis-1,redis-2,redis-3'], 'no-single-master'],
   [['partition @master'], 'no-single-master'],
   [['crash @replicas'], 'writes-stopped'],
 ])('after %j there is no trial', (fault, noTrial) => {
