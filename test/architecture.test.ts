@@ -107,11 +107,11 @@ test('sibling folders form no import cycle', () => {
   expect(cyclic).toEqual([]);
 });
 
-test('an analysis imports no other analysis than explain, incidents and verdict, and verdict, repair and diagnosis may import any', () => {
+test('an analysis imports no other analysis than explain, incidents and verdict, and verdict, remedies, diagnosis and repair may import any', () => {
   const analysisOf = (file) => /^src\/analysis\/([^/]+)\//.exec(file)?.[1];
   const crossing = imports.filter(
     ({ from, to }) =>
-      ![undefined, 'verdict', 'repair', 'diagnosis'].includes(analysisOf(from)) &&
+      ![undefined, 'verdict', 'remedies', 'diagnosis', 'repair'].includes(analysisOf(from)) &&
       ![undefined, 'explain', 'incidents', 'verdict', analysisOf(from)].includes(analysisOf(to)),
   );
   expect(crossing.map(asText)).toEqual([]);

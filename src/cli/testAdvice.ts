@@ -1,6 +1,6 @@
 /** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
-import type { Diagnosis, FailureAdvice } from '../analysis/diagnosis/adviseOnFailure.ts';
+import type { Diagnosis, FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
@@ -139,7 +139,7 @@ export async function diagnosisTexts(
   setup: TestSetup,
   isBrief = false,
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const diagnosis = await (await import('../analysis/diagnosis/adviseOnFailure.ts')).diagnose(
+  const diagnosis = await (await import('../analysis/repair/adviseOnFailure.ts')).diagnose(
     prepared,
     test,
     setup,

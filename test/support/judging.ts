@@ -1,7 +1,7 @@
 /** Results as data, without the cost of the later stages. */
 
+import { deploymentSource, Revision } from '../../src/analysis/remedies/revision.ts';
 import { fixDeployment } from '../../src/analysis/repair/fixDeployment.ts';
-import { deploymentSource, Revision } from '../../src/analysis/repair/revision.ts';
 import { Trials } from '../../src/analysis/repair/trials.ts';
 import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';

@@ -12,8 +12,8 @@ import { findingFor } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { filesOf } from '../verdict/filesOf.ts';
-import { symptomsOfTest } from '../verdict/testSymptoms.ts';
 import type { Replay } from './replay.ts';
+import { symptomsOfTest } from './symptoms.ts';
 
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;

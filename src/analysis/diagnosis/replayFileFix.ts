@@ -12,7 +12,7 @@ import {
   LOSS_FIGURES,
   sizeOf,
 } from '../explain/figures.ts';
-import { deploymentSource, Revision } from '../repair/revision.ts';
+import { deploymentSource, Revision } from '../remedies/revision.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 import type { Reload } from './fixes/fix.ts';
 import { endDifferenceOf } from './fixes/runEnd.ts';

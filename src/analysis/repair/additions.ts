@@ -2,9 +2,9 @@
 
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
+import type { Revision } from '../remedies/revision.ts';
+import type { RepairSelector, Selection } from '../remedies/selection.ts';
 import { type FoundCause, findingsAbout } from './findCause.ts';
-import type { Revision } from './revision.ts';
-import type { RepairSelector, Selection } from './selection.ts';
 
 interface Situation {
   /** If it is known, only its own trade-offs are tried. Any other could merely hide it. */

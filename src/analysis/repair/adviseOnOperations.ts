@@ -13,10 +13,10 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixOutsideCheck } from '../../input/lint/runRules.ts';
 import { lintDeployment } from '../check/findings.ts';
+import { limitPartsOf, networkPartsOf, separatePartsOf } from '../remedies/idealParts.ts';
+import { plainRemediesOf, type Remedy, revertRemediesOf } from '../remedies/remedies.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
-import { limitPartsOf, networkPartsOf, separatePartsOf } from './idealParts.ts';
-import { plainRemediesOf, type Remedy, revertRemediesOf } from './remedies.ts';
 
 export interface OperationAdvice {
   readonly remedies: readonly Omit<Remedy, 'apply'>[];

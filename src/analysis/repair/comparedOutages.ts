@@ -10,7 +10,7 @@ import { nameOf } from '../../input/lint/lintContext.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { OUTAGES } from '../check/outages/allOutages.ts';
 import { CLIENT_OUTAGES } from '../check/outages/clientOutages.ts';
-import type { Revision } from './revision.ts';
+import type { Revision } from '../remedies/revision.ts';
 
 /** `text` follows "recover from". */
 export type ComparedOutage = { readonly text: string } & ({ readonly fault: FindingFault } | OperationCase);

@@ -4,7 +4,6 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { PairedComparison } from '../../domain/metrics/pairedComparison.ts';
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import type { TestRun } from '../search/replayRun.ts';
 import {
   assumedVersionPartsOf,
   clientPartsOf,
@@ -14,15 +13,16 @@ import {
   separatePartsOf,
   withoutReplicaMonitors,
   workloadPartsOf,
-} from './idealParts.ts';
+} from '../remedies/idealParts.ts';
 import {
   announcedNamesOf,
   outlierRemediesOf,
   type Remedy,
   structuralRemediesOf,
   unreadyNamesOf,
-} from './remedies.ts';
-import type { Revision } from './revision.ts';
+} from '../remedies/remedies.ts';
+import type { Revision } from '../remedies/revision.ts';
+import type { TestRun } from '../search/replayRun.ts';
 import type { Trials } from './trials.ts';
 
 export interface FoundCause {

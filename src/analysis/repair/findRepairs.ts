@@ -7,14 +7,14 @@ import { searchChanges } from '../../experiment/changeSearch.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { Revision } from '../remedies/revision.ts';
+import { RepairSelector, type Selection, type WithheldRepair, without } from '../remedies/selection.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { TestRun } from '../search/replayRun.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { additionsFor } from './additions.ts';
 import { findCause } from './findCause.ts';
 import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
-import type { Revision } from './revision.ts';
-import { RepairSelector, type Selection, type WithheldRepair, without } from './selection.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
 

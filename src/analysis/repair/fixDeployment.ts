@@ -5,11 +5,11 @@ import { isUnsafeRepair, type Repair, type RepairCandidate } from '../../input/l
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import type { Revision } from '../remedies/revision.ts';
+import type { WithheldRepair } from '../remedies/selection.ts';
 import { isOperationFailure } from '../verdict/operationFailures.ts';
 import { adviseOnOperations, type OperationAdvice } from './adviseOnOperations.ts';
 import { type FoundRepairs, findPlan, findRepairs, type RepairGoal } from './findRepairs.ts';
-import type { Revision } from './revision.ts';
-import type { WithheldRepair } from './selection.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
 

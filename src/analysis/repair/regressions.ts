@@ -3,11 +3,11 @@
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { comparePaired, PairedComparison } from '../../domain/metrics/pairedComparison.ts';
 import { OUTAGES } from '../check/outages/allOutages.ts';
+import type { Revision } from '../remedies/revision.ts';
 import { caseOfRun, faultClassOf, type RecordedSearch, runsOfCheck } from '../search/recordedSearch.ts';
 import { type SearchFinding, verdictOfSearch } from '../search/search.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { type ComparedOutage, comparedOutages } from './comparedOutages.ts';
-import type { Revision } from './revision.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
 
 /** Something wrong with one revision, which can be looked for in others. */

@@ -10,15 +10,15 @@ import { defectOf, fixOutsideCheck, type LintFinding } from '../../input/lint/ru
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import { symptomsOfCounterexample } from '../diagnosis/symptoms.ts';
 import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
+import type { Remedy } from '../remedies/remedies.ts';
+import type { Revision } from '../remedies/revision.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
-import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
 import { type FoundCause, findCause, findingsAbout, findSlowClient } from './findCause.ts';
-import type { Remedy } from './remedies.ts';
-import type { Revision } from './revision.ts';
 import type { Trials } from './trials.ts';
 
 export interface Defect {

@@ -3,8 +3,8 @@
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatBytes, formatDowntime, formatNumber } from '../../util/text/format.ts';
+import type { Revision } from '../remedies/revision.ts';
 import type { SearchSummary } from '../search/search.ts';
-import type { Revision } from './revision.ts';
 
 /** By the name of the check that measures it. */
 const FIGURES = {

@@ -4,7 +4,7 @@ import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import { allServicesOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import type { Revision } from './revision.ts';
+import type { Revision } from '../remedies/revision.ts';
 
 /** In files that can be simulated, only a node that exits counts. */
 export function startErrorsOf(revision: Revision): LintFinding[] {

@@ -10,6 +10,7 @@ import {
 import { lazy, memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
+import type { Revision } from '../remedies/revision.ts';
 import { maxFailingEventsOf, maxReplayEventsOf } from '../search/eventLimits.ts';
 import { faultClassOf, type RecordedSearch } from '../search/recordedSearch.ts';
 import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
@@ -22,7 +23,6 @@ import {
   testDeployment,
 } from '../verdict/testDeployment.ts';
 import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
-import type { Revision } from './revision.ts';
 
 /** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;

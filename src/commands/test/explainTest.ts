@@ -1,6 +1,6 @@
 /** Finds the cause and the fix of a judged test, and saves its runs. */
 
-import type { FailureAdvice } from '../../analysis/diagnosis/adviseOnFailure.ts';
+import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
 import {
   originOfTarget,
   type SavedCounterexample,
@@ -71,7 +71,7 @@ export async function explainTest(
   const advice =
     summary.interrupted || !hasFailedCheck
       ? undefined
-      : await (await import('../../analysis/diagnosis/adviseOnFailure.ts'))
+      : await (await import('../../analysis/repair/adviseOnFailure.ts'))
           .adviseOnFailure(base, test, setup, isDefaultTest)
           .catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
   const vote = splitVote && saveSplitVote(splitVote, plan, folder);

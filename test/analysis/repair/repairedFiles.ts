@@ -1,5 +1,5 @@
-import { deploymentSource, Revision } from '../../../src/analysis/repair/revision.ts';
-import { RepairSelector } from '../../../src/analysis/repair/selection.ts';
+import { deploymentSource, Revision } from '../../../src/analysis/remedies/revision.ts';
+import { RepairSelector } from '../../../src/analysis/remedies/selection.ts';
 import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
 
 /** A deployment before and after all repairs that can be written, or those of `ids`. None is simulated. */

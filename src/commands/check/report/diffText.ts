@@ -1,7 +1,7 @@
 /** The changes that `check --fix` offers. */
 
 import { structuredPatch } from 'diff';
-import type { Revision } from '../../../analysis/repair/revision.ts';
+import type { Revision } from '../../../analysis/remedies/revision.ts';
 import { fileText } from '../../../cli/positionText.ts';
 import type { Redact } from '../../../domain/secrets/redactCommands.ts';
 import { storedWordFilter } from '../../../domain/secrets/storedWords.ts';

@@ -1,8 +1,8 @@
 /** What `check --fix` says about its repairs, before and after the diff. */
 
+import type { Revision } from '../../../analysis/remedies/revision.ts';
 import type { FixOutcome } from '../../../analysis/repair/fixDeployment.ts';
 import { newFindingsOf, repairCostsOf } from '../../../analysis/repair/repairCosts.ts';
-import type { Revision } from '../../../analysis/repair/revision.ts';
 import { startErrorsOf } from '../../../analysis/repair/startErrors.ts';
 import type { Trials } from '../../../analysis/repair/trials.ts';
 import { LABEL_WIDTH } from '../../../cli/footer.ts';

@@ -3,8 +3,8 @@
 import { dirname, isAbsolute, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { checkSingleFile } from '../../../analysis/check/singleFile.ts';
+import { deploymentSource, Revision, type RevisionSource } from '../../../analysis/remedies/revision.ts';
 import { fixDeployment } from '../../../analysis/repair/fixDeployment.ts';
-import { deploymentSource, Revision, type RevisionSource } from '../../../analysis/repair/revision.ts';
 import { MAX_REPAIR_RUNS, Trials } from '../../../analysis/repair/trials.ts';
 import { type Output, printText, startProgress } from '../../../cli/printing.ts';
 import { DEFAULT_TEST, setupWith } from '../../../cli/testSetup.ts';

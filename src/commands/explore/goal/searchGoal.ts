@@ -4,9 +4,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
+import { deploymentSource, Revision } from '../../../analysis/remedies/revision.ts';
 import { findPlan } from '../../../analysis/repair/findRepairs.ts';
 import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
-import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
 import { failedChecksOf, Trials } from '../../../analysis/repair/trials.ts';
 import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';

@@ -1,7 +1,7 @@
 /** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
 
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
-import type { FailureAdvice } from '../../../analysis/diagnosis/adviseOnFailure.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { isRequested, type SearchFinding } from '../../../analysis/search/search.ts';

@@ -1,7 +1,7 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
-import type { FailureAdvice } from '../../../analysis/diagnosis/adviseOnFailure.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { explainCounterexample } from '../../../analysis/search/counterexampleCauses.ts';

@@ -13,23 +13,23 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../check/simulateCost.ts';
+import { defectFixesOf } from '../diagnosis/adviseOnRun.ts';
+import { causeOf, causeText, observedCauseOf } from '../diagnosis/cause.ts';
+import { replay } from '../diagnosis/replay.ts';
 import { LOSS_FIGURES } from '../explain/figures.ts';
-import { type FoundCause, findDecidingVersion } from '../repair/findCause.ts';
-import { findPlan, findRepairs } from '../repair/findRepairs.ts';
-import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from '../repair/remainingCause.ts';
-import { type RepairCost, repairCostsOf } from '../repair/repairCosts.ts';
-import { deploymentSource, Revision } from '../repair/revision.ts';
-import { RepairSelector } from '../repair/selection.ts';
-import { startErrorsOf } from '../repair/startErrors.ts';
-import { failedChecksOf, Trials } from '../repair/trials.ts';
+import { deploymentSource, Revision } from '../remedies/revision.ts';
+import { RepairSelector } from '../remedies/selection.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
-import { defectFixesOf } from './adviseOnRun.ts';
-import { causeOf, causeText, observedCauseOf } from './cause.ts';
-import { replay } from './replay.ts';
+import { type FoundCause, findDecidingVersion } from './findCause.ts';
+import { findPlan, findRepairs } from './findRepairs.ts';
+import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
+import { type RepairCost, repairCostsOf } from './repairCosts.ts';
+import { startErrorsOf } from './startErrors.ts';
+import { failedChecksOf, Trials } from './trials.ts';
 
 interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 'unsetDirective'> {
   /** True if it only moves a setting that the Cause of the run cites. */
