@@ -1,15 +1,17 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
+import { causeText } from '../analysis/diagnosis/causeText.ts';
+import { defectsFixText } from '../analysis/diagnosis/defects/defect.ts';
+import { notSimulated } from '../analysis/explain/fixText.ts';
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { operationText, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
-import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { groupBy } from '../util/sorted.ts';
-import { capitalize, capitalizeWord } from '../util/text/format.ts';
-import { placeText } from './positionText.ts';
+import { capitalize, formatList, joinSentences } from '../util/text/format.ts';
+import { asSentence } from './causeAndFix.ts';
 
 export interface OperationRow {
   readonly mark: '✓' | '✗' | '·';
@@ -33,28 +35,29 @@ export function operationRowsOf({ results }: OperationResults, deployment: Deplo
   });
 }
 
-export function operationAdviceTexts({
-  remedies,
-  isTried,
-}: OperationAdvice): Record<'cause' | 'fix', string> {
-  if (remedies.length === 0) return { cause: 'None was found.', fix: 'None was found.' };
-  const lead = isTried ? '' : 'None was confirmed by a replay. Likely: ';
-  const moves = remedies.flatMap(({ move }) => move ?? []);
-  const ideal = remedies[0]?.ideal;
-  const fix = [
-    ...remedies.map(repairSentence),
+function operationFixText({ cause, defects }: OperationAdvice): string {
+  if (defects.length === 0) return asSentence(defectsFixText(cause) || 'None was found');
+  const moves = defects.flatMap(({ move }) => move ?? []);
+  const conditions = defects.flatMap(({ condition }) => condition ?? []);
+  return [
+    ...defects.map(({ fix, ideal }) => asSentence(ideal ? notSimulated(fix) : fix)),
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
-    ...(remedies.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
-    !isTried
-      ? '(Not tried.)'
-      : ideal
-        ? `(Not tried, but ${ideal.condition}, it survives every operation.)`
-        : 'Tried: it survives every operation.',
-  ];
-  return {
-    cause: capitalizeWord(`${lead}${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`),
-    fix: fix.join(' '),
-  };
+    ...(defects.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
+    `${['Tried', formatList(conditions)].join(' ').trim()}: it survives every operation.`,
+  ].join(' ');
+}
+
+/** `state` is told if the run gives no reason. */
+export function operationAdviceTexts(
+  advice: OperationAdvice,
+  state?: string,
+): Record<'cause' | 'fix', string> {
+  const { cause, defects } = advice;
+  // A rare race can escape the replays of one run.
+  const known = cause.defects.length === 0 ? { ...cause, defects } : cause;
+  const end = cause.reasons.length === 0 && state !== undefined ? `in the end, ${state}` : undefined;
+  const text = joinSentences([causeText(known), end]);
+  return { cause: asSentence(text || 'None was found'), fix: operationFixText(advice) };
 }
 
 export function operationsJson({ results }: OperationResults): object[] {

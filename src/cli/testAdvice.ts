@@ -1,16 +1,24 @@
 /** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
-import type { Diagnosis, FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
+import type { RunCause } from '../analysis/diagnosis/cause.ts';
+import { causeText, reasonsText } from '../analysis/diagnosis/causeText.ts';
+import type { FoundDefects } from '../analysis/diagnosis/defects/defect.ts';
+import { cureOf, defectsFixText, defectsText } from '../analysis/diagnosis/defects/defect.ts';
+import { notSimulated, triedFixText } from '../analysis/explain/fixText.ts';
+import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
 import { durationCell } from '../analysis/verdict/measuredValues.ts';
-import type { DeploymentTest, TestSetup } from '../analysis/verdict/testDeployment.ts';
+import type { DeploymentTest } from '../analysis/verdict/testDeployment.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
+import type { Position } from '../util/parsing/diagnostic.ts';
+import { isSameLine } from '../util/parsing/diagnostic.ts';
+import { fileStart } from '../util/parsing/problems.ts';
 import { asLowerBound, capitalize, formatList, joinSentences, pluralize } from '../util/text/format.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
 import { fileText, placeText } from './positionText.ts';
@@ -34,7 +42,7 @@ export const failedTitlesOf = ({ findings }: SearchSummary): string[] =>
 export const alternativesLead = (alternatives: readonly string[]): string =>
   alternatives.length === 0
     ? ''
-    : `${capitalize(alternatives.join(', or '))} (not tried). Otherwise, as a trade-off: `;
+    : `${capitalize(alternatives.join(', or '))} (not simulated). Otherwise, as a trade-off: `;
 
 export const costSentences = (costs: readonly RepairCost[]): string[] =>
   costs.length === 0 ? [] : [`In the worst runs, this raises ${formatList(costs.map(({ text }) => text))}.`];
@@ -49,71 +57,48 @@ function costText({ costs, objections }: FailureAdvice): string {
   return [...costSentences(costs), ...warnings].join(' ');
 }
 
-/** What the replays have shown. Undefined if there were none. */
-function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
-  if (!suspect?.evidence || suspect.evidence === 'files') return undefined;
-  const { parts, cured, replayed } = suspect.evidence;
-  const conditions = parts.flatMap(({ ideal }) => ideal?.condition ?? []);
-  const runs = `${cured} of ${replayed} failing runs pass`;
-  return conditions.length === 0 ? `Tried: ${runs}.` : `Not tried, but ${runs} ${formatList(conditions)}.`;
-}
-
 function repairCauseText({ cause, at, unsetDirective }: FailureAdvice['repairs'][number]): string {
   if (unsetDirective && at.file !== '') return `${cause} (no ${unsetDirective} in ${fileText(at.file)})`;
   return cause + placeText(at);
 }
 
-const suspectTexts = ({ suspect }: Diagnosis): string[] =>
-  (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
-
-/** The defects that the whole test has shown. What still fails it matters more than what was repaired. */
-function defectsText(advice: Diagnosis & Partial<FailureAdvice>): string {
-  const { repairs = [], suspect } = advice;
-  const repaired = repairs.filter(({ cause, isCited }) => cause !== null && !isCited).map(repairCauseText);
-  return [...new Set([...(suspect?.evidence ? suspectTexts(advice) : []), ...repaired])].join('; ');
-}
-
-/** The Cause of the worst failing run, and the defects. */
-function causeText(advice: Diagnosis & Partial<FailureAdvice>): string | undefined {
-  const { suspect, run, seeksCause } = advice;
-  const isGuessed = suspect?.evidence === null && !run?.isComplete;
-  const guess = isGuessed ? `Likely, but not confirmed by a replay: ${suspectTexts(advice).join('; ')}` : '';
-  const text = joinSentences([run?.cause, defectsText(advice), guess]);
-  if (text !== '') return text;
-  return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
-}
-
-function fixText(
-  { repairs = [], result = null, searchRuns = 0, suspect, run }: Diagnosis & Partial<FailureAdvice>,
-  placementFix?: string,
-): string {
-  if (result === null && run?.fixes.length) return joinSentences(run.fixes);
-  const evidence = evidenceText(suspect);
-  // Advice on the placement is a guess, so it is left out once replays have shown a cause.
+/** The defects that only other runs of the test show. What still fails it matters more than what was repaired. */
+function otherDefectsText({ cause, repairs, suspect }: FailureAdvice): string {
+  const isNew = (at: Position | undefined, rule: string | undefined): boolean =>
+    !cause.defects.some(
+      (each) => (rule !== undefined && each.rule === rule) || (at && each.at && isSameLine(at, each.at)),
+    );
+  const remaining = suspect && {
+    ...suspect,
+    defects: suspect.defects.filter(({ at, rule }) => isNew(at, rule)),
+  };
+  const repaired = repairs.filter(
+    (each) => each.cause !== null && !each.isCited && isNew(each.at, each.rule),
+  );
   const texts = [
-    ...(suspect?.defects ?? []).map(({ fix }) => fix.replace(/\.?$/, '.')),
-    evidence ? undefined : placementFix,
+    remaining?.defects.length && suspect !== cause ? defectsText(remaining) : '',
+    ...repaired.map(repairCauseText),
   ];
-  // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
-  const sentences = new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []));
-  if (result !== null) for (const { text } of repairs) sentences.delete(`${text}.`);
-  const fix = [...sentences].join(' ') || undefined;
-  const untried = fix === undefined ? '' : ` ${evidence ? `${fix} ${evidence}` : `Not tried: ${fix}`}`;
-  if (result === null)
-    return fix === undefined
-      ? `None was found in ${pluralize(searchRuns, 'trial run')} with other settings. sentinelsim explain tries further changes.`
-      : `${fix} ${evidence ?? '(Not tried.)'}`;
-  const remaining = failedTitlesOf(result.summary);
-  const moves = repairs.flatMap(({ move }) => move ?? []);
-  const steps = repairs.flatMap((each) => each.steps ?? []);
+  return [...new Set(texts.filter(Boolean))].join('; ');
+}
+
+/** For what the repairs have left. Advice on the placement is a guess, so it is left out once a defect is known. */
+function remainingFixText({ suspect, objection, timelineFix }: FailureAdvice, placementFix?: string): string {
+  const own = suspect ? defectsFixText(suspect) : '';
+  if (own !== '') return asSentence(joinSentences([own, objection && `But in the whole test, ${objection}`]));
+  if (timelineFix !== undefined) return asSentence(triedFixText(timelineFix));
+  return placementFix === undefined ? '' : asSentence(notSimulated(placementFix.replace(/\.$/, '')));
+}
+
+function editSentences({ repairs }: FailureAdvice): string[] {
   const editOf = ({ text, steps = [], isByHand, alternatives }: FailureAdvice['repairs'][number]) =>
     alternativesLead(alternatives) + repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
   for (const { text } of repairs) general.delete(`${text}.`);
   const firstWithGeneralFix = general.size > 0 && repairs.find(({ generalFix }) => generalFix !== undefined);
-  const isForOthers = untried !== '' && remaining.length > 0 && repairs.every(({ cause }) => cause === null);
+  const moves = repairs.flatMap(({ move }) => move ?? []);
+  const steps = repairs.flatMap((each) => each.steps ?? []);
   return [
-    ...(isForOthers ? [untried.trim(), 'For other errors:'] : []),
     // The edits keep their order: a higher quorum blocks every failover until the new Sentinels run.
     ...repairs.flatMap((each) =>
       each === firstWithGeneralFix ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
@@ -122,33 +107,44 @@ function fixText(
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
       ? ['Back up the data first.']
       : []),
-    remaining.length === 0
-      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : untried}`
-      : `Tried, but ${remaining.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(remaining)}.${isForOthers ? '' : untried}`,
-  ].join(' ');
+  ];
 }
 
-function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvice['version']>): string {
-  return `${part!.cause}, and ${cured} of ${replayed} failing runs pass ${part!.ideal!.condition}. ${part!.text}.`;
+function fixText(advice: FailureAdvice, placementFix?: string): string {
+  const { repairs, result, searchRuns, suspect } = advice;
+  const rest = remainingFixText(advice, placementFix);
+  if (result === null)
+    return (
+      rest ||
+      `None was found in ${pluralize(searchRuns, 'trial run')} with other settings. sentinelsim explain tries further changes.`
+    );
+  const edits = editSentences(advice);
+  const failed = failedTitlesOf(result.summary);
+  if (failed.length === 0) {
+    const tried = `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.`;
+    return [...edits, tried, ...(suspect === null ? [] : [rest])].join(' ');
+  }
+  const tried = `Tried, but ${failed.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(failed)}.`;
+  const isForOthers = rest !== '' && repairs.every(({ cause }) => cause === null);
+  const sentences = isForOthers ? [rest, 'For other errors:', ...edits, tried] : [...edits, tried, rest];
+  return sentences.join(' ').trim();
 }
 
-/** The cause and the fix of a failed test that a command reports as a known failure. If brief, a defect stands alone. */
+/** The Cause of a run and the fix of its defects, as whole sentences. If brief, a defect stands alone. */
+export function causeTexts(cause: RunCause, isBrief = false): Pick<KnownFailure, 'cause' | 'fix'> {
+  const text = (isBrief && cause.evidence !== 'likely' && defectsText(cause)) || causeText(cause);
+  const fix = defectsFixText(cause);
+  return { ...(text && { cause: asSentence(text) }), ...(fix && { fix: asSentence(fix) }) };
+}
+
+/** The cause and the fix of a failed test that a command reports as a known failure. */
 export async function diagnosisTexts(
   prepared: PreparedRun,
   test: DeploymentTest,
-  setup: TestSetup,
   isBrief = false,
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const diagnosis = await (await import('../analysis/repair/adviseOnFailure.ts')).diagnose(
-    prepared,
-    test,
-    setup,
-  );
-  const cause = isBrief && diagnosis.suspect?.evidence ? defectsText(diagnosis) : causeText(diagnosis);
-  return {
-    ...(cause && { cause: asSentence(cause) }),
-    ...((diagnosis.suspect || diagnosis.run?.fixes[0]) && { fix: asSentence(fixText(diagnosis)) }),
-  };
+  const { diagnose } = await import('../analysis/repair/adviseOnFailure.ts');
+  return causeTexts((await diagnose(prepared, test)).cause, isBrief);
 }
 
 /** The fix gives the line, unless the cause or the headline does. */
@@ -185,14 +181,36 @@ export function knownAdviceLines(
 
 export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
   if (advice === undefined) return {};
+  const { cause, seeksCause } = advice;
+  const [own, others] = [causeText(cause), otherDefectsText(advice)];
+  const unknown = seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
   return {
-    cause: causeText(advice),
-    defect: defectsText(advice) || undefined,
-    runCause: advice.run?.cause,
+    cause: own ?? (others || unknown),
+    also: own === undefined ? undefined : others,
+    defect: defectsText(cause) || others || undefined,
+    runCause: reasonsText(cause) || undefined,
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
     fixes: [{ text: fixText(advice, placementFix) }],
     cost: costText(advice),
-    version: advice.version ? versionText(advice.version) : undefined,
+    version: advice.version,
+  };
+}
+
+function untriedJson(found: FoundDefects): object {
+  const { defects, evidence } = found;
+  const { file, line } = defects[0]!.at ?? fileStart('');
+  const cure = cureOf(found);
+  return {
+    cause: defects.map(({ cause, condition }) => cause ?? `the run passes ${condition}`).join('; '),
+    fix: defects.flatMap(({ fix }) => (fix === '' ? [] : asSentence(fix))).join(' '),
+    file: fileText(file),
+    line,
+    isCauseShown: evidence !== 'likely',
+    ...(cure && {
+      idealParts: defects.flatMap(({ ideal }) => ideal?.id ?? []),
+      replayedRuns: cure.replayed,
+      curedRuns: cure.cured,
+    }),
   };
 }
 
@@ -219,20 +237,8 @@ export function adviceJson({
     })),
     costs: costs.map(({ figure, before, after }) => ({ figure, before, after })),
     objections,
-    untried: suspect && {
-      cause: suspect.defects.map(({ cause }) => cause).join('; '),
-      fix: suspect.defects.map(({ fix }) => fix).join(' '),
-      file: fileText(suspect.defects[0]!.at.file),
-      line: suspect.defects[0]!.at.line,
-      isCauseShown: suspect.evidence !== null,
-      ...(typeof suspect.evidence === 'object' &&
-        suspect.evidence && {
-          idealParts: suspect.evidence.parts.flatMap(({ ideal }) => ideal?.id ?? []),
-          replayedRuns: suspect.evidence.replayed,
-          curedRuns: suspect.evidence.cured,
-        }),
-    },
-    ...(version && { assumedVersion: versionText(version) }),
+    untried: suspect && untriedJson(suspect),
+    ...(version && { assumedVersion: asSentence(version) }),
     failedChecksAfter: result && failedChecksOf(result),
     searchRuns,
     fixFlags,

@@ -1,6 +1,7 @@
 /** What happened in the run of a failed property, and why. */
 
-import { causeOf, causeText } from '../analysis/diagnosis/cause.ts';
+import { causeOf } from '../analysis/diagnosis/cause.ts';
+import { causeText } from '../analysis/diagnosis/causeText.ts';
 import { harmsOf } from '../analysis/diagnosis/harms.ts';
 import { harmText } from '../analysis/diagnosis/harmText.ts';
 import { type Replay, replayOf } from '../analysis/diagnosis/replay.ts';

@@ -94,9 +94,10 @@ function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: H
 }
 
 /** For other commands: simulates no costs, and proves only what the files suggest and what would be an error. */
-export function lintDeployment(context: LintContext): LintResult {
-  return lint(context, ({ isSpotCheck }, { consequence }) => consequence !== undefined && !isSpotCheck);
-}
+export const lintDeployment = memoize(
+  (context: LintContext): LintResult =>
+    lint(context, ({ isSpotCheck }, { consequence }) => consequence !== undefined && !isSpotCheck),
+);
 
 /** Simulates nothing, so it includes the findings that a run might refute. */
 export const unprovenFindingsOf = (context: LintContext): readonly LintFinding[] =>

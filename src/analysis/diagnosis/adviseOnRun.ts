@@ -4,12 +4,14 @@ import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts
 import type { TriedFix } from '../explain/explanation.ts';
 import { clearlyImproves, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
 import { withOtherValues } from '../verdict/unknownValues.ts';
-import { mayHaveDefect, type RunCause } from './cause.ts';
+import type { RunCause } from './cause.ts';
+import { cureOf, defectsFixText } from './defects/defect.ts';
+import { decidingVersionOf } from './defects/findDefects.ts';
 import { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type LossPart, lossPartsOf } from './lossParts.ts';
+import { blockerOfRun } from './noFailover.ts';
 import { type Replay, replay } from './replay.ts';
-import { defectFixText, defectText, replayedDefectOf, versionSuspectsOf } from './runSuspects.ts';
 
 export interface RunAdvice extends RunCause {
   readonly breakdown: DowntimeBreakdown | null;
@@ -35,15 +37,22 @@ export function bestFixOf(
   );
 }
 
-export const defectFixesOf = ({ defects }: RunCause): string[] => defects.map(defectFixText).filter(Boolean);
+/** A fix with options is easier to try than the same advice on a choice that the reasons have told. */
+export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>>): string[] {
+  const { harm, defects, fixes = [] } = cause;
+  const isTold = defects.every((each) => each.choice !== undefined && each.cause === undefined);
+  if (isTold && bestFixOf({ harm, fixes }, 'lasting')?.options.length) return [];
+  return [defectsFixText(cause)].filter(Boolean);
+}
 
-function needsSearch({ harm, problem, isUndone }: RunCause, { prepared }: Replay): boolean {
-  if (isUndone) return false;
-  // A setting would change the old version, and so undo the change that is deployed.
-  if (!harm?.needsFix || prepared.scenario.next !== undefined) return false;
-  if (problem === undefined) return true;
+function needsSearch(cause: RunCause, run: Replay): boolean {
+  const { harm, defects, isUndone } = cause;
+  const { isDeployment, scenario } = run.prepared;
+  // A setting would change the old version of a rollout, and so undo the change that is deployed.
+  if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
+  if (defects.every(({ rule, choice }) => rule === undefined || choice !== undefined)) return true;
   // Against lost data, settings and the order of the starts are alternatives to the edit.
-  return !prepared.isDeployment && (!problem.isFixConfirmed || problem.losesData === true);
+  return !isDeployment && (cureOf(cause) === undefined || blockerOfRun(run) === undefined);
 }
 
 /** The real value of an unknown directive may already do what a fix would. */
@@ -55,7 +64,7 @@ function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
   );
 }
 
-export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload): RunAdvice {
+export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null): RunAdvice {
   const losses = sizeOf(figuresOf(run).lostWrites) > 0 ? lossPartsOf(run) : [];
   const advice = {
     ...cause,
@@ -70,15 +79,8 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload): RunAd
   if (mayRestOnUnknownValue(run, figure)) return advice;
   const search = new FixSearch(run, reload);
   const fixes = search.find(figure, cause.reasons[0]?.setting);
-  if (figure === 'failoverMs' && fixes.every(({ aim }) => aim !== figure))
-    return { ...advice, fixes, failedTries: search.triedCount };
-  if (!mayHaveDefect(cause.harm, run)) return { ...advice, fixes };
-  const version = replayedDefectOf(search, versionSuspectsOf(run.prepared), figure);
-  const hasFix = defectFixesOf(cause).length > 0 || fixes.some(({ isImmediate }) => !isImmediate);
-  return {
-    ...advice,
-    fixes,
-    version: version && defectText(version),
-    failedTries: hasFix || figure === 'unsyncedReplicas' ? 0 : search.triedCount,
-  };
+  const found = { ...advice, fixes, version: decidingVersionOf(run, cause.harm) };
+  const best = bestFixOf(found, 'lasting');
+  const hasFix = defectFixesOf(found).length > 0 || (best !== undefined && !best.endsFault);
+  return hasFix ? found : { ...found, failedTries: search.triedCount };
 }

@@ -1,61 +1,35 @@
 /** The Cause of a run, for every command and the library. Each field has one source, and no step overwrites another. */
 
-import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
-import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
 import { joinSentences } from '../../util/text/format.ts';
-import type { PermanentProblem } from '../explain/explanation.ts';
 import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
-import { notSimulated } from '../explain/fixText.ts';
-import { outputLimitFix } from '../explain/outputLimitFix.ts';
-import { FixSearch } from './fixes/findFixes.ts';
-import type { Reload } from './fixes/fix.ts';
+import type { Defect, FoundDefects } from './defects/defect.ts';
+import { defectText } from './defects/defect.ts';
+import type { DefectSources } from './defects/findDefects.ts';
+import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
-import { type Harm, harmsOf, isSerious, mainConditionOf } from './harms.ts';
-import { type LikelyCause, likelyCauseOfRun } from './likelyCause.ts';
-import { blockerOfRun } from './noFailover.ts';
+import { type Harm, harmsOf, mainConditionOf } from './harms.ts';
 import type { Replay } from './replay.ts';
-import { type Defect, defectText, replayedDefectOf, suspectsOf } from './runSuspects.ts';
 import { type Trigger, triggerOf } from './trigger.ts';
 import { undoneFailoverOf } from './undoneFailover.ts';
 
-export interface RunCause {
+export interface RunCause extends FoundDefects {
   /** The gravest. Undefined if the run has done no harm. */
   readonly harm: Harm | undefined;
   readonly trigger: Trigger | undefined;
   /** From the state of the run, in order of time. */
   readonly reasons: readonly Reason[];
-  /** What lies behind them. */
-  readonly defects: readonly Defect[];
-  /** Set if a rule of `check` has found the defect. */
-  readonly problem?: Problem | undefined;
   /** Set if it explains an undone action, which precedes `harm`. */
   readonly isUndone?: true;
   /** The reason for a second harm. */
   readonly also?: { readonly text: string; readonly isMinor: boolean } | undefined;
 }
 
-export type Problem = PermanentProblem & Partial<Pick<LikelyCause, 'losesData' | 'setting'>>;
-
-export interface CauseInput {
+export interface CauseInput extends DefectSources {
   /** The figures whose thresholds the run misses. */
   readonly missed?: readonly FigureName[];
-  /** Needed only for a suspect that edits a file. */
-  readonly reload?: Reload;
-  /** The finding of `check` that fits the run, if the caller has looked for it. */
-  readonly problem?: Problem | null;
-}
-
-/** No ideal part concerns these. */
-const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
-
-export function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
-  // A change would apply to the old version of a rollout.
-  if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
-  return !LESSER_HARMS.includes(harm.figure) && isSerious(harm.figure, run);
 }
 
 function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause['also'] {
@@ -79,7 +53,7 @@ function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause
 }
 
 /** What the run itself shows: everything but the defect. */
-export function observedCauseOf(run: Replay, missed: readonly FigureName[] = []): RunCause {
+function observedCauseOf(run: Replay, missed: readonly FigureName[]): RunCause {
   const harms = harmsOf(run, missed);
   const [harm] = harms;
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
@@ -89,77 +63,32 @@ export function observedCauseOf(run: Replay, missed: readonly FigureName[] = [])
   return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, run) };
 }
 
-function sentinelLoginDefectOf(run: Replay): Defect | undefined {
-  const { clients, deployment } = run.prepared.scenario;
-  if (mainConditionOf(run) !== 'no-sentinel-answer') return undefined;
-  const client = clients.find(({ name }) => name === run.breakdown()!.client)!;
-  const problem = sentinelLoginProblem(client, deployment);
-  return problem
-    ? { text: `the client ${client.name} ${problem.text}`, fix: notSimulated(problem.fix) }
-    : undefined;
+/** A choice that a reason has told needs no second sentence. */
+function withoutRepeats(defects: readonly Defect[], { reasons }: RunCause, run: Replay): Defect[] {
+  const isTold = ({ choice }: Defect): boolean => {
+    if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
+    return choice !== undefined && reasons.some(({ setting }) => setting === choice);
+  };
+  return defects.map((each) => (isTold(each) ? { ...each, cause: undefined } : each));
 }
 
-/** A further replica would hide a resync loop, and not end it. */
-function resyncLoopDefectOf({ document, prepared }: Replay): Defect | undefined {
-  const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
-  const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
-  return fix === undefined ? undefined : { text: 'this is a resync loop', fix };
-}
-
-/** A defect for which `check` has no rule. */
-function otherDefectOf({ harm }: RunCause, run: Replay, reload: Reload): Defect | undefined {
-  if (!harm?.needsFix) return undefined;
-  if (!LOSS_FIGURES.includes(harm.figure)) {
-    const evident = sentinelLoginDefectOf(run) ?? resyncLoopDefectOf(run);
-    if (evident !== undefined) return evident;
-  }
-  if (!mayHaveDefect(harm, run)) return undefined;
-  return replayedDefectOf(new FixSearch(run, reload), suspectsOf(run, harm.figure, reload), harm.figure);
-}
-
-function defectOfProblem({ why, at, fix }: Problem): Defect {
-  return { text: `${why} (${lineText(at)})`, at, fix: fix.replace(/\.$/, '') };
-}
-
-function withProblem(observed: RunCause, problem: Problem): RunCause {
-  const defect = defectOfProblem(problem);
-  // An ordinary failover has nothing to do with the defect, which has then shown in another way.
-  if (!observed.harm?.needsFix)
-    return { ...observed, trigger: undefined, reasons: [], defects: [defect], problem };
-  const isCited = observed.reasons.some(
-    ({ setting }) => setting !== undefined && setting === problem.setting,
-  );
-  return { ...observed, defects: [isCited ? { fix: defect.fix } : defect], problem };
-}
-
-export function causeOf(
-  run: Replay,
-  {
-    missed = [],
-    reload = () => run.prepared,
-    problem = blockerOfRun(run) ?? likelyCauseOfRun(run),
-  }: CauseInput = {},
-): RunCause {
+export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
   const observed = observedCauseOf(run, missed);
   const { harm } = observed;
   if (hasUnknownRoles(run.prepared.scenario.deployment))
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
-  // A defect that loses data does not explain an outage.
-  const isBeside = problem?.losesData && harm?.figure === 'downtimeMs' && harm.needsFix;
-  if (problem && !isBeside) return withProblem(observed, problem);
-  const undone = missed.length === 0 ? undoneFailoverOf(run, reload) : undefined;
+  const undone = missed.length === 0 ? undoneFailoverOf(run) : undefined;
   if (undone !== undefined) {
     const text = joinSentences(observed.reasons.map((each) => each.text));
-    return { harm, ...undone, also: { text, isMinor: !harm?.needsFix }, isUndone: true };
+    const found = findDefects(run, { figure: 'undoneFailovers', needsFix: true }, sources);
+    return { harm, ...undone, ...found, also: { text, isMinor: !harm?.needsFix }, isUndone: true };
   }
-  const also = problem ? { text: defectText(defectOfProblem(problem)), isMinor: false } : observed.also;
-  return { ...observed, defects: [otherDefectOf(observed, run, reload) ?? []].flat(), also };
-}
-
-/** Clauses without a final full stop. Undefined if nothing is known. */
-export function causeText({ trigger, reasons, defects }: RunCause): string | undefined {
-  const start = reasons[0]?.masterFaultAtMs === trigger?.atMs ? undefined : trigger?.text;
-  return joinSentences([start, ...reasons.map(({ text }) => text), ...defects.map(defectText)]) || undefined;
+  const { beside, ...found } = findDefects(run, harm, sources);
+  // An ordinary failover has nothing to do with the defect, which has then shown in another way.
+  if (found.defects.length > 0 && !harm?.needsFix)
+    return { ...observed, ...found, trigger: undefined, reasons: [] };
+  const also = beside ? { text: defectText(beside)!, isMinor: false } : observed.also;
+  return { ...observed, ...found, defects: withoutRepeats(found.defects, observed, run), also };
 }
 
 /** The times of the events that the Cause names. */

@@ -8,27 +8,27 @@ import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
 import { lazy } from '../../util/memoize.ts';
+import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
-import type { Explanation, NoFailover } from '../explain/explanation.ts';
+import type { Explanation, NoFailover, PermanentProblem } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/figures.ts';
+import { notSimulated } from '../explain/fixText.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { figureOfExpectation } from '../search/checkAdvice.ts';
 import { independentFailuresOfRun } from '../verdict/unknownValues.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { causeOf, type RunCause } from './cause.ts';
+import { cureOf, defectsFixText } from './defects/defect.ts';
 import type { Reload } from './fixes/fix.ts';
-import { type LikelyCause, likelyCauseOfRun } from './likelyCause.ts';
 import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
 import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
 import { outlookAfterDuration } from './outlook.ts';
 import { type Replay, replay } from './replay.ts';
-import { withReplayedFix } from './replayFileFix.ts';
 
 export interface RunDiagnosis {
   /** Why no replica was promoted. */
   readonly noFailover: readonly NoFailover[];
-  /** A defect that fits the failure, unless `noFailover` proves one. */
-  readonly likelyCause: LikelyCause | null;
+
   /** What is wrong even without a fault. Only looked for after a failure. */
   readonly problemWithoutFaults: string | null;
   /** Set if the stated duration ends the run during a write outage that would end later. */
@@ -60,6 +60,14 @@ function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boo
   return !hasFailover(result) || worstOutcomeOf(result.document, scenario.deployment) !== undefined;
 }
 
+/** Its fix says what the replays have shown of it. */
+function withFixOf(cause: RunCause, problem: PermanentProblem): PermanentProblem {
+  const isOwn = cause.defects.some(({ at }) => at !== undefined && isSameLine(at, problem.at));
+  if (!isOwn) return { ...problem, fix: `${notSimulated(problem.fix.replace(/\.$/, ''))}.` };
+  const fix = `${defectsFixText(cause)}.`;
+  return cureOf(cause) === undefined ? { ...problem, fix } : { ...problem, fix, isFixConfirmed: true };
+}
+
 export function diagnoseRun(
   prepared: PreparedRun,
   result: RunResult,
@@ -68,18 +76,17 @@ export function diagnoseRun(
 ): RunDiagnosis {
   const { document } = result;
   const original = lazy(() => replay(prepared, document.seed));
-  const noFailover = noFailoverReasonsOf(original()).map(({ lasting, ...reason }) => ({
-    ...reason,
-    lasting: lasting && withReplayedFix(lasting, original(), reload),
-  }));
-  const blocker = noFailover.find(({ lasting }) => lasting)?.lasting;
-  const fitting = blocker ? null : likelyCauseOfRun(original(), podRestarts);
-  const likelyCause = fitting && withReplayedFix(fitting, original(), reload);
-  const input = { problem: blocker ?? likelyCause, reload, missed: missedFiguresOf(prepared, document) };
-  const cause = lazy(() => causeOf(original(), input));
+  const emptiedMasters = podRestarts.flatMap(({ master, runs }) =>
+    runs.some((run) => run.hasLostData) ? master : [],
+  );
+  const cause = lazy(() =>
+    causeOf(original(), { emptiedMasters, missed: missedFiguresOf(prepared, document) }),
+  );
   return {
-    noFailover,
-    likelyCause,
+    noFailover: noFailoverReasonsOf(original()).map(({ lasting, ...reason }) => ({
+      ...reason,
+      lasting: lasting && withFixOf(cause(), lasting),
+    })),
     problemWithoutFaults: mayBeBroken(prepared, result) ? problemWithoutFaults(prepared.scenario) : null,
     outlook: outlookAfterDuration(prepared, document),
     nextCrash: nextCrashOfRun(prepared, document.seed),

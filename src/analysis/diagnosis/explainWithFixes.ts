@@ -7,16 +7,22 @@ import { crashResultText } from '../../domain/runResult/nextCrashText.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
-import { asLowerBound, capitalize, formatDowntime, joinSentences } from '../../util/text/format.ts';
+import { isSameLine } from '../../util/parsing/diagnostic.ts';
+import {
+  asLowerBound,
+  capitalize,
+  capitalizeWord,
+  formatDowntime,
+  joinSentences,
+} from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES, NEXT_CRASH_FIGURES } from '../explain/figures.ts';
 import { triedFixText } from '../explain/fixText.ts';
 import { rankFindings } from '../explain/ranking.ts';
 import { defectFixesOf, type RunAdvice } from './adviseOnRun.ts';
-import { causeText } from './cause.ts';
+import { causeText } from './causeText.ts';
+import { defectsText } from './defects/defect.ts';
 import type { RunDiagnosis } from './diagnoseRun.ts';
-import type { LikelyCause } from './likelyCause.ts';
 import type { Replay } from './replay.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
@@ -76,36 +82,36 @@ function totalsTexts({ prepared, document }: Replay): string[] {
   ];
 }
 
-function likelyCauseFindings(cause: LikelyCause | null): Finding[] {
-  if (cause === null) return [];
-  const title = `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`;
-  return [{ ...CAUSE_DEFAULTS, subject: cause.at.file, title, toChange: [cause.fix.replace(/\.$/, '')] }];
+/** The defects of the files, unless the reason for a missing failover has them. */
+function defectFindings({ cause, noFailover }: RunDiagnosis): Finding[] {
+  const own = cause().defects.find((each) => each.rule !== undefined && each.cause !== undefined);
+  if (own === undefined || noFailover.some(({ lasting }) => lasting && isSameLine(lasting.at, own.at!)))
+    return [];
+  const title = capitalizeWord(defectsText(cause()));
+  return [{ ...CAUSE_DEFAULTS, subject: own.at!.file, title, toChange: defectFixesOf(cause()) }];
 }
 
 /** The findings of the run, and the defects of the files with their replayed fixes. */
-export function explainWithDefects({
-  explanation,
-  noFailover,
-  likelyCause,
-  original,
-}: RunDiagnosis): Explanation {
+export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
+  const { explanation, noFailover, original } = diagnosis;
   const findings = explanation().findings.map((finding) => {
     const lasting = noFailover.find((each) => each.lasting?.why === finding.lasting?.why)?.lasting;
     return lasting ? { ...finding, lasting } : finding;
   });
   return {
     ...explanation(),
-    findings: [...findings, ...likelyCauseFindings(likelyCause), ...failedStartFindings(original().prepared)],
+    findings: [...findings, ...defectFindings(diagnosis), ...failedStartFindings(original().prepared)],
   };
 }
 
 /** Gives the Cause and each fix to the finding that tells of its harm. A defect is a finding already. */
 function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
-  const { harm, version, problem, fixes } = advice;
+  const { harm, version, fixes } = advice;
+  const told = findings.flatMap(({ toChange, lasting }) => [...toChange, lasting?.fix.slice(0, -1)]);
   const ranked = rankFindings(findings, durationMs);
   const explained = harm && ownerOf({ aim: harm.figure }, ranked, original);
   return findings.map((finding) => {
-    const own = finding === explained && problem === undefined ? defectFixesOf(advice) : [];
+    const own = finding === explained ? defectFixesOf(advice).filter((each) => !told.includes(each)) : [];
     const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === finding).map(triedFixText);
     // The fix of a defect stays first.
     const toChange = finding.kind === 'cause' ? [finding.toChange, tried] : [own, tried, finding.toChange];

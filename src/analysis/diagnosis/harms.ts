@@ -107,6 +107,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
   const outcome = worstOutcomeOf(document, prepared.scenario.deployment, datasetKeys)?.outcome;
   const loss = LOSS_FIGURES.find((name) => isSerious(name, run)) ?? LOSS_FIGURES.find(has) ?? 'lostWrites';
   const unsynced = run.unsynced();
+  const isUnsynced = unsynced.some(({ stage }) => stage !== 'cut-off');
   // The downtime includes the failover.
   const missedHarms = missed
     .filter((name) => name !== 'failoverMs' || !missed.includes('downtimeMs'))
@@ -114,12 +115,13 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
   const grave: (readonly [FigureName, boolean])[] = [
     [loss, outcome === 'data-lost' || has('lostKeys')],
     ['downtimeMs', outcome === 'writes-stop'],
-    ...missedHarms.map((name) => [name, has(name)] as const),
+    ...missedHarms.map((name) => [name, has(name === 'unsyncedReplicas' ? 'unhealthyNodes' : name)] as const),
     ['spoiltFailover', has('spoiltFailover')],
-    ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
+    ['unsyncedReplicas', outcome === 'two-masters' && isUnsynced],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],
     [loss, hasLoss(run)],
+    ['unsyncedReplicas', outcome !== undefined && isUnsynced],
     ['downtimeMs', hasAvoidableDowntime(run)],
     ['failedSteps', has('failedSteps')],
     ['readDowntimeMs', isSerious('readDowntimeMs', run)],

@@ -1,5 +1,6 @@
 /** Simulates an incident again, and counts the work. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { type LostWrite, summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -9,6 +10,7 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
+import { isLeftDown } from '../../simulation/run/builtInChecks.ts';
 import { findClientLostWrites } from '../../simulation/run/clientLostWrites.ts';
 import {
   clusterStateOf,
@@ -25,6 +27,7 @@ import { timelineEndUs } from '../../simulation/run/timeline.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { MeasuredRun } from '../explain/figures.ts';
+import { figuresOf, sizeOf } from '../explain/figures.ts';
 
 export interface Replay extends MeasuredRun {
   readonly prepared: PreparedRun;
@@ -132,6 +135,16 @@ function addedEvictionsOf(prepared: PreparedRun, document: RunDocument): number 
   return evicted > usual * (1 + EVICTION_NOISE) ? evicted - usual : 0;
 }
 
+function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string[] {
+  const nodes = healthProblemsOf(document, deployment).flatMap(({ code, nodes }) =>
+    code === 'not-running' ? nodes.filter((each) => !isLeftDown(each, document, deployment)) : nodes,
+  );
+  return [...new Set(nodes)];
+}
+
+/** A change after which writes stay down so much longer than without it counts as stopping them permanently. */
+export const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
+
 /** A replay whose outage exceeds `maxOutageMs` may end in it. */
 export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
   const simulation = new Simulation(prepared, seed);
@@ -152,6 +165,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
     tests: simulation.test?.verdicts(document) ?? [],
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
     strandedWrites: stranded.length,
+    unhealthyNodes: unhealthyNodesOf(document, cluster.scenario.deployment).length,
     evictedKeys: lazy(() => addedEvictionsOf(simulation.prepared, document)),
     nextCrash: () => nextCrashOfRun(prepared, document.seed),
     events: cluster.world.handled,

@@ -1,10 +1,8 @@
 /** Why the Sentinels have undone a failover that one of them was asked for. */
 
 import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
-import type { Reload } from './fixes/fix.ts';
 import type { Reason } from './harmReasons.ts';
-import { otherSeedsOf, type Replay, replay } from './replay.ts';
-import { type Defect, fileSuspectsOf } from './runSuspects.ts';
+import type { Replay } from './replay.ts';
 import { type Trigger, triggerFrom } from './trigger.ts';
 
 const undoneIn = ({ document }: Replay): IneffectiveAction | undefined =>
@@ -29,31 +27,12 @@ function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[
   ];
 }
 
-/** A race can decide one replay, so the next seed must agree. */
-function defectOf(run: Replay, reload: Reload): Defect[] {
-  const seeds = [run.document.seed, run.document.seed + 1];
-  if (undoneIn(otherSeedsOf(run)[0]!()) === undefined) return [];
-  for (const { prepared, ...defect } of fileSuspectsOf(run, reload)) {
-    if (prepared === null || seeds.some((seed) => replay(prepared, seed).document.ineffectiveActions))
-      continue;
-    return [{ ...defect, evidence: 'the planned failover holds' }];
-  }
-  return [];
-}
-
 /** Undefined unless the run has one. */
-export function undoneFailoverOf(
-  run: Replay,
-  reload: Reload,
-): { trigger: Trigger; reasons: Reason[]; defects: Defect[] } | undefined {
+export function undoneFailoverOf(run: Replay): { trigger: Trigger; reasons: Reason[] } | undefined {
   const undone = undoneIn(run);
   const action = run.document.actions.find(
     ({ t, args }) => t === undone?.t && /^sentinel$/i.test(String(args[1])),
   );
   if (undone === undefined || action === undefined) return undefined;
-  return {
-    trigger: triggerFrom(action, run),
-    reasons: reasonOf(run, undone),
-    defects: defectOf(run, reload),
-  };
+  return { trigger: triggerFrom(action, run), reasons: reasonOf(run, undone) };
 }

@@ -31,6 +31,8 @@ const FIGURES = {
   failoverMs: { label: 'failover time', unit: 'ms', format: formatDowntime },
   falseFailovers: { label: 'false failovers', unit: 'count', format: formatNumber },
   unsyncedReplicas: { label: 'replicas that stay out of sync', unit: 'count', format: formatNumber },
+  unhealthyNodes: { label: 'nodes that do not recover', unit: 'count', format: formatNumber },
+  undoneFailovers: { label: 'undone planned failovers', unit: 'count', format: formatNumber },
   totalDowntimeMs: { label: 'downtime in total', unit: 'ms', format: formatDowntime },
   spoiltFailover: {
     label: 'next failover',
@@ -45,8 +47,10 @@ const FIGURES = {
 } as const satisfies Record<string, { label: string; unit: FigureUnit; format(value: number): string }>;
 
 export type FigureName = keyof typeof FIGURES;
-/** The last six count only for a change that is meant for them. */
-export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -6) as FigureName[];
+const ALL_NAMES = Object.keys(FIGURES) as FigureName[];
+
+/** The others count only for a change that is meant for them. */
+export const FIGURE_NAMES = ALL_NAMES.slice(0, ALL_NAMES.indexOf('failoverMs'));
 export const NEXT_CRASH_FIGURES: readonly FigureName[] = ['spoiltFailover', 'failedNextCrash'];
 export const LOSS_FIGURES: readonly FigureName[] = [
   'lostKeys',
@@ -80,6 +84,8 @@ export interface MeasuredRun {
   readonly datasetKeys: number;
   /** The acknowledged writes that only a second master has at the end. */
   readonly strandedWrites: number;
+  /** Those that have not recovered at the end, unless the timeline leaves them down. */
+  readonly unhealthyNodes: number;
   /** The earlier keys that the master would not have evicted without the timeline. */
   evictedKeys(): number;
   /** Takes further runs. Undefined without a Sentinel. */
@@ -91,7 +97,7 @@ const figureOf = (value: number | null | undefined, isOpen = false): Figure | nu
 
 /** With a client's name, the downtimes are those of that client. */
 export function figuresOf(
-  { document, tests, datasetKeys, strandedWrites, evictedKeys, nextCrash }: MeasuredRun,
+  { document, tests, datasetKeys, strandedWrites, unhealthyNodes, evictedKeys, nextCrash }: MeasuredRun,
   client: string | null = null,
 ): Figures {
   const downtime = writeDowntimeOf(document, client);
@@ -122,6 +128,10 @@ export function figuresOf(
     unsyncedReplicas: figureOf(
       document.final.filter((view) => 'link' in view && view.link === 'down').length +
         failedServersOf(document).length,
+    ),
+    unhealthyNodes: figureOf(unhealthyNodes),
+    undoneFailovers: figureOf(
+      document.ineffectiveActions?.filter(({ reason }) => reason === 'demoted').length ?? 0,
     ),
     totalDowntimeMs: figureOf(totals.totalDowntimeMs, downtime?.isOpen),
     get spoiltFailover() {

@@ -146,6 +146,7 @@ export class Revision {
   /** The same deployment, on which further repairs are applied without writing them. */
   withEditsInMemory(): Revision {
     const { source, context, files, repairs, loads } = this;
+    if (source.edits === 'memory') return this;
     return new Revision({ ...source, edits: 'memory' }, context, {
       files,
       repairs,

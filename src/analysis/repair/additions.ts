@@ -2,13 +2,13 @@
 
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
+import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import type { RepairSelector, Selection } from '../remedies/selection.ts';
-import { type FoundCause, findingsAbout } from './findCause.ts';
 
 interface Situation {
-  /** If it is known, only its own trade-offs are tried. Any other could merely hide it. */
-  readonly cause: FoundCause | null;
+  /** If any is known, only their own trade-offs are tried. Any other could merely hide them. */
+  readonly defects: readonly Defect[];
   readonly triesEachPlain: boolean;
   readonly triesTradeOffs: boolean;
   /** Otherwise a safety setting is weakened only where the cause or a finding points at it. */
@@ -19,24 +19,20 @@ interface Situation {
 export function additionsFor(
   { table, reverts, planOf }: RepairSelector,
   reference: Revision,
-  { cause, triesEachPlain, triesTradeOffs, mayWeakenSafety }: Situation,
+  { defects, triesEachPlain, triesTradeOffs, mayWeakenSafety }: Situation,
 ): Selection[] {
   const plain = table.filter(({ isTradeOff }) => !isTradeOff);
   const onlySets = (each: RepairCandidate) =>
     planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true;
   const findings = reference.findings().filter(({ severity }) => severity !== 'note');
-  const parts = cause?.parts ?? [];
-  const ofCause = parts.flatMap((part) => [
-    ...part.repairs,
-    ...findingsAbout(part, reference).flatMap(({ repairs }) => repairs),
-  ]);
+  const ofCause = defects.flatMap(({ repairs = [] }) => repairs);
   const concernsCause = (each: RepairCandidate) =>
     ofCause.some(({ key }) => key === each.key) ||
     planOf(each)?.operations.some(
       (operation) =>
         operation.do === 'set' &&
         operation.settings.some(({ name }) =>
-          parts.some(({ ideal, setting }) => setting === name || ideal?.settings?.test(name)),
+          defects.some(({ ideal, setting }) => setting === name || ideal?.settings?.test(name)),
         ),
     ) === true;
   const isReported = (each: RepairCandidate) =>
@@ -48,7 +44,7 @@ export function additionsFor(
   const weakensSafety = (each: RepairCandidate) => saferAlternativeTo(planOf(each)?.move) !== undefined;
   const isAllowed = (each: RepairCandidate) =>
     !each.isTradeOff ||
-    (cause !== null ? concernsCause(each) : mayWeakenSafety || !weakensSafety(each) || isReported(each));
+    (defects.length > 0 ? concernsCause(each) : mayWeakenSafety || !weakensSafety(each) || isReported(each));
   const all = triesTradeOffs ? [...table, ...reverts].filter(isAllowed) : [];
   // A timeout that a warning names is a likelier cause, and a smaller edit, than the layout of the project.
   const warned = (triesTradeOffs ? findings : [])

@@ -4,29 +4,32 @@ import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixWithoutRemark, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
+import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../check/simulateCost.ts';
-import { defectFixesOf } from '../diagnosis/adviseOnRun.ts';
-import { causeOf, causeText, observedCauseOf } from '../diagnosis/cause.ts';
-import { replay } from '../diagnosis/replay.ts';
-import { LOSS_FIGURES } from '../explain/figures.ts';
+import { adviseOnRun, bestFixOf } from '../diagnosis/adviseOnRun.ts';
+import type { RunCause } from '../diagnosis/cause.ts';
+import type { FoundDefects } from '../diagnosis/defects/defect.ts';
+import { cureOf } from '../diagnosis/defects/defect.ts';
+import { decidingVersionOf } from '../diagnosis/defects/findDefects.ts';
+import type { TriedFix } from '../explain/explanation.ts';
 import { deploymentSource, Revision } from '../remedies/revision.ts';
 import { RepairSelector } from '../remedies/selection.ts';
-import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
-import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
-import { type FoundCause, findDecidingVersion } from './findCause.ts';
+import type { TestCause } from './causeOfTest.ts';
+import { causeOfTest } from './causeOfTest.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
-import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, Trials } from './trials.ts';
@@ -34,6 +37,8 @@ import { failedChecksOf, Trials } from './trials.ts';
 interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 'unsetDirective'> {
   /** True if it only moves a setting that the Cause of the run cites. */
   readonly isCited: boolean;
+  /** The rule of `check` whose finding it answers. */
+  readonly rule: string | undefined;
   /** What is wrong in the files as written. Null if only the other repairs make this one necessary. */
   readonly cause: string | null;
   /** The fix that `check` gives for the cause, if that has other words than this edit. */
@@ -42,16 +47,6 @@ interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 
   readonly alternatives: readonly string[];
   /** Set if `--fix` writes the others, but cannot write this one. */
   readonly isByHand: boolean;
-}
-
-interface RunAccount {
-  readonly cause: string | undefined;
-  /** True if it has a defect, or the trace of lost writes, so that a guess would add nothing. */
-  readonly isComplete: boolean;
-  /** The settings that it cites. */
-  readonly settings: readonly string[];
-  /** Those of its defect, unless the test has shown the defects. */
-  readonly fixes: readonly string[];
 }
 
 export interface FailureAdvice {
@@ -67,16 +62,20 @@ export interface FailureAdvice {
   readonly searchRuns: number;
   /** Null if `check` cannot write the repairs, or would not run this test. */
   readonly fixFlags: readonly string[] | null;
-  /** A cause that remains, and whose fix has not been tried. */
-  readonly suspect: RemainingCause | null;
+  /** The defects that remain with the repairs. Their fix has not passed the whole test. */
+  readonly suspect: FoundDefects | null;
+  /** Set if the whole test has rejected that fix. */
+  readonly objection: string | undefined;
+  /** Set if nothing else helps. */
+  readonly timelineFix: TriedFix | undefined;
   /** True if the cause is known, and is not a lack of persistence. A cache would then fail too. */
   readonly hasOtherCause: boolean;
   /** True if a built-in check fails, for which replays can show a cause. */
   readonly seeksCause: boolean;
   /** Set if the version is assumed, and the failing runs pass on another. */
-  readonly version: FoundCause | null;
-  /** That of the worst failing run. Undefined if no run shows a harm, as when a node cannot start. */
-  readonly run: RunAccount | undefined;
+  readonly version: string | undefined;
+  /** That of the worst failing run. */
+  readonly cause: RunCause;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -122,30 +121,11 @@ function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
     : null;
 }
 
-/** The replays of a whole test know more of the defects than those of one run, which `hasDefect` then saves. */
-function accountOfWorstRun({ summary }: RecordedSearch, hasDefect: boolean): RunAccount | undefined {
-  const [worst] = failedWorstFirst(summary.findings);
-  if (!worst?.counterexample) return undefined;
-  const { prepared, seed } = worst.counterexample;
-  if (startFailuresOf(prepared.scenario.deployment).length > 0) return undefined;
-  const [run, missed] = [replay(prepared, seed), [figureOfCheck(worst.check) ?? []].flat()];
-  const cause = hasDefect ? observedCauseOf(run, missed) : causeOf(run, { missed });
-  if (!cause.harm?.needsFix) return undefined;
-  return {
-    cause: causeText(cause),
-    isComplete:
-      cause.defects.length > 0 ||
-      (LOSS_FIGURES.includes(cause.harm.figure) && cause.reasons.some(({ setting }) => setting)),
-    settings: cause.reasons.flatMap(({ setting }) => setting ?? []),
-    fixes: defectFixesOf(cause),
-  };
-}
-
-async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revision, trials: Trials) {
-  const run = failedWorstFirst(summary.findings).find(({ check }) =>
-    plan.questions.includes(check.name),
-  )?.counterexample;
-  return run && base.prepared() ? findDecidingVersion(base, { plan, index: run.index }, trials) : null;
+/** What an operator could have done otherwise in the faults that the user has named. */
+function timelineFixOf({ run, cause }: TestCause, { plan }: RecordedSearch): TriedFix | undefined {
+  if (run === undefined || plan.space.kind !== 'around') return undefined;
+  const fix = bestFixOf(adviseOnRun(run, cause, null), 'lasting');
+  return fix?.endsFault ? undefined : fix;
 }
 
 const keepsData = ({ move, operations }: Repair): boolean =>
@@ -194,8 +174,8 @@ async function planRepairs(base: Revision, trials: Trials, hasFailedStart: boole
     trials,
   );
   const canSearch = !hasFailedStart || (started.prepared() !== null && startErrorsOf(started).length === 0);
-  const planned = canSearch ? (await findPlan(base, trials)).revision : base;
-  return { planned, canSearch };
+  const { revision, withheld } = canSearch ? await findPlan(base, trials) : { revision: base, withheld: [] };
+  return { planned: revision, withheld, canSearch };
 }
 
 interface RepairSituation {
@@ -233,21 +213,17 @@ const concernsDataLoss = (
   findings: readonly (LintFinding | undefined)[],
 ): boolean => repairs.some(keepsData) || findings.some((each) => each && losesData(each));
 
-const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): boolean =>
-  typeof evidence === 'object' && evidence?.parts[0]?.ideal !== undefined;
+const isOtherThanDataLoss = (found: FoundDefects): boolean =>
+  cureOf(found) !== undefined && !found.defects.some((each) => each.losesData);
 
-export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'run'>;
+const blocksEveryFailover = (
+  { severity, rule }: LintFinding,
+  { figures }: RecordedSearch['summary'],
+): boolean => figures.promotionMs === null && severity === 'error' && BLOCKER_RULES.includes(rule);
 
 /** The cause alone, which takes a few replays where a search for repairs takes whole tests. */
-export async function diagnose(
-  prepared: PreparedRun,
-  test: DeploymentTest,
-  setup: TestSetup,
-): Promise<Diagnosis> {
-  const { base } = revisionOf(prepared, false);
-  const suspect = await remainingCauseOf(test, base, base.findings(), new Trials(setup, base, test));
-  return { suspect, run: accountOfWorstRun(test, Boolean(suspect?.evidence)) };
-}
+export const diagnose = (prepared: PreparedRun, test: DeploymentTest): Promise<TestCause> =>
+  interruptibly(() => causeOfTest(test, revisionOf(prepared, false).base));
 
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(
@@ -259,18 +235,12 @@ export async function adviseOnFailure(
   const { base, context, isForFiles } = revisionOf(prepared, isDefaultTest);
   const hasFailedStart = startFailuresOf(prepared.scenario.deployment).length > 0;
   const trials = new Trials(setup, base, hasFailedStart ? undefined : before);
-  const { planned, canSearch } = await planRepairs(base, trials, hasFailedStart);
+  const { planned, withheld, canSearch } = await planRepairs(base, trials, hasFailedStart);
   const revision = isForFiles && canSearch ? await withRepairsByHand(planned, trials) : planned;
   const downtimeCause = downtimeCauseIn(before);
   const repairs = setup.stop.aborted ? [] : revision.repairs;
   const result = repairs.length === 0 ? null : await trials.test(revision);
   const isWritable = isForFiles && result !== null && planned !== base && !isPackageFile(context.draft.file);
-  const remaining = base
-    .findings()
-    .filter(({ rule, severity }) =>
-      revision.findings().some((each) => each.rule === rule && each.severity === severity),
-    );
-
   const findings = repairs.map(({ candidate }) => findingBehind(candidate, base, revision));
   // If a defect has blocked every failover, the repairs without a finding are for what follows its repair.
   const isBlocked = findings.some((each) => each && blocksEveryFailover(each, before.summary));
@@ -281,21 +251,23 @@ export async function adviseOnFailure(
       followsAnother: isBlocked || hasFailedStart,
     }),
   );
-  const last = result === null ? { test: before, revision: base } : { test: result, revision };
-  const suspect = await remainingCauseOf(last.test, last.revision, remaining, canSearch ? trials : null);
+  const first = await interruptibly(() => causeOfTest(before, base));
+  const last = result === null ? first : await interruptibly(() => causeOfTest(result, revision));
+  const suspect = last.cause.defects.length === 0 ? null : last.cause;
   // Repairs that clear no failed check are no cause of this failure, although their findings are errors.
   const isCure =
     result === null ||
     hasFailedStart ||
     failedChecksOf(before).some((name) => !failedChecksOf(result).includes(name));
-  const run = accountOfWorstRun(before, Boolean(suspect?.evidence) || (isCure && repairs.length > 0));
+  const cited = first.cause.reasons.map(({ setting }) => setting);
   return {
     repairs: repairs.map((repair, index) => ({
       ...repair,
       cause: isCure ? (asWritten[index]?.cause ?? null) : null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
       unsetDirective: asWritten[index]?.unsetDirective,
-      isCited: findings[index] === undefined && run?.settings.includes(repair.move?.setting ?? '') === true,
+      isCited: findings[index] === undefined && cited.includes(repair.move?.setting ?? ''),
+      rule: findings[index]?.rule.id,
       generalFix: asWritten[index]?.generalFix,
       alternatives: alternativesTo(repair, downtimeCause),
       isByHand: isWritable && index >= planned.repairs.length,
@@ -309,10 +281,19 @@ export async function adviseOnFailure(
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
     suspect,
-    version: await decidingVersionOf(before, base, trials),
+    objection: withheld.find(({ repair }) =>
+      suspect?.defects.some(({ at }) => at && isSameLine(at, repair.at)),
+    )?.reason,
+    version: first.run && (await interruptibly(() => decidingVersionOf(first.run!, first.cause.harm))),
     hasOtherCause:
-      suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
-    run,
+      suspect === null
+        ? result !== null && !concernsDataLoss(repairs, findings)
+        : isOtherThanDataLoss(suspect),
+    cause: first.cause,
+    timelineFix:
+      result === null && suspect === null
+        ? await interruptibly(() => timelineFixOf(first, before))
+        : undefined,
     seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

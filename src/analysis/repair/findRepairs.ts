@@ -7,13 +7,13 @@ import { searchChanges } from '../../experiment/changeSearch.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { RepairSelector, type Selection, type WithheldRepair, without } from '../remedies/selection.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { TestRun } from '../search/replayRun.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { additionsFor } from './additions.ts';
-import { findCause } from './findCause.ts';
 import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
@@ -115,9 +115,11 @@ class RepairSearch {
     const runs = failing.flatMap(({ run }) => run ?? []);
     const isPlan = this.#goal.repairs === 'failures';
     const broken = runs.find(({ plan, check }) => plan.questions.includes(check));
-    const cause = isPlan && broken ? await findCause(selector.revisionOf(start), broken, this.#trials) : null;
+    const defects = isPlan && broken ? await this.#trials.defectsOf(selector.revisionOf(start), broken) : [];
+    const isRejected = ({ repairs = [] }: Defect): boolean =>
+      repairs.some(({ key }) => selector.withheld.has(key));
     const additions = additionsFor(selector, this.#reference, {
-      cause,
+      defects: defects.some(isRejected) ? [] : defects,
       triesEachPlain: runs.length < failing.length,
       triesTradeOffs: isPlan && runs.length > 0,
       mayWeakenSafety: broken === undefined,

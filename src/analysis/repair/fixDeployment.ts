@@ -60,7 +60,7 @@ async function unsurvivedOperationOf(
   const failure = test?.knownFailures.find(isOperationFailure);
   if (!test || !failure) return null;
   const advice = revision.read(() =>
-    adviseOnOperations(revision.prepared()!, test.operations!, test.plan.seed, revision.context),
+    adviseOnOperations(revision.prepared()!, test.operations!, test.plan.seed, revision),
   );
   return { ...advice, text: failure.text };
 }
@@ -99,7 +99,9 @@ export async function fixDeployment(
   const unsurvivedIn = memoize(async (each: Revision) =>
     options.errorsOnly ? null : unsurvivedOperationOf(each, trials),
   );
-  const forOperations = (await unsurvivedIn(revision))?.remedies.flatMap(({ repairs }) => repairs) ?? [];
+  const forOperations =
+    (await unsurvivedIn(revision))?.defects.flatMap(({ repairs = [], ideal }) => (ideal ? [] : repairs)) ??
+    [];
   if (forOperations.length > 0) revision = await step(revision, forOperations);
   if (options.yes && startErrorsOf(revision).length > 0) {
     withheld.unshift(...revision.repairs.map((repair) => ({ repair, reason: 'it removes no start error' })));

@@ -7,12 +7,19 @@ import {
   type OperationResults,
   runOperations,
 } from '../../experiment/runner/operationRuns.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
+import type { Defect } from '../diagnosis/defects/defect.ts';
+import { cureOf } from '../diagnosis/defects/defect.ts';
+import { findDefects } from '../diagnosis/defects/findDefects.ts';
+import { harmsOf } from '../diagnosis/harms.ts';
+import { replay } from '../diagnosis/replay.ts';
 import type { Revision } from '../remedies/revision.ts';
+import { figureOfCheck } from '../search/checkAdvice.ts';
 import { maxFailingEventsOf, maxReplayEventsOf } from '../search/eventLimits.ts';
-import { faultClassOf, type RecordedSearch } from '../search/recordedSearch.ts';
+import { builtInChecksOf } from '../search/judgeRun.ts';
+import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
 import { checksOf, type SearchPlan } from '../search/searchPlan.ts';
 import type { RunOutcome } from '../search/tally.ts';
@@ -42,7 +49,7 @@ export class Trials {
   readonly #results = new Map<Revision, DeploymentTest>();
   /** The tests that were stopped at their first failure. */
   readonly #stopped = new Map<Revision, DeploymentTest>();
-  readonly #outcomes = new Map<SearchPlan, readonly RunOutcome[]>();
+
   #budget: number | null = null;
   #replayedEvents = 0;
   #maxReplayedEvents = Infinity;
@@ -62,7 +69,6 @@ export class Trials {
   }
 
   #rememberRuns(revision: Revision, { plan, outcomes }: DeploymentTest): void {
-    this.#outcomes.set(plan, outcomes);
     // A replay takes a percentile as a limit on each run.
     if (plan.requirements.some(({ percentile }) => percentile !== null)) return;
     const deployment = revision.prepared()?.scenario.deployment;
@@ -73,14 +79,6 @@ export class Trials {
 
   get isStopped(): boolean {
     return this.#setup.stop.aborted;
-  }
-
-  /** The search for a cause has a size of its own, and leaves the events for repairs untouched. */
-  async withoutEventLimit<Result>(work: () => Promise<Result>): Promise<Result> {
-    const events = this.#replayedEvents;
-    return work().finally(() => {
-      this.#replayedEvents = events;
-    });
   }
 
   /** Whether further repairs may be tried on single runs. */
@@ -194,18 +192,29 @@ export class Trials {
         this.#setup.progress(++this.runs);
         return failedNamesOf(plan, verdicts);
       };
-      return { known: new Map<string, string[] | null>(), replay };
+      return { known: new Map<string, string[] | null>(), replay, baseOf };
     }),
   );
 
-  /** One failing run of each other class of faults, from the test that `run` belongs to. */
-  otherFailuresOf({ plan, index }: TestRun): TestRun[] {
-    const failing = (this.#outcomes.get(plan) ?? []).filter(({ verdicts }) =>
-      failedNamesOf(plan, verdicts).some((name) => plan.questions.includes(name)),
-    );
-    const classOf = (each: number) => faultClassOf(plan, each) || each;
-    return firstOfEach([index, ...failing.map((each) => each.index)], classOf)
-      .slice(1)
-      .map((each) => ({ plan, index: each }));
+  readonly #defects = memoize((_: Deployment) => new Map<string, readonly Defect[]>());
+
+  /** Those that replays show in the run, if it is repeated on the revision. Runs that fail one check share them. */
+  async defectsOf(revision: Revision, run: TestRun & { readonly check: string }): Promise<readonly Defect[]> {
+    const deployment = revision.prepared()?.scenario.deployment;
+    const base = deployment && this.#replays(deployment)(run.plan).baseOf();
+    if (!base) return [];
+    const known = this.#defects(deployment);
+    if (!known.has(run.check)) {
+      const { prepared, seed } = replayRun(run, base, builtInChecksOf(base)).run;
+      const missed = checksOf(run.plan).flatMap(
+        (each) => (each.name === run.check && figureOfCheck(each)) || [],
+      );
+      const found = await interruptibly(() => {
+        const failed = replay(prepared, seed);
+        return findDefects(failed, harmsOf(failed, missed)[0], { revision });
+      });
+      known.set(run.check, cureOf(found) ? found.defects : []);
+    }
+    return known.get(run.check)!;
   }
 }

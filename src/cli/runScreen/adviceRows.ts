@@ -1,7 +1,7 @@
 /** The parts of the downtime, the Cause and the Fix of one run. */
 
 import { bestFixOf, defectFixesOf, type RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
 import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
 import { LOSS_FIGURES } from '../../analysis/explain/figures.ts';

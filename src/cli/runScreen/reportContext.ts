@@ -2,7 +2,7 @@
 
 import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
 import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
-import type { LikelyCause } from '../../analysis/diagnosis/likelyCause.ts';
+import type { RunCause } from '../../analysis/diagnosis/cause.ts';
 import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
 import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
@@ -27,8 +27,8 @@ export interface ReportContext extends VerdictContext {
   readonly speed?: string;
   /** Why no replica was promoted, as determined by `explain`. */
   readonly noFailover: readonly NoFailover[];
-  /** A defect that fits the failure, unless `noFailover` proves one. */
-  readonly likelyCause?: LikelyCause | null;
+  /** Takes replays. */
+  readonly cause?: () => RunCause;
   /** By client name: what the client was waiting for during each of its outages. */
   readonly waits?: ReadonlyMap<string, readonly string[]>;
   /** Simulates the client libraries. Slow, so the verbose report calls it after it has printed the verdict. */

@@ -24,7 +24,7 @@ import { proxyClientName } from '../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import type { Sentence } from '../../util/text/clauses.ts';
 import { asLowerBound, capitalize, formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
@@ -190,10 +190,12 @@ export function asideTexts(document: RunDocument, context: ReportContext, subjec
 
 /** The findings of `check` that the Cause gives as its defect. */
 function textsInCause({ knownFailures = [], advice }: ReportContext): string[] {
-  const { problem, defects = [] } = advice?.() ?? {};
-  const lines = defects.flatMap(({ at }) => (at ? lineText(at) : []));
+  const { defects = [] } = advice?.() ?? {};
   return knownFailures
-    .filter(({ code, at }) => code === problem?.rule && at && lines.includes(lineText(at)))
+    .filter(
+      ({ code, at }) =>
+        at && defects.some((each) => each.cause && each.rule === code && isSameLine(each.at!, at)),
+    )
     .map(({ text }) => text);
 }
 
@@ -219,10 +221,8 @@ function resultTexts(
 
 /** The outcome without what the rows Cause and Fix say. */
 function briefOutcomeOf(document: RunDocument, { tests, noFailover, advice }: ReportContext): MasterOutcome {
-  const { harm, problem } = advice?.() ?? {};
-  const hasCause = noFailover.some(({ lasting }) => lasting)
-    ? problem !== undefined
-    : harm?.needsFix === true;
+  const { harm, defects = [] } = advice?.() ?? {};
+  const hasCause = noFailover.some(({ lasting }) => lasting) ? defects.length > 0 : harm?.needsFix === true;
   if (tests.length === 1) return testOutcomeOf(document, tests[0]!, noFailover, hasCause);
   if (tests.length > 1) return outcomeOf(document, tests, noFailover);
   const outcome = scenarioOutcome(document, hasCause ? [] : noFailover);

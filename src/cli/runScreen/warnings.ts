@@ -5,7 +5,7 @@ import { ASSUMED_AWAY_RULES } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import { isSameLine, lineText } from '../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
@@ -67,9 +67,9 @@ export function configWarningsOf(
     deployment,
     tests,
     noFailover,
-    likelyCause,
+    cause,
     knownFailures = [],
-  }: Pick<ReportContext, 'deployment' | 'tests' | 'noFailover' | 'likelyCause' | 'knownFailures'>,
+  }: Pick<ReportContext, 'deployment' | 'tests' | 'noFailover' | 'cause' | 'knownFailures'>,
   isVerbose: boolean,
 ): string[] {
   const isInVerdict = (note: Diagnostic) =>
@@ -78,9 +78,8 @@ export function configWarningsOf(
       .slice(0, 1)
       .some(({ code, at }) => code === note.rule && at !== undefined && lineText(at) === lineText(note.at)) ||
     (note.rule === 'no-sentinel' && tests.length > 0) ||
-    [likelyCause, ...noFailover.map(({ lasting }) => lasting)].some(
-      (cause) =>
-        cause?.at.file === note.at.file && cause.at.line === note.at.line && cause.rule === note.rule,
+    [...(cause?.().defects ?? []), ...noFailover.flatMap(({ lasting }) => lasting ?? [])].some(
+      ({ at, rule }) => at !== undefined && rule === note.rule && isSameLine(at, note.at),
     );
   return lintWarningsOf(deployment)
     .filter((note) => isVerbose || !isInVerdict(note))

@@ -1,7 +1,7 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
 import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';

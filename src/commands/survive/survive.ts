@@ -3,7 +3,8 @@
  */
 
 import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeOf, causeText } from '../../analysis/diagnosis/cause.ts';
+import { causeOf } from '../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { replay } from '../../analysis/diagnosis/replay.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';

@@ -81,8 +81,7 @@ export async function explainTest(
     advice,
     knownFailures: await explainFailures(knownFailures, {
       operation: operations?.failure,
-      operationRun: operations && failedOperationsOf(operations)[0]?.failure,
-      libraries: { tests: test.ownLibraries, setup },
+      libraries: test.ownLibraries,
       splitVoteReplay: vote?.replay,
       search: test,
     }),

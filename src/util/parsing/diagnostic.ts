@@ -127,6 +127,8 @@ export function formatDiagnostic(diagnostic: Diagnostic): string {
   return lines.map(escapeLine).join('\n');
 }
 
+export const isSameLine = (a: Position, b: Position): boolean => a.file === b.file && a.line === b.line;
+
 /** The file and line, or the flag that has set a value. */
 export const lineText = ({ file, line }: Position): string =>
   file.startsWith('--') ? file : `${file}:${line}`;

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
+import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
+import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { diagnoseRun } from '../../../src/analysis/diagnosis/diagnoseRun.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';

@@ -12,7 +12,6 @@ import type { TriedFix } from '../../explain/explanation.ts';
 import {
   clearlyImproves,
   differenceIn,
-  type Effect,
   effectsOf,
   effectsText,
   FIGURE_NAMES,
@@ -27,7 +26,7 @@ import { lostMsOf } from '../../search/runEnding.ts';
 import { separateFailoverPartOf } from '../failoverPart.ts';
 import { nextCrashPartOf } from '../harmReasons.ts';
 import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
-import { otherSeedsOf, type Replay, replay } from '../replay.ts';
+import { maxOutageMsAfter, otherSeedsOf, type Replay, replay } from '../replay.ts';
 import { actionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
@@ -60,9 +59,6 @@ function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
   if (canEdit) yield* [...outageFixes(run), ...repointFixes(run)];
   yield* resyncFixes(run);
 }
-
-/** A fix after which writes stay down so much longer than without it counts as stopping them permanently. */
-const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
 /** A loss is graver than a downtime if the lost writes took longer to write. Both are graver than the other figures. */
 function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boolean {
@@ -112,7 +108,7 @@ function triedFixOf({ fix, run, before, after, aim, limit, stopsWrites }: Trial)
 /** `original` is the replay of the incident as it is. */
 export class FixSearch {
   readonly #original: Replay;
-  readonly #reload: Reload;
+  readonly #reload: Reload | null;
   readonly #seed: number;
   /** The incident as it is, with the following seeds. */
   readonly #others: readonly (() => Replay)[];
@@ -120,7 +116,7 @@ export class FixSearch {
   #events = 0;
   triedCount = 0;
 
-  constructor(original: Replay, reload: Reload) {
+  constructor(original: Replay, reload: Reload | null) {
     this.#original = original;
     this.#reload = reload;
     this.#seed = original.document.seed;
@@ -217,21 +213,6 @@ export class FixSearch {
       ...limited,
       limit: [crashResultText(trial.run.nextCrash()!), limited.limit].filter(Boolean).join(', and '),
     };
-  }
-
-  /** The effect of a changed run on the harm, if it removes that harm with other seeds too. */
-  cure(prepared: PreparedRun, aim: FigureName): Effect[] | null {
-    if (this.#events > 2 * BUDGET_EVENTS) return null;
-    const run = this.#replay(prepared);
-    const [before, after] = [figuresOf(this.#original), figuresOf(run)];
-    const trial = { fix: { text: '', group: '' }, run, before, after, aim };
-    const isCured =
-      clearlyImproves(aim, before, after) &&
-      (!isSerious(aim, run) || sizeOf(after[aim]) < sizeOf(before[aim]) / 3) &&
-      !endsWorse(this.#original, run) &&
-      this.#isConfirmed(trial) &&
-      this.#leavesClusterNoWorse(trial);
-    return isCured ? [{ figure: aim, before: before[aim], after: after[aim] }] : null;
   }
 
   /** A race can decide one replay, so the fix must help with other seeds too, where they show the harm. */

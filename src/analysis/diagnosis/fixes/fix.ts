@@ -60,11 +60,12 @@ function withEntry(scenario: Scenario, { index, by }: NonNullable<Fix['entry']>)
     : edited;
 }
 
-/** Null if the command line would refuse the fix for this input. */
-export function applyFix(original: PreparedRun, fix: Fix, reload: Reload): PreparedRun | null {
+/** Null if the command line would refuse the fix for this input. Without `reload`, no setting can change. */
+export function applyFix(original: PreparedRun, fix: Fix, reload: Reload | null): PreparedRun | null {
   const { change, fault = [], entry, client } = fix;
+  if (change !== undefined && reload === null) return null;
   return unlessInputError(() => {
-    const prepared = change === undefined ? original : reload(change);
+    const prepared = change === undefined ? original : reload!(change);
     const scenario = withFaults(entry ? withEntry(prepared.scenario, entry) : prepared.scenario, fault);
     const clients = scenario.clients.map((each) => (each.name === client?.name ? client : each));
     return { ...prepared, scenario: { ...scenario, clients } };

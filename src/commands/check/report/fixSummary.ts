@@ -52,7 +52,7 @@ function unsurvivedLines(unsurvived: FixOutcome['unsurvived']): string[] {
   return [
     ...labelledText('Remains', unsurvived.text),
     ...labelledText('Cause', cause),
-    ...(unsurvived.remedies.length === 0 ? [] : labelledText('Fix', `Not written: ${fix}`)),
+    ...(unsurvived.defects.length === 0 ? [] : labelledText('Fix', `Not written: ${fix}`)),
   ];
 }
 

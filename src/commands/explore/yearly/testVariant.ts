@@ -72,7 +72,7 @@ export async function testVariant(
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
     failure: failed?.counterexample ? failureClauses(failed, plan) : null,
-    advice: () => diagnosisTexts(prepared, test, setup, true),
+    advice: () => diagnosisTexts(prepared, test, true),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }

@@ -3,24 +3,19 @@
 import { resolve } from 'node:path';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
-import { causeText, observedCauseOf } from '../../../analysis/diagnosis/cause.ts';
-import { FixSearch } from '../../../analysis/diagnosis/fixes/findFixes.ts';
+import { causeOf } from '../../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../../analysis/diagnosis/causeText.ts';
+import { defectsFixText, defectsText } from '../../../analysis/diagnosis/defects/defect.ts';
 import { harmOfMissed } from '../../../analysis/diagnosis/harms.ts';
 import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
-import {
-  defectFixText,
-  defectText,
-  fileSuspectsOf,
-  replayedDefectOf,
-} from '../../../analysis/diagnosis/runSuspects.ts';
-import type { FigureName } from '../../../analysis/explain/figures.ts';
+import { notSimulated } from '../../../analysis/explain/fixText.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import { asSentence, type CauseAndFix } from '../../../cli/causeAndFix.ts';
+import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { placeText } from '../../../cli/positionText.ts';
 import { causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
 import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
@@ -32,7 +27,7 @@ import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.t
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { formatDowntime } from '../../../util/text/format.ts';
+import { formatDowntime, joinSentences } from '../../../util/text/format.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type ChangedLines, changedText } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
@@ -86,19 +81,8 @@ function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides)
   );
 }
 
-const isSameLine = (a: Position, b: Position): boolean =>
+const isSamePlace = (a: Position, b: Position): boolean =>
   a.line === b.line && resolve(a.file) === resolve(b.file);
-
-/** Replays the run without each suspect on a changed line, such as a probe. */
-function adviceBySuspects(run: Replay, figure: FigureName, { changedLines }: Sides): CauseAndFix | undefined {
-  const reload = () => run.prepared;
-  const lines = changedLines.flatMap(({ at }) => at);
-  const suspects = [...fileSuspectsOf(run, reload)].filter(
-    ({ at }) => at && lines.some((each) => isSameLine(each, at)),
-  );
-  const found = replayedDefectOf(new FixSearch(run, reload), suspects, figure);
-  return found && { cause: defectText(found), fixes: [{ text: defectFixText(found) }] };
-}
 
 const onlyChangeOf = ({ changedLines }: Sides): CauseAndFix =>
   changedLines.length === 1 ? { cause: `The only change: ${changedText(changedLines[0]!)}` } : {};
@@ -116,21 +100,23 @@ function grownPartText(run: Replay, index: number, { before, after }: Sides): st
   return `For ${time}, ${partText(grown.part)}`;
 }
 
-/** What the run shows of the harm, and then the edit that is to blame. */
+/** The edit that is to blame, and the Cause of the run. A defect that the baseline has too is not the answer. */
 function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const undone = adviceByUndoing(finding, sides);
   const missed = figureOfCheck(finding.check);
   if (missed === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
   const { prepared, seed, index } = finding.counterexample;
   const run = replay(prepared, seed);
-  const figure = harmOfMissed(missed, run);
-  const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
-  const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
-  const clauses = [causeText(observedCauseOf(run, [figure])), grown, advice.cause];
+  const cause = causeOf(run, { missed: [missed] });
+  const lines = sides.changedLines.flatMap(({ at }) => at);
+  const isEdited = cause.defects.some(({ at }) => at && lines.some((each) => isSamePlace(each, at)));
+  const own = { fixes: [{ text: defectsFixText(cause) }] };
+  const advice: CauseAndFix = undone ?? (isEdited ? own : { ...own, ...onlyChangeOf(sides) });
+  const grown = harmOfMissed(missed, run) === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
   return {
     ...advice,
-    defect: advice.cause,
-    cause: clauses.flatMap((each) => (each ? asSentence(each) : [])).join(' '),
+    defect: advice.cause ?? (defectsText(cause) || undefined),
+    cause: joinSentences([causeText(cause), grown, advice.cause]),
   };
 }
 
@@ -138,13 +124,13 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
 function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix | undefined {
   const context = filesOf(sides.base);
   const findings = context ? unprovenFindingsOf(context).filter(({ rule }) => rule.id === label) : [];
-  const finding = findings.find(({ at }) => failure?.at && isSameLine(at, failure.at)) ?? findings[0];
+  const finding = findings.find(({ at }) => failure?.at && isSamePlace(at, failure.at)) ?? findings[0];
   if (!finding) return undefined;
-  const edit = sides.changedLines.find(({ at }) => at.some((each) => isSameLine(each, finding.at)));
+  const edit = sides.changedLines.find(({ at }) => at.some((each) => isSamePlace(each, finding.at)));
   return {
     ...(edit ? { cause: `The edit of ${changedText(edit)}` } : onlyChangeOf(sides)),
     statedDefect: defectOf(finding) + placeText(finding.at),
-    fixes: [{ text: `${fixWithoutRemark(finding)} (Not tried.)` }],
+    fixes: [{ text: notSimulated(fixWithoutRemark(finding).replace(/\.$/, '')) }],
   };
 }
 

@@ -4,6 +4,7 @@ import type { OperationAdvice } from '../../../analysis/repair/adviseOnOperation
 import { operationsJson } from '../../../cli/operationText.ts';
 import { fileText } from '../../../cli/positionText.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
+import { fileStart } from '../../../util/parsing/problems.ts';
 
 export interface OperationReport extends OperationResults {
   /** Set if a failure is reported. `replay` is null if its run could not be saved. */
@@ -12,9 +13,10 @@ export interface OperationReport extends OperationResults {
 
 export function operationFields(report: OperationReport): object {
   const { failure } = report;
-  const repairs = failure?.remedies.map(({ cause, text, at }) => ({
+  const defects = failure?.defects.length ? failure.defects : failure?.cause.defects;
+  const repairs = defects?.map(({ cause = null, fix, at = fileStart('') }) => ({
     cause,
-    fix: text,
+    fix,
     file: fileText(at.file),
     line: at.line,
   }));
@@ -23,7 +25,7 @@ export function operationFields(report: OperationReport): object {
     ...(failure && {
       operationAdvice: {
         repairs,
-        isTried: failure.isTried && !failure.remedies[0]?.ideal,
+        isTried: failure.defects.length > 0 && failure.defects.every(({ ideal }) => !ideal),
         replay: failure.replay,
       },
     }),

@@ -1,6 +1,7 @@
 /** What the rollout of a change means for the gate, in words. */
 
-import { causeText, observedCauseOf } from '../../../../analysis/diagnosis/cause.ts';
+import { causeOf } from '../../../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../../../analysis/diagnosis/causeText.ts';
 import { replay } from '../../../../analysis/diagnosis/replay.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
@@ -139,7 +140,7 @@ function effectNotesOf(
 function adviceOf({ causes, fix, failed, isSlow, run }: SimulatedRollout): CauseAndFix {
   if (causes.length === 0 && (failed?.isDueToChange ?? isSlow))
     return {
-      cause: causeText(observedCauseOf(replay(run.prepared, run.seed), failed ? [] : ['downtimeMs'])),
+      cause: causeText(causeOf(replay(run.prepared, run.seed), { missed: failed ? [] : ['downtimeMs'] })),
     };
   const texts = [
     ...causes.map(({ text }) => text),

@@ -1,0 +1,190 @@
+/** What may be wrong with a deployment, and how a replay does without it. Real edits come before ideal parts. */
+
+import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
+import { repairSentence } from '../../../input/lint/repairs/repair.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
+import { lazy, memoize } from '../../../util/memoize.ts';
+import { isAboutApplication } from '../../check/reportOrder.ts';
+import {
+  limitPartsOf,
+  networkPartsOf,
+  orderedStartOf,
+  separatePartsOf,
+  withoutReplicaMonitors,
+  workloadPartsOf,
+} from '../../remedies/idealParts.ts';
+import { proxyPartsOf } from '../../remedies/proxyRemedies.ts';
+import type { Remedy } from '../../remedies/remedies.ts';
+import {
+  announcedNamesOf,
+  outlierRemediesOf,
+  plainRemediesOf,
+  revertRemediesOf,
+  unreadyNamesOf,
+} from '../../remedies/remedies.ts';
+import type { Revision } from '../../remedies/revision.ts';
+import { RepairSelector } from '../../remedies/selection.ts';
+import type { Defect } from './defect.ts';
+import { defectOfFinding } from './defect.ts';
+
+export interface Suspect {
+  readonly defect: Defect;
+  /** Without it, the replay applies `edits`. */
+  readonly remedy?: Remedy;
+  readonly edits?: readonly RepairCandidate[];
+}
+
+/** Each costs a replay. */
+const MAX_REVERTS = 12;
+
+const isReported = ({ severity, rule, causedBy }: LintFinding): boolean =>
+  severity !== 'note' && causedBy === undefined && rule.id !== NOT_CHECKED_RULE;
+
+const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate[] = []): boolean =>
+  a.some(({ key }) => b.some((each) => each.key === key));
+
+const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
+
+const singly = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
+
+export class FileSuspects {
+  readonly revision: Revision;
+  readonly #deployment: Deployment;
+  readonly #selector = lazy(() => new RepairSelector(this.revision.withEditsInMemory(), true));
+
+  /** The revision must be one that can be simulated. */
+  constructor(revision: Revision) {
+    this.revision = revision;
+    this.#deployment = revision.prepared()!.scenario.deployment;
+  }
+
+  readonly findings = lazy((): LintFinding[] =>
+    this.revision
+      .findings()
+      .filter((each) => isReported(each) && !isAboutApplication(each, this.revision.context)),
+  );
+
+  readonly #plain = lazy((): Remedy[] =>
+    this.revision.read(() => plainRemediesOf(this.revision.context, this.#deployment)),
+  );
+
+  /** Null if the suspects cannot be removed together. */
+  deploymentWithout(suspects: readonly Suspect[]): Deployment | null {
+    const edited = this.#selector().revisionOf(suspects.flatMap(({ edits = [] }) => edits));
+    const remedies = suspects.flatMap(({ remedy }) => remedy ?? []);
+    return edited.withRemedies(remedies).prepared()?.scenario.deployment ?? null;
+  }
+
+  #editsOf(finding: LintFinding): readonly RepairCandidate[] {
+    const { planOf } = this.#selector();
+    const planned = finding.repairs.filter((each) => planOf(each) !== null);
+    // Beside another repair, more nodes are only an alternative.
+    const edits = planned.filter((each) => !planOf(each)!.steps?.includes('new-nodes'));
+    if (planned.length > 0) return edits.length > 0 ? edits : planned;
+    return finding.severity === 'error'
+      ? this.#selector().withRevertsFor([], (each) => each === finding)
+      : [];
+  }
+
+  /** Null if the finding has no repair that can be replayed. */
+  readonly ofFinding = memoize((finding: LintFinding): Suspect | null => {
+    const edits = this.#editsOf(finding);
+    const move = edits.map((each) => this.#selector().planOf(each)!.move).find(Boolean);
+    const choice = finding.severity === 'warning' ? move?.setting : undefined;
+    const defect = { ...defectOfFinding(finding), move, choice };
+    const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
+    // It needs no file to be writable, or to be read again.
+    if (remedies.length === 1 && edits.every((each) => sharesRepair([each], remedies[0]!.repairs)))
+      return { defect, remedy: remedies[0]! };
+    const { revision, effective } = this.#selector().apply(edits);
+    return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
+  });
+
+  /** A finding about an ideal part knows more than the part does. */
+  ofRemedy(remedy: Remedy): Suspect {
+    const { cause, at, ideal, move, steps, setting, repairs } = remedy;
+    const findings = this.findings().filter(({ rule }) => ideal?.rules.includes(rule.id));
+    const own = { cause, at, fix: repairSentence(remedy).slice(0, -1) };
+    const defect = {
+      ...(findings.length > 0 ? defectOfFinding(findings[0]!) : own),
+      ideal,
+      move,
+      steps,
+      setting,
+      condition: ideal?.condition,
+      repairs: [...repairs, ...findings.flatMap((each) => each.repairs)],
+    };
+    return { defect, remedy };
+  }
+
+  readonly #ofFindings = lazy((): Suspect[] => this.findings().flatMap((each) => this.ofFinding(each) ?? []));
+
+  /** Any other change is tried together with these, since an error can hide a second defect. */
+  readonly #errors = lazy((): Suspect[] =>
+    this.findings().flatMap((each) => (each.severity === 'error' && this.ofFinding(each)) || []),
+  );
+
+  #ofRemedies(remedies: readonly Remedy[]): Suspect[] {
+    return remedies
+      .filter(
+        ({ repairs }) => !this.#ofFindings().some(({ defect }) => sharesRepair(repairs, defect.repairs)),
+      )
+      .map((each) => this.ofRemedy(each));
+  }
+
+  #withErrors(sets: readonly (readonly Suspect[])[]): Suspect[][] {
+    return sets.filter(({ length }) => length > 0).map((set) => [...new Set([...this.#errors(), ...set])]);
+  }
+
+  /** Sets of real edits, the likeliest first. Within a set, the first is the likeliest. */
+  *realEdits(): Generator<Suspect[]> {
+    const { revision } = this;
+    const { context } = revision;
+    const deployment = this.#deployment;
+    const plain = this.#ofRemedies(this.#plain());
+    // A change of the pods can also break their first start.
+    const hasPods = deployment.kubernetes !== undefined;
+    const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
+    const harmless = [
+      ...this.#ofFindings().filter((each) => !isTradeOff(each)),
+      ...plain.filter((each) => !isSeparate(each)),
+    ];
+    const tradeOffs = this.#ofFindings().filter((each) => isTradeOff(each) && !this.#errors().includes(each));
+    yield* this.#withErrors([this.#errors(), harmless, ...singly(tradeOffs)]);
+    if (tradeOffs.length > 0) yield* this.#withErrors([[...harmless, ...tradeOffs]]);
+    const others = [
+      ...proxyPartsOf(deployment).filter(({ ideal }) => ideal === undefined),
+      ...announcedNamesOf(deployment),
+      ...(context.draft.chart === undefined ? [] : unreadyNamesOf(context)),
+      ...revision.read(() => outlierRemediesOf(context)),
+    ];
+    yield* this.#withErrors(singly([...plain.filter(isSeparate), ...this.#ofRemedies(others)]));
+    if (plain.some(isSeparate)) yield* this.#withErrors([[...harmless, ...plain.filter(isSeparate)]]);
+  }
+
+  /** Sets of ideal parts. The more specific a part is, the earlier it comes. */
+  idealParts(isWanted: (part: Remedy) => boolean = () => true): Suspect[][] {
+    const deployment = this.#deployment;
+    const suspectsOf = (parts: readonly Remedy[]): Suspect[] =>
+      parts.filter((each) => each.ideal && isWanted(each)).map((each) => this.ofRemedy(each));
+    const separate = [
+      ...workloadPartsOf(this.revision.findings()),
+      ...withoutReplicaMonitors(this.revision.context),
+      ...separatePartsOf(deployment),
+      ...networkPartsOf(deployment),
+      ...orderedStartOf(deployment),
+    ];
+    return this.#withErrors([suspectsOf(limitPartsOf(deployment)), ...singly(suspectsOf(separate))]);
+  }
+
+  /** Each gives up something that the user has chosen. */
+  *reverts(): Generator<Suspect[]> {
+    const { revision } = this;
+    const remedies = revision.read(() => revertRemediesOf(revision.context, this.#deployment));
+    yield* this.#withErrors(singly(remedies.slice(0, MAX_REVERTS).map((each) => this.ofRemedy(each))));
+  }
+}
+
+export const suspectsIn = memoize((revision: Revision) => new FileSuspects(revision));

@@ -1,0 +1,206 @@
+/**
+ * The one finder of defects. A suspect is the defect of a run if the run does no harm without it, with other seeds
+ * too. What merely fits the symptoms counts only if it has no repair that can be replayed.
+ */
+
+import { failedServersOf, hasFailedStart } from '../../../domain/metrics/failedServers.ts';
+import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { searchChangesSync } from '../../../experiment/changeSearch.ts';
+import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
+import { isLeftDown } from '../../../simulation/run/builtInChecks.ts';
+import { memoize } from '../../../util/memoize.ts';
+import { isSameLine } from '../../../util/parsing/diagnostic.ts';
+import type { FigureName } from '../../explain/figures.ts';
+import { effectsText } from '../../explain/figures.ts';
+import { assumedVersionPartsOf, clientPartsOf } from '../../remedies/idealParts.ts';
+import type { Remedy } from '../../remedies/remedies.ts';
+import type { Revision } from '../../remedies/revision.ts';
+import { revisionOfRun } from '../../remedies/revisionOfRun.ts';
+import { withDeployment } from '../../search/replayRun.ts';
+import type { Harm } from '../harms.ts';
+import { isSerious, mainConditionOf } from '../harms.ts';
+import type { Replay } from '../replay.ts';
+import { CureTrials } from './cure.ts';
+import type { Defect, FoundDefects } from './defect.ts';
+import { defectText, NO_DEFECTS } from './defect.ts';
+import type { Suspect } from './fileSuspects.ts';
+import { type FileSuspects, suspectsIn } from './fileSuspects.ts';
+import type { FittingDefect } from './fittingDefects.ts';
+import { fittingDefectsOf } from './fittingDefects.ts';
+import { timelineSuspectsOf } from './timelineSuspects.ts';
+
+export interface DefectSources {
+  /** The files of the run, if the caller has them at hand, or has repaired them. */
+  readonly revision?: Revision;
+  /** The masters that have lost their data in a related run, such as a restart of their pod. */
+  readonly emptiedMasters?: readonly string[];
+}
+
+/** No further suspect is tried after so many simulated events, unless fewer than `MIN_REPLAYS` were. */
+const BUDGET_EVENTS = 2_000_000;
+const MIN_REPLAYS = 12;
+
+/** A cure that needs more ideal parts says little about any of them. Disk and memory can both be too small. */
+const MAX_IDEAL_PARTS = 2;
+
+/** Most changes lessen these a little. */
+const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
+
+/** True if the harm is more than the settings lead one to expect. */
+export function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
+  // A change would apply to the old version of a rollout.
+  if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
+  return !LESSER_HARMS.includes(harm.figure) && isSerious(aimOf(harm), run);
+}
+
+/** A second master or a Sentinel that does not start is no replica. */
+const aimOf = ({ figure }: Harm): FigureName => (figure === 'unsyncedReplicas' ? 'unhealthyNodes' : figure);
+
+function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][] {
+  const suspectOf = (remedy: Remedy): Suspect => ({
+    remedy,
+    defect: { ...suspects.ofRemedy(remedy).defect, choice: 'client' },
+  });
+  return clientPartsOf(prepared.scenario).map((set) => set.map(suspectOf));
+}
+
+/** True if the cluster should have come back by itself. */
+function hasOnlyPassingFaults({ document, prepared }: Replay): boolean {
+  const { deployment } = prepared.scenario;
+  return !document.final.some((view) => 'down' in view && isLeftDown(view.node, document, deployment));
+}
+
+/** With a proven defect, an ideal part can only confirm that one. */
+function* idealSetsOf(
+  run: Replay,
+  harm: Harm,
+  suspects: FileSuspects,
+  proven: Defect | undefined,
+): Generator<Suspect[]> {
+  const { document } = run;
+  if (proven !== undefined) {
+    const { rule = '', at } = proven;
+    const sets = suspects.idealParts(
+      (part) => part.ideal!.rules.includes(rule) || (at !== undefined && isSameLine(at, part.at)),
+    );
+    return yield* sets.map((set) =>
+      set.map((each) => (each.defect.ideal ? { ...each, defect: { ...each.defect, ...proven } } : each)),
+    );
+  }
+  // An ideal part can replace the script that fails, and would be blamed for it.
+  if (!failedServersOf(document).some((name) => hasFailedStart(document, name))) yield* suspects.idealParts();
+  yield* clientSetsOf(run, suspects);
+  const endsBadly = harm.figure === 'unsyncedReplicas' || writeDowntimeOf(document)?.isOpen;
+  if (endsBadly && hasOnlyPassingFaults(run)) yield* suspects.reverts();
+}
+
+/** The sets of suspects to replay, the likeliest first. */
+function* setsOf(
+  run: Replay,
+  harm: Harm,
+  suspects: FileSuspects,
+  fitting: FittingDefect | undefined,
+): Generator<Suspect[]> {
+  const own = fitting?.finding && suspects.ofFinding(fitting.finding);
+  const named = own && { ...own, defect: { ...own.defect, ...fitting!.defect } };
+  if (named) yield [named];
+  if (harm.figure === 'downtimeMs' && harm.needsFix) {
+    const isOfClient = conditionNamed(mainConditionOf(run)).isOfClient;
+    if (isOfClient || !mayHaveDefect(harm, run)) return yield* clientSetsOf(run, suspects);
+  }
+  if (!mayHaveDefect(harm, run)) return;
+  for (const set of suspects.realEdits()) {
+    if (set.length > 1 || set[0] !== own) yield set.map((each) => (each === own ? named! : each));
+  }
+  yield* idealSetsOf(run, harm, suspects, fitting?.isProven ? fitting.defect : undefined);
+}
+
+/** The first set that cures the run, without the suspects that it does not need. */
+function firstCureOf(
+  run: Replay,
+  trials: CureTrials,
+  suspects: FileSuspects,
+  sets: Iterable<Suspect[]>,
+): FoundDefects | null {
+  const known = new Map<string, PreparedRun | null>();
+  const preparedOf = (set: readonly Suspect[]): PreparedRun | null => {
+    const key = set.map(({ defect }) => `${defectText(defect)} ${defect.condition} ${defect.fix}`).join('\n');
+    if (!known.has(key)) {
+      const deployment = suspects.deploymentWithout(set);
+      known.set(key, deployment && withDeployment(run.prepared, deployment));
+    }
+    return known.get(key)!;
+  };
+  const confirm = memoize((prepared: PreparedRun) => trials.confirm(prepared));
+  const { found } = searchChangesSync<Suspect, boolean>(
+    {
+      candidates: () => sets,
+      judge: (set) => preparedOf(set) && trials.cures(preparedOf(set)!),
+      isGoal: (isCured) => isCured,
+      confirm: (set) =>
+        set.filter(({ defect }) => defect.ideal).length <= MAX_IDEAL_PARTS &&
+        confirm(preparedOf(set)!) !== null,
+      isOver: () => trials.events > BUDGET_EVENTS && trials.count >= MIN_REPLAYS,
+    },
+    { changes: [], outcome: false },
+  );
+  if (found === null) return null;
+  return {
+    defects: found.changes.map(({ defect }) => defect),
+    evidence: confirm(preparedOf(found.changes)!)!,
+  };
+}
+
+function replayedDefectsOf(
+  run: Replay,
+  harm: Harm,
+  suspects: FileSuspects,
+  fitting: FittingDefect | undefined,
+): FoundDefects | null {
+  const trials = new CureTrials(run, aimOf(harm));
+  for (const { defect, prepared } of mayHaveDefect(harm, run) ? timelineSuspectsOf(run) : []) {
+    const evidence = trials.cures(prepared) && trials.confirm(prepared);
+    if (evidence) return { defects: [defect], evidence };
+  }
+  return firstCureOf(run, trials, suspects, setsOf(run, harm, suspects, fitting));
+}
+
+export interface RunDefects extends FoundDefects {
+  /** A defect that loses data, where the harm is an outage. */
+  readonly beside?: Defect | undefined;
+}
+
+export function findDefects(
+  run: Replay,
+  harm: Harm | undefined,
+  { revision = revisionOfRun(run.prepared), emptiedMasters = [] }: DefectSources = {},
+): RunDefects {
+  const suspects = suspectsIn(revision);
+  const all = [...fittingDefectsOf(run, harm, suspects, emptiedMasters)];
+  const isOutage = harm?.figure === 'downtimeMs' && harm.needsFix;
+  const beside = all.find(({ defect, isProven }) => isOutage && isProven && defect.losesData);
+  const fitting = all.filter((each) => each !== beside);
+  const canReplay = harm !== undefined && run.prepared.scenario.next === undefined;
+  const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, fitting[0]) : null;
+  if (replayed !== null) return { ...replayed, beside: beside?.defect };
+  const isRefuted = ({ finding }: FittingDefect): boolean =>
+    finding !== undefined && mayHaveDefect(harm, run) && suspects.ofFinding(finding) !== null;
+  const first = fitting.find((each) => each.isProven || !isRefuted(each));
+  if (first === undefined) return { ...NO_DEFECTS, beside: beside?.defect };
+  const proof = isRefuted(first) ? 'insufficient' : 'proven';
+  return { defects: [first.defect], evidence: first.isProven ? proof : 'likely', beside: beside?.defect };
+}
+
+/** A sentence without a full stop, if the version is only assumed, and the run does no harm on another. */
+export function decidingVersionOf(run: Replay, harm: Harm | undefined): string | undefined {
+  if (!mayHaveDefect(harm, run)) return undefined;
+  const { deployment } = run.prepared.scenario;
+  const trials = new CureTrials(run, aimOf(harm));
+  for (const { cause, text, ideal, apply } of assumedVersionPartsOf(deployment)) {
+    const prepared = withDeployment(run.prepared, apply(deployment));
+    const cure = trials.cures(prepared) && trials.confirm(prepared);
+    if (cure) return `${cause}. Replayed ${ideal!.condition}: ${effectsText(cure.effects)}. ${text}`;
+  }
+  return undefined;
+}

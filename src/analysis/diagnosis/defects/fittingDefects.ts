@@ -1,0 +1,140 @@
+/** The defects that fit a run without a replay: by its state, which proves them, or by its symptoms. */
+
+import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
+import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
+import { missingKeysText } from '../../../domain/metrics/lostDataset.ts';
+import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
+import { sentinelLoginProblem } from '../../../domain/scenario/clientCredentials.ts';
+import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
+import { directivePosition, nameOf, serversOf } from '../../../input/lint/lintContext.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
+import { isSameLine } from '../../../util/parsing/diagnostic.ts';
+import { isAboutApplication } from '../../check/reportOrder.ts';
+import type { PermanentProblem } from '../../explain/explanation.ts';
+import { LOSS_FIGURES } from '../../explain/figures.ts';
+import { findingFor } from '../../explain/findingFor.ts';
+import { outputLimitFix } from '../../explain/outputLimitFix.ts';
+import { interruptedLoadOf } from '../../pods/interruptedLoad.ts';
+import type { Revision } from '../../remedies/revision.ts';
+import type { Harm } from '../harms.ts';
+import { mainConditionOf } from '../harms.ts';
+import { blockerOfRun } from '../noFailover.ts';
+import type { Replay } from '../replay.ts';
+import type { Defect, FoundDefects } from './defect.ts';
+import { defectOfFinding, NO_DEFECTS } from './defect.ts';
+import type { FileSuspects } from './fileSuspects.ts';
+import { symptomsOfRun } from './symptoms.ts';
+
+export interface FittingDefect {
+  readonly defect: Defect;
+  readonly finding?: LintFinding | undefined;
+  readonly isProven: boolean;
+}
+
+const proven = (defect: Defect, finding?: LintFinding): FittingDefect => ({
+  defect,
+  finding,
+  isProven: true,
+});
+
+function ofProblem({ why, at, fix, rule }: PermanentProblem, { revision }: FileSuspects): FittingDefect[] {
+  const findings = rule === undefined ? [] : revision.findings().filter((each) => each.rule.id === rule);
+  // The files on the disk still have what a revision has repaired.
+  if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
+  const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
+  return [proven({ cause: why, at, fix: fix.replace(/\.$/, ''), rule }, finding)];
+}
+
+/** The finding about a missing AOF says what could happen to one server. The run shows which one it has happened to. */
+function defectOfServer(finding: LintFinding, name: string | undefined, isPod: boolean): Defect {
+  const defect = defectOfFinding(finding);
+  const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
+  const server = group && serversOf(group).find((each) => nameOf(each) === name);
+  const isNamed = group && (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!);
+  if (!server || (isNamed && isPod)) return defect;
+  const at = isNamed ? finding.at : directivePosition(server, 'save', 'appendonly');
+  if (server.node.config.save.length === 0)
+    return { ...defect, at, cause: `${name} has neither an AOF nor save points` };
+  const cause = `${name} has no AOF, so it restarts without its latest writes`;
+  return { ...defect, at, cause, choice: 'appendonly' };
+}
+
+/** The masters that have restarted with older data. */
+function restartedMastersOf({ prepared: { scenario }, document }: Replay): string[] {
+  const hasLostData =
+    missingKeysText(document, keysAtTimeZeroOf(scenario)) !== null ||
+    document.clients.some(({ lost }) => lost?.reasons['restarted-with-older-data']);
+  if (!hasLostData) return [];
+  const wasMaster = (server: string, atMs: number): boolean => {
+    const last = document.failovers.findLast(
+      ({ from, to, promotedAt }) => (promotedAt ?? Infinity) < atMs && [from, to].includes(server),
+    );
+    if (last !== undefined) return last.to === server;
+    return scenario.deployment.redis.some(({ name, config }) => name === server && config.replicaof === null);
+  };
+  return document.events.flatMap(({ event, node, t }) =>
+    event === 'ready' && wasMaster(node, t) ? node : [],
+  );
+}
+
+function dataLossDefects(run: Replay, suspects: FileSuspects, others: readonly string[]): FittingDefect[] {
+  const symptoms = [...restartedMastersOf(run), ...others].map((node) => ({
+    node,
+    outcome: 'data-lost' as const,
+  }));
+  const found = symptoms.length > 0 && findingFor(symptoms, suspects.findings(), suspects.revision.context);
+  if (!found) return [];
+  const isPod = podsOf(run.prepared.scenario.deployment).size > 0;
+  return [proven(defectOfServer(found.finding, found.symptom.node, isPod), found.finding)];
+}
+
+function sentinelLoginDefects(run: Replay): FittingDefect[] {
+  const { clients, deployment } = run.prepared.scenario;
+  if (mainConditionOf(run) !== 'no-sentinel-answer') return [];
+  const client = clients.find(({ name }) => name === run.breakdown()!.client)!;
+  const problem = sentinelLoginProblem(client, deployment);
+  return problem ? [proven({ cause: `the client ${client.name} ${problem.text}`, fix: problem.fix })] : [];
+}
+
+/** A further replica would hide a resync loop, and not end it. */
+function resyncLoopDefects({ document, prepared }: Replay): FittingDefect[] {
+  const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
+  const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
+  return fix === undefined
+    ? []
+    : [proven({ cause: 'a full resync keeps starting over', fix, isFixTried: true })];
+}
+
+/** The first error with which a node does not start, or the lack of any Sentinel. */
+export function startDefectOf(revision: Revision): FoundDefects {
+  const findings = revision.findings().filter((each) => !isAboutApplication(each, revision.context));
+  const symptom = { outcome: 'cannot-start', defects: ['no-sentinel'] } as const;
+  const found = findingFor([symptom], findings, revision.context);
+  return found ? { defects: [defectOfFinding(found.finding)], evidence: 'proven' } : NO_DEFECTS;
+}
+
+/** The surest first. `emptiedMasters` have lost their data in another run, such as a restart of their pod. */
+export function* fittingDefectsOf(
+  run: Replay,
+  harm: Harm | undefined,
+  suspects: FileSuspects,
+  emptiedMasters: readonly string[],
+): Generator<FittingDefect> {
+  const { document, prepared } = run;
+  const { revision } = suspects;
+  const interrupted = interruptedLoadOf(document.events, prepared.scenario.deployment);
+  const problem = revision.read(() => blockerOfRun(run)) ?? interrupted;
+  if (problem) yield* ofProblem(problem, suspects);
+  yield* dataLossDefects(run, suspects, emptiedMasters);
+  if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
+  yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run)];
+  let findings = suspects.findings();
+  const symptoms = findings.length === 0 ? [] : symptomsOfRun(run);
+  for (;;) {
+    const finding = findingFor(symptoms, findings, revision.context)?.finding;
+    const same = findings.filter(({ rule }) => rule === finding?.rule);
+    if (finding === undefined) return;
+    yield { defect: defectOfFinding(finding), finding: same[0], isProven: false };
+    findings = findings.filter((each) => !same.includes(each));
+  }
+}

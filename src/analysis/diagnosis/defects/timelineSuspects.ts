@@ -1,0 +1,97 @@
+/** The mistakes of a run that are not in the files: the login of a client, and an avoidable action. */
+
+import { applicationCredentials } from '../../../domain/deployment/credentials.ts';
+import { nodeIn } from '../../../domain/deployment/deployment.ts';
+import { isNeverServed } from '../../../domain/metrics/writeOutage.ts';
+import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { firstMaster } from '../../../simulation/run/masterGroups.ts';
+import { withDeployedLogin } from '../../../simulation/run/trialClients.ts';
+import { groupBy } from '../../../util/sorted.ts';
+import { formatList } from '../../../util/text/format.ts';
+import type { Replay } from '../replay.ts';
+import type { Defect } from './defect.ts';
+
+export interface TimelineSuspect {
+  readonly defect: Defect;
+  /** The run without it. */
+  readonly prepared: PreparedRun;
+}
+
+/** A command that changes a setting, without its values, which can be secrets. Empty for any other action. */
+function settingCommandOf({ verb }: TimelineEntry): string {
+  const words = verb.do === 'command' ? verb.words : [];
+  const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user)/i.exec(
+    words.join(' '),
+  )?.[0];
+  if (command === undefined) return '';
+  const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
+  if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
+  // It takes two values, so a later word may be a secret.
+  const end = names.findIndex((name) => /^rename-command$/i.test(name)) + 1 || undefined;
+  return `${command} ${formatList(names.slice(0, end))}`;
+}
+
+const LOGIN_COMMAND = 'the command that changes a password or a user';
+
+/** An action that could have been avoided, unlike a crash, with the advice against it. */
+function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] | undefined {
+  const { verb } = entry;
+  if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
+  if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, ''];
+  if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
+    return [
+      verb.words[0]!,
+      'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL (not simulated)',
+    ];
+  const command = settingCommandOf(entry);
+  if (command === 'logins')
+    return [
+      LOGIN_COMMAND,
+      'Undo it, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+    ];
+  return command === '' ? undefined : [command, 'Undo that command'];
+}
+
+/** Ideal logins cure a client's wrong password too, and would blame the files for it. */
+function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<TimelineSuspect> {
+  const { scenario } = prepared;
+  const names: string[] = [];
+  const clients = scenario.clients.map((client) => {
+    if (!document.clients.some((each) => each.name === client.name && isNeverServed(each))) return client;
+    const master = nodeIn(scenario.deployment, firstMaster(scenario.deployment, client.master));
+    const login = master ? applicationCredentials(master.config) : client;
+    if (login.password !== client.password || login.user !== client.user) names.push(client.name);
+    return { ...client, ...login };
+  });
+  if (names.length > 0)
+    yield {
+      defect: {
+        cause: `the servers refuse the login of ${formatList(names)}`,
+        fix: `Give ${formatList(names)} the servers' user and password`,
+      },
+      prepared: { ...prepared, scenario: { ...scenario, clients } },
+    };
+}
+
+/** The ideal parts concern the files, so they miss a setting that the timeline changes. */
+function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
+  const { scenario } = prepared;
+  for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
+    const timeline = scenario.timeline.filter((each) => !entries.includes(each));
+    const clients = scenario.clients.map((client) => withDeployedLogin(client, scenario));
+    yield {
+      defect: { fix: mistakeOf(entries[0]!)![1], condition: `without ${name}` },
+      prepared: {
+        ...prepared,
+        scenario: { ...scenario, timeline, ...(name === LOGIN_COMMAND && { clients }) },
+      },
+    };
+  }
+}
+
+export const timelineSuspectsOf = (run: Replay): TimelineSuspect[] => [
+  ...clientLoginSuspectsOf(run),
+  ...actionSuspectsOf(run),
+];
