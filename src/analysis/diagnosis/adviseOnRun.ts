@@ -78,7 +78,9 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   const { figure } = cause.harm!;
   if (mayRestOnUnknownValue(run, figure)) return advice;
   const search = new FixSearch(run, reload);
-  const fixes = search.find(figure, cause.reasons[0]?.setting);
+  // The fix of such a defect undoes the command already.
+  const isActionKnown = cause.defects.some(({ at }) => at === undefined);
+  const fixes = search.find(figure, cause.reasons[0]?.setting, isActionKnown ? undefined : cause.trigger);
   const found = { ...advice, fixes, version: decidingVersionOf(run, cause.harm) };
   const best = bestFixOf(found, 'lasting');
   const hasFix = defectFixesOf(found).length > 0 || (best !== undefined && !best.endsFault);

@@ -79,7 +79,7 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
 }
 
 /** Without its arguments, which can be secrets. */
-function commandName([name = '', second = '', third = '']: readonly string[]): string {
+export function commandName([name = '', second = '', third = '']: readonly string[]): string {
   if (/^config set$/i.test(`${name} ${second}`)) return `CONFIG SET ${third}`;
   return (/^(?:sentinel|config|client|acl|debug)$/i.test(name) ? `${name} ${second}` : name).toUpperCase();
 }

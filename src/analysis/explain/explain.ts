@@ -54,10 +54,11 @@ export function whyNoFailover({ findings }: Explanation): NoFailover[] {
     const text = 'No failover: the master was never down.';
     return [{ master: '', text, because: '', lasting: null }];
   }
-  return missed.map(({ subject, title, ahead, obstacle = title, lasting = null }) => ({
+  return missed.map(({ subject, title, ahead, obstacle, lasting = null }) => ({
     master: subject,
     text: `${title}${ahead === null ? '' : ` (${ahead.text})`}.`,
-    because: obstacle,
+    because: obstacle ?? title,
+...(obstacle === undefined && { isTitle: true }),
     lasting,
   }));
 }

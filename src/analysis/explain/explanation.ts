@@ -160,7 +160,9 @@ export interface NoFailover {
   readonly text: string;
   /** A summary of what prevented the failover. */
   readonly because: string;
-  readonly lasting: PermanentProblem | null;
+  /** Set if `because` is no clause, but the title with which `text` begins. */
+readonly isTitle?: boolean;
+readonly lasting: PermanentProblem | null;
 }
 
 /** What imported logs cover. Nothing is known of other nodes and times. */
@@ -192,6 +194,8 @@ export interface TriedFix {
   readonly options: readonly string[];
   /** The timeline entry that it replaces. */
   readonly entry?: { readonly index: number; readonly by: TimelineEntry };
+  /** The indexes of the timeline entries that it leaves out. */
+  readonly omittedEntries?: readonly number[];
   /** The client that it changes, and whose downtime the effects give. */
   readonly client?: string;
   /** The most important figure that it improves. */

@@ -32,7 +32,7 @@ const STEP_DELAY_MS = 100;
 const instructionOf = (fix: TriedFix): Instruction => ({
   text: triedFixText(fix),
   // Options can add an action, but not replace one.
-  options: fix.entry ? [] : fix.options,
+  options: fix.entry || fix.omittedEntries ? [] : fix.options,
 });
 
 /** True for a minor harm, and for one ordinary failover, whose rows say all that the Cause would. */

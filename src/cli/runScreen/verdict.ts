@@ -325,12 +325,12 @@ function outcomeOf(
 
 /** The reason without the times of the outage, which the story and the verbose report have. */
 function noFailoverText(
-  { master, text, because }: NoFailover,
+  { master, text, because, isTitle }: NoFailover,
   showMaster: boolean,
   isHarmless: boolean,
 ): string {
   if (because === '') return text;
-  if (text.startsWith(because)) return `No failover. ${text}`;
+  if (isTitle) return `No failover. ${text}`;
   return `No failover${showMaster ? ` of ${master}` : ''}${isHarmless ? ' was needed' : ''}: ${because}.`;
 }
 

@@ -79,10 +79,10 @@ export class FileSuspects {
 
   #editsOf(finding: LintFinding): readonly RepairCandidate[] {
     const { planOf } = this.#selector();
-    const planned = finding.repairs.filter((each) => planOf(each) !== null);
+    const { repairs } = finding;
     // Beside another repair, more nodes are only an alternative.
-    const edits = planned.filter((each) => !planOf(each)!.steps?.includes('new-nodes'));
-    if (planned.length > 0) return edits.length > 0 ? edits : planned;
+    const edits = repairs.filter((each) => !planOf(each)?.steps?.includes('new-nodes'));
+    if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
     return finding.severity === 'error'
       ? this.#selector().withRevertsFor([], (each) => each === finding)
       : [];
@@ -91,7 +91,7 @@ export class FileSuspects {
   /** Null if the finding has no repair that can be replayed. */
   readonly ofFinding = memoize((finding: LintFinding): Suspect | null => {
     const edits = this.#editsOf(finding);
-    const move = edits.map((each) => this.#selector().planOf(each)!.move).find(Boolean);
+    const move = edits.map((each) => this.#selector().planOf(each)?.move).find(Boolean);
     const choice = finding.severity === 'warning' ? move?.setting : undefined;
     const defect = { ...defectOfFinding(finding), move, choice };
     const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));

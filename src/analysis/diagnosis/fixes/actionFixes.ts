@@ -5,9 +5,14 @@ import { isForced } from '../../../domain/runResult/failovers.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import { groupBy } from '../../../util/sorted.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
+import { formatRoughTime } from '../../../util/text/format.ts';
 import { toMs } from '../../../util/time.ts';
 import { harmedGroupOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
+import type { Trigger } from '../trigger.ts';
+import { commandName } from '../trigger.ts';
 import type { Fix } from './fix.ts';
 import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
 
@@ -70,12 +75,14 @@ const CHANGES_ROLE = /^(?:FAILOVER(?! ABORT)|REPLICAOF|SLAVEOF)\b/i;
 /** For a role that is changed behind the Sentinels. */
 function* throughSentinelFixes(run: Replay): Generator<Fix> {
   const { timeline } = run.prepared.scenario;
-  const [entry, another] = timeline.filter(
+  const [entry, ...others] = timeline.filter(
     ({ verb }) => verb.do === 'command' && CHANGES_ROLE.test(verb.words.join(' ')),
   );
   const deployment = harmedGroupOf(run);
   const [group] = masterGroupsOf(deployment);
-  if (entry?.verb.do !== 'command' || another !== undefined || group === undefined) return;
+  if (entry?.verb.do !== 'command' || group === undefined) return;
+  // The commands of one swap follow each other closely.
+  const swap = others.filter(({ atUs }) => toMs(atUs - entry.atUs) <= PLANNED_PAUSE_MS);
   const atMs = entry.atUs / 1000;
   const pause = command(
     lastMasterAt(run.document, deployment, atMs)!,
@@ -90,6 +97,7 @@ function* throughSentinelFixes(run: Replay): Generator<Fix> {
     text: `instead of ${entry.verb.words[0]}, ${pause.text} and SENTINEL FAILOVER ${group.name} on a Sentinel`,
     group: 'planned',
     entry: { index: timeline.indexOf(entry), by: { ...entry, verb } },
+    ...(swap.length > 0 && { omittedEntries: swap.map((each) => timeline.indexOf(each)) }),
     fault: pause.faultsAt(atMs),
   };
 }
@@ -124,4 +132,22 @@ export function actionFixes(run: Replay): Fix[] {
   return [resetFixes, plannedFailoverFixes, throughSentinelFixes, inTurnFixes]
     .flatMap((fixesOf) => [...fixesOf(run)])
     .map((fix) => ({ ...fix, correctsAction: true }));
+}
+
+/** These stand for a fault, or do what the operator wants. To do without them is the last resort. */
+const IS_INTENDED = /^(?:DEBUG|SHUTDOWN|CLIENT (?:PAUSE|KILL)|SENTINEL (?:FAILOVER|SIMULATE-FAILURE))\b/i;
+
+/** Leaves out the command that has started the harm, on all its receivers. */
+export function* omissionFixes({ prepared }: Replay, trigger: Trigger | undefined): Generator<Fix> {
+  const atMs = trigger?.commandAtMs ?? trigger?.atMs;
+  const commands = prepared.scenario.timeline.flatMap(({ atUs, verb }, index) =>
+    verb.do === 'command' && toMs(atUs) === atMs ? { index, name: commandName(verb.words) } : [],
+  );
+  for (const [name, entries] of groupBy(commands, (each) => each.name))
+    yield {
+      text: `leave out ${escapeLine(name)} at ${formatRoughTime(atMs!)}`,
+      group: 'omission',
+      omittedEntries: entries.map(({ index }) => index),
+      ...(!IS_INTENDED.test(name) && { correctsAction: true }),
+    };
 }

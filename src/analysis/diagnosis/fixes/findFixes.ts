@@ -27,7 +27,8 @@ import { separateFailoverPartOf } from '../failoverPart.ts';
 import { nextCrashPartOf } from '../harmReasons.ts';
 import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
 import { maxOutageMsAfter, otherSeedsOf, type Replay, replay } from '../replay.ts';
-import { actionFixes } from './actionFixes.ts';
+import type { Trigger } from '../trigger.ts';
+import { actionFixes, omissionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
 import { MINOR_LOSS_MS, rankTrials, selectTrials, type Trial } from './rankTrials.ts';
@@ -43,14 +44,14 @@ const SEARCHED_SEEDS = 4;
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
 
-function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
+function* candidatesOf(run: Replay, harm: FigureName, trigger: Trigger | undefined): Generator<Fix> {
   if (harm === 'failoverMs') yield* partFixes(run, [separateFailoverPartOf(run)!]);
   const nextPart = NEXT_CRASH_FIGURES.includes(harm) ? nextCrashPartOf(run) : undefined;
   if (nextPart !== undefined) yield* partFixes(run, [nextPart]);
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
-  if (canEdit) yield* actionFixes(run);
+  if (canEdit) yield* [...actionFixes(run), ...omissionFixes(run, trigger)];
   if (hasAnyLoss && canEdit) yield* startOrderFixes(run);
   for (const fix of unnecessaryFailoverFixes(run)) yield { ...fix, alsoAims: 'falseFailovers' };
   if (hasAnyLoss) yield* lossFixes(run);
@@ -82,13 +83,14 @@ function costOf({ tradeOff, moves = [] }: Fix): string | undefined {
 }
 
 function triedFixOf({ fix, run, before, after, aim, limit, stopsWrites }: Trial): TriedFix {
-  const { text, cause, isImmediate, endsFault, entry, client } = fix;
+  const { text, cause, isImmediate, endsFault, entry, omittedEntries, client } = fix;
   const rest = aim === 'downtimeMs' && !isImmediate && !client ? remainingPartOf(run) : undefined;
   const cost = costOf(fix);
   return {
     text: withPrecaution(text, fix.change ?? []),
     options: optionsOf(fix),
     ...(entry && { entry }),
+    ...(omittedEntries && { omittedEntries }),
     ...(client && { client: client.name }),
     aim,
     // Without data, a full resync costs nothing.
@@ -245,9 +247,9 @@ export class FixSearch {
       .every((each) => !figuresOf(replay(each, this.#seed)).downtimeMs?.isOpen);
   }
 
-  #tryCandidates(harm: FigureName): Trial[] {
+  #tryCandidates(harm: FigureName, trigger: Trigger | undefined): Trial[] {
     const trials: Trial[] = [];
-    const candidates = [...candidatesOf(this.#original, harm)];
+    const candidates = [...candidatesOf(this.#original, harm, trigger)];
     // The loop also visits the candidates that it adds.
     for (const fix of candidates) {
       if (this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED) break;
@@ -260,11 +262,11 @@ export class FixSearch {
     return trials;
   }
 
-  /** The best first. Those against `harm` precede the others. `setting` is the one that the Cause names. */
-  find(harm: FigureName, setting?: string): TriedFix[] {
+  /** The best first. Those against `harm` precede the others. `setting` and `trigger` are those of the Cause. */
+  find(harm: FigureName, setting?: string, trigger?: Trigger): TriedFix[] {
     const isConfirmed = (trial: Trial): boolean =>
       this.#isConfirmed(trial) && this.#holdsForNextMaster(trial) && this.#leavesClusterNoWorse(trial);
-    const selected = selectTrials(this.#tryCandidates(harm), harm, setting, isConfirmed);
+    const selected = selectTrials(this.#tryCandidates(harm, trigger), harm, setting, isConfirmed);
     const limited = selected.map((trial) => this.#withLimit(trial));
     return rankTrials(limited, harm, setting).map(triedFixOf);
   }

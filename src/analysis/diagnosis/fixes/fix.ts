@@ -37,6 +37,8 @@ export interface Fix {
   readonly fault?: readonly string[];
   /** Replaces the timeline entry with this index. */
   readonly entry?: { readonly index: number; readonly by: TimelineEntry };
+  /** The indexes of the timeline entries that it leaves out. */
+  readonly omittedEntries?: readonly number[];
   /** Replaces the client of the same name. Its effect is measured on that client. */
   readonly client?: ClientPlan;
   /** Names the cost that one incident does not show. */
@@ -52,8 +54,11 @@ export type Reload = (change: readonly Change[]) => PreparedRun;
 export const optionsOf = ({ change = [], fault = [] }: Fix): readonly string[] =>
   loadOptionsToArgs({ change, fault });
 
-function withEntry(scenario: Scenario, { index, by }: NonNullable<Fix['entry']>): Scenario {
-  const timeline = scenario.timeline.with(index, by).sort((a, b) => a.atUs - b.atUs);
+function withEntries(scenario: Scenario, { entry, omittedEntries = [] }: Fix): Scenario {
+  if (entry === undefined && omittedEntries.length === 0) return scenario;
+  const timeline = (entry ? scenario.timeline.with(entry.index, entry.by) : scenario.timeline)
+    .filter((_, index) => !omittedEntries.includes(index))
+    .sort((a, b) => a.atUs - b.atUs);
   const edited = { ...scenario, timeline };
   return hasDerivedDuration(scenario)
     ? asDerived({ ...edited, ...extendedRunLength(edited, defaultDurationUs) })
@@ -62,11 +67,11 @@ function withEntry(scenario: Scenario, { index, by }: NonNullable<Fix['entry']>)
 
 /** Null if the command line would refuse the fix for this input. Without `reload`, no setting can change. */
 export function applyFix(original: PreparedRun, fix: Fix, reload: Reload | null): PreparedRun | null {
-  const { change, fault = [], entry, client } = fix;
+  const { change, fault = [], client } = fix;
   if (change !== undefined && reload === null) return null;
   return unlessInputError(() => {
     const prepared = change === undefined ? original : reload!(change);
-    const scenario = withFaults(entry ? withEntry(prepared.scenario, entry) : prepared.scenario, fault);
+    const scenario = withFaults(withEntries(prepared.scenario, fix), fault);
     const clients = scenario.clients.map((each) => (each.name === client?.name ? client : each));
     return { ...prepared, scenario: { ...scenario, clients } };
   });

@@ -117,6 +117,7 @@ export function selectTrials(
       !isSameHarm(each.aim, harm),
       weakensSafety(each),
       !each.fix.correctsAction,
+      each.fix.group === 'omission',
       !changes(each, setting),
     ],
   );
@@ -142,6 +143,7 @@ export function rankTrials(trials: readonly Trial[], harm: FigureName, setting?:
     hasWorstEnd(each.run),
     weakensSafety(each),
     !each.fix.correctsAction,
+    each.fix.group === 'omission',
     // Only settings are tried on variants, so a moved action would win by having no limit.
     each.fix.group === 'delay' && each.aim !== 'downtimeMs',
     each.limit,

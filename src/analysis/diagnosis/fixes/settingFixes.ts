@@ -64,7 +64,10 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
   const { deployment, workload } = run.prepared.scenario;
   const configs = deployment.redis.map(({ config }) => config);
   const replicas = replicaCountOf(run);
-  const counts = [...new Set([1, ...(mayNeedAll ? [replicas] : [])])].filter((n) => n > 0 && n <= replicas);
+  const counts = Array.from(
+    { length: mayNeedAll ? replicas : Math.min(1, replicas) },
+    (_, index) => index + 1,
+  );
   const least = Math.min(...configs.map(({ minReplicasToWrite }) => minReplicasToWrite));
   const lagSec = Math.max(...configs.map(({ minReplicasMaxLagSec }) => minReplicasMaxLagSec));
   // Replicas report once a second, so a lag of one second is normal.
