@@ -77,7 +77,6 @@ function totalsTexts({ prepared, document }: Replay): string[] {
     ...(outages! > 1
       ? [`${asLowerBound(formatDowntime(totalDowntimeMs!), writeDowntimeOf(document)?.isOpen)} in total`]
       : []),
-
     ...(stale ? [`stale reads: ${stale}`] : []),
   ];
 }
@@ -100,7 +99,12 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
   });
   return {
     ...explanation(),
-    findings: [...findings, ...defectFindings(diagnosis), ...failedStartFindings(original().prepared)],
+    findings: [
+      ...findings,
+      ...defectFindings(diagnosis),
+      ...nextCrashFindings(diagnosis),
+      ...failedStartFindings(original().prepared),
+    ],
   };
 }
 
@@ -132,10 +136,10 @@ export function explainWithFixes(diagnosis: RunDiagnosis): Explanation {
   const explanation = explainWithDefects(diagnosis);
   const advice = diagnosis.advice();
   const { fixes, failedTries, breakdown } = advice;
-  const findings = [...explanation.findings, ...nextCrashFindings(diagnosis)];
+
   return {
     ...explanation,
-    findings: withAdvice({ ...explanation, findings }, advice, diagnosis.original()),
+    findings: withAdvice(explanation, advice, diagnosis.original()),
     result: resultTexts(diagnosis),
     fixes,
     failedTries,

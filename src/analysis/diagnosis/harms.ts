@@ -3,10 +3,9 @@
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { countFalseFailovers, MINOR_LOSS_WRITES, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
-import { MINOR_LOSS_WRITES } from '../../domain/runResult/nextCrashText.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { mainPartOf } from '../../simulation/conditions/breakdown.ts';

@@ -36,12 +36,22 @@ export function nextCrashOfRuns(
 
 export const isNextCrashFailure = ({ code }: KnownFailure): boolean => code === SURVIVES_NEXT_CRASH;
 
+/** A clause. A fault that the run leaves open is no mistake. */
+function warningOf(next: NextCrash): string | undefined {
+  if (next.isSpoilt) return spoiltText(next);
+  const hasOpenFault = next.down.length > 0 || next.hasPartition;
+  return next.noTrial === 'breaks-later' && !hasOpenFault
+    ? 'writes would fail soon after the end'
+    : undefined;
+}
+
 export function nextCrashFailures(
   next: NextCrashOfSeed | null | undefined,
   { allow }: Deployment,
 ): KnownFailure[] {
-  if (!next?.isSpoilt || allow?.includes(SURVIVES_NEXT_CRASH)) return [];
+  const warning = next && warningOf(next);
+  if (!warning || allow?.includes(SURVIVES_NEXT_CRASH)) return [];
   const seed = next.seed === undefined ? '' : ` (seed ${next.seed})`;
-  const text = `${capitalize(spoiltText(next))}${seed}.`;
+  const text = `${capitalize(warning)}${seed}.`;
   return [{ source: 'run', code: SURVIVES_NEXT_CRASH, text, allow: SURVIVES_NEXT_CRASH }];
 }

@@ -53,7 +53,6 @@ function keyFiguresOf(
     ...receiversFigure(document),
     ...(stale === null ? [] : [['Stale reads', stale] as const]),
     ...splitBrain,
-
     ...replicationFigures(document, deployment),
     ...podRestartFigures(podRestarts),
   ];

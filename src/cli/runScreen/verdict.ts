@@ -152,7 +152,6 @@ function leadingTexts(
     : worst?.text;
   const clauses = [
     worst?.outcome === 'writes-stop' && outlook ? null : worstText,
-
     outlook,
     ...writers.map(hangingText),
   ];

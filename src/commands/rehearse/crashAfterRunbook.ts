@@ -13,6 +13,7 @@ import { changesCluster } from './leftoverState.ts';
 import type { Runbook, Step } from './parser/runbook.ts';
 import type { Play, Stage } from './playRunbook.ts';
 import { playSteps } from './playRunbook.ts';
+import type { StepRun } from './stepRun.ts';
 
 /** Each takes a replay of the runbook. */
 const MAX_OMITTED_STEPS = 6;
@@ -53,20 +54,29 @@ async function spoilingStepOf(runbook: Runbook, { runs }: Play, stage: Stage): P
   return undefined;
 }
 
-/** Of a Makefile, the worst target. Undefined if commands that were not followed leave the state unknown. */
+/** The cluster that runs then is not the runbook's, but was started for further steps. */
+const endsTakenDown = (runs: readonly StepRun[]): boolean =>
+  runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
+
+/** Of a Makefile, the worst target. Where the state is unknown, only a spoilt failover is told, with that doubt. */
 export async function endOfRunbook(
   runbook: Runbook,
   play: Play,
   stage: Stage,
 ): Promise<RunbookEnd | undefined> {
-  const hosts = new Map<NextCrash | undefined, DockerHost>();
-  for (const host of play.knownEnds) hosts.set(nextCrashOnHost(host, stage), host);
-  const nextCrash = worstNextCrash([...hosts.keys()].filter((each) => each !== undefined));
+  const ends = new Map<NextCrash, Play['ends'][number]>();
+  for (const end of play.ends.filter(({ runs }) => !endsTakenDown(runs))) {
+    const next = nextCrashOnHost(end.host, stage);
+    if (next !== undefined && (end.isKnown || next.isSpoilt)) ends.set(next, end);
+  }
+  const nextCrash = worstNextCrash([...ends.keys()]);
   if (nextCrash === undefined) return undefined;
+  const { host, isKnown } = ends.get(nextCrash)!;
   if (!nextCrash.isSpoilt) return { nextCrash };
 
-  const reason = obstacleOfNextCrash(hosts.get(nextCrash)!.runtime.simulation, nextCrash)?.reason;
+  const reason = obstacleOfNextCrash(host.runtime.simulation, nextCrash)?.reason;
   const step = await spoilingStepOf(runbook, play, stage);
   const trigger = step && `it begins with step ${step.n} (line ${step.line})`;
-  return { nextCrash, cause: asSentence(joinSentences([trigger, reason])) };
+  const doubt = isKnown ? undefined : 'a command that was not simulated may change that';
+  return { nextCrash, cause: asSentence(joinSentences([trigger, reason, doubt])) };
 }

@@ -1,4 +1,5 @@
 /** Plays a runbook once on one deployment, and judges its steps. */
+
 import { basename, dirname, join, resolve } from 'node:path';
 import { isDisruption } from './evaluation/clusterContext.ts';
 import { isRepeated } from './evaluation/goals.ts';
@@ -26,8 +27,8 @@ export interface Stage {
 export interface Play {
   /** The host at the end. In a Makefile, each target has its own, and this is the last. */
   readonly host: DockerHost;
-  /** The hosts at the end, except those whose cluster depends on commands that could not be followed. */
-  readonly knownEnds: readonly DockerHost[];
+  /** One for each host. The state of its cluster is unknown after a command that could not be followed. */
+  readonly ends: readonly (Pick<Play, 'host' | 'runs'> & { readonly isKnown: boolean })[];
   readonly runs: readonly StepRun[];
   readonly judgements: ReadonlyMap<Step, Judgement>;
   readonly simulatedMs: number;
@@ -49,8 +50,8 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
       const findings = [...judgements.get(lockout.run.step)!.findings, lockout.finding];
       judgements.set(lockout.run.step, { verdict: 'wrong', what: findings[0]!.what, findings });
     }
-    const knownEnds = judge.uncertainty.isStateKnown ? [host] : [];
-    return { host, knownEnds, runs, judgements, simulatedMs: host.runtime.nowMs };
+    const ends = [{ host, runs, isKnown: judge.uncertainty.isStateKnown }];
+    return { host, ends, runs, judgements, simulatedMs: host.runtime.nowMs };
   };
   return { host, judge, executor: new RunbookExecutor(host), finish };
 }
@@ -91,7 +92,7 @@ async function playTargets(runbook: Runbook, stage: Stage): Promise<Play> {
   for (const step of runbook.steps) plays.push(await playSteps(runbook, [step], stage));
   return {
     host: plays.at(-1)?.host ?? stage.openHost(),
-    knownEnds: plays.flatMap(({ knownEnds }) => knownEnds),
+    ends: plays.flatMap(({ ends }) => ends),
     runs: plays.flatMap(({ runs }) => runs),
     judgements: new Map(plays.flatMap(({ judgements }) => [...judgements])),
     simulatedMs: plays.reduce((sum, { simulatedMs }) => sum + simulatedMs, 0),

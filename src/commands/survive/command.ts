@@ -109,7 +109,6 @@ export async function runSurvive(
     const test = { base: prepared, setup: testSetupOf(settings, worker, () => {}, interrupted) };
     const knownFailures = await explainFailures(judged.knownFailures, {
       ...(printed.some(({ code }) => code === 'test-fails') && { test }),
-
       operation: advice && { ...advice, state: failed.failure!.state, replay: null },
     });
     const survivals: Survival[] = [];

@@ -60,6 +60,8 @@ export interface NextCrash {
   readonly noTrial?: NoTrialReason;
   /** Set if `isSpoilt`: the same crash of the untouched deployment, with only the faults that the run left open. */
   readonly reference?: CrashTrial;
+  /** Set if this master's failover is only slower, and `survives` is false because of that other master. */
+  readonly other?: NextCrash;
 }
 
 export const hasResumed = ({ downtimeMs }: CrashedClient): boolean => downtimeMs !== null;

@@ -8,11 +8,9 @@ import {
   joinSentences,
   pluralize,
 } from '../../util/text/format.ts';
+import { MINOR_LOSS_WRITES } from '../metrics/runMetrics.ts';
 import type { CrashedClient, CrashTrial, NextCrash, NoTrialReason } from './nextCrash.ts';
 import { hasResumed, longestDowntimeMsOf, mostHarmedClientOf } from './nextCrash.ts';
-
-/** A crash can lose the writes in flight, whatever the settings are. */
-export const MINOR_LOSS_WRITES = 3;
 
 const NO_TRIAL_TEXTS: Readonly<Record<NoTrialReason, string>> = {
   'unfinished-timeline': 'the run ends before its timeline is over',
@@ -50,7 +48,8 @@ export function crashResultText({ trial, noTrial }: NextCrash): string {
 }
 
 /** A noun phrase, for what a threshold has observed. */
-export function crashFigureText({ trial, noTrial, downtimeMs }: NextCrash): string {
+export function crashFigureText({ trial, noTrial, downtimeMs, other }: NextCrash): string {
+  if (other !== undefined) return crashFigureText(other);
   if (trial === null) return `no trial, because ${NO_TRIAL_TEXTS[noTrial!]}`;
   if (downtimeMs !== null) return `${formatDowntime(downtimeMs)} of write downtime`;
   const stopped = trial.clients.filter((each) => !hasResumed(each));
@@ -68,15 +67,17 @@ function rolesText({ masters, replicasInSync }: NextCrash): string {
 
 /** The sentences of the row `After`. `hasOtherMasters` if the row must say which master it is about. */
 export function afterText(next: NextCrash, hasOtherMasters: boolean): string {
-  const { masterName, down, trial, noTrial } = next;
+  const { masterName, down, noTrial, other } = next;
+  // The headline and the Cause tell of these two.
+  const isTold = noTrial === 'no-single-master' || noTrial === 'writes-stopped';
   const state = [rolesText(next)];
-  if (down.length > 0 && !next.survives && trial !== null)
+  if (down.length > 0 && !next.survives && !isTold)
     state.push(`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`);
   if (next.hasPartition) state.push('a partition is still open');
   const sentences = [`${hasOtherMasters ? `For ${masterName}, ` : ''}${state.join('; ')}`];
-  // The headline has these two.
-  if (noTrial !== 'no-single-master' && noTrial !== 'writes-stopped') sentences.push(crashResultText(next));
-  return `${joinSentences(sentences)}.`;
+  if (!isTold) sentences.push(crashResultText(next));
+  const text = `${joinSentences(sentences)}.`;
+  return other === undefined ? text : `${text} ${afterText(other, true)}`;
 }
 
 /** A clause for a headline. */

@@ -1,6 +1,7 @@
 /** Reads `--require` options: conditions on every run, or on a percentile of the runs. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
@@ -77,8 +78,13 @@ function expectedThresholds(
 ): Requirement[] {
   const root = hasFile && scenario.expect.length > 0 ? readYaml(requireText(path), path, []) : null;
   const items = itemsOf(child(root ?? undefined, 'expect')).map((item) => JSON.stringify(toPlain(item)));
+  const applies = (expectation: Expectation): boolean => {
+    if (expectation.kind === 'check')
+      return isOwnTimeline === true && expectation.name === SURVIVES_NEXT_CRASH;
+    return isOwnTimeline ? isThresholdName(expectation.kind) : limitOf(expectation) !== null;
+  };
   return scenario.expect.flatMap((expectation, index) =>
-    (isOwnTimeline ? isThresholdName(expectation.kind) : limitOf(expectation) !== null)
+    applies(expectation)
       ? {
           text: expectation.text,
           yaml: items[index] ?? '',

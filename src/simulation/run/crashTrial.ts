@@ -97,7 +97,7 @@ function downtimeSince(atMs: number, { gaps, hasOpenOutage }: RunClient): number
 function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial | null {
   const { cluster } = simulation;
   const { master, masterName, clients } = plan;
-  const writing = clients.filter((client) => isWriting(cluster, client));
+  const writing = clients.filter((client) => isStandIn(client) || isWriting(cluster, client));
   const followers = writing.filter((client) => followsFailover(client, cluster.scenario.deployment));
   const lostBefore = lostWritesOf(resultsOf(simulation, clients)) ?? 0;
   const entry = crashEntryOf(simulation, plan);

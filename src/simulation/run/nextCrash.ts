@@ -20,7 +20,7 @@ import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import type { ClientPlan, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { promptFailoverMs, recoveryMs, retryMs } from '../../domain/scenario/timeSpans.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { ENDS_PROCESS, isLeftDown } from './builtInChecks.ts';
@@ -84,12 +84,14 @@ function waitUntil(simulation: TrialSimulation, untilUs: number, isDone: () => b
   return true;
 }
 
+const isAnyWriting = (cluster: Cluster, clients: readonly ClientPlan[]): boolean =>
+  clients.length === 0 || clients.some((each) => isWriting(cluster, each));
+
 function whyNoTrial(cluster: Cluster, group: MasterGroup): NoTrialReason | undefined {
   if (singleMaster(cluster, group.master) === null) return 'no-single-master';
-  const clients = trialClientsOf(cluster, group);
-  return clients.length === 0 || clients.some((each) => isWriting(cluster, each))
-    ? undefined
-    : 'writes-stopped';
+  // A stand-in may find no Sentinel that knows the master, which is for the trial to show.
+  const clients = trialClientsOf(cluster, group).filter((each) => !isStandIn(each));
+  return isAnyWriting(cluster, clients) ? undefined : 'writes-stopped';
 }
 
 /** The timers of the deployment decide how long a failover may take, and not those that the run has set. */
@@ -122,7 +124,10 @@ function settleAndCrash(simulation: TrialSimulation, group: MasterGroup): CrashT
   startStandIns(cluster);
   // The nodes notice a partition only after their timeouts, so until then they seem healthy.
   const isPartitioned = hasPartition(cluster);
-  const first = crashWhen(() => !isPartitioned && isSettled(cluster, group) && !whyNoTrial(cluster, group));
+  const first = crashWhen(
+    () =>
+      !isPartitioned && isSettled(cluster, group) && isAnyWriting(cluster, trialClientsOf(cluster, group)),
+  );
   if (typeof first === 'string' || simulation.nowUs >= latestUs) return first;
   if (first.splitVotes === 0 && delayMsOf(first) <= promptFailoverMs(scenario.deployment) + ELECTION_MS)
     return first;
@@ -216,7 +221,7 @@ function nextCrashOfGroup(simulation: TrialSimulation, group: MasterGroup, simul
   rewind();
   if (typeof trial === 'string') return withoutTrial(atEnd, trial);
 
-  const survives = trial.clients.every(hasResumed);
+  const survives = trial.promoted !== null && trial.clients.every(hasResumed);
   const downtimeMs = survives ? longestDowntimeMsOf(trial) : null;
   const result = { ...state, survives, downtimeMs, isSpoilt: false, trial };
   const marginMs = retryMs(deployment) + ELECTION_MS;
@@ -250,7 +255,10 @@ export function judgeNextCrash(
     masterName === undefined
       ? touchedGroupsOf(simulation)
       : [masterGroupOf(simulation.cluster.scenario.deployment, masterName)!];
-  return worstNextCrash(groups.map((group) => nextCrashOfGroup(simulation, group, simulate)));
+  const results = groups.map((group) => nextCrashOfGroup(simulation, group, simulate));
+  const worst = worstNextCrash(results);
+  const other = worstNextCrash(results.filter(({ survives }) => !survives));
+  return worst?.survives && other ? { ...worst, survives: false, downtimeMs: null, other } : worst;
 }
 
 /** The run once more, up to its end, for `judgeNextCrash`. */

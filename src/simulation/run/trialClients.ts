@@ -34,7 +34,10 @@ function writersOf(scenario: Scenario, { servers }: MasterGroup): ClientPlan[] {
 export function withStandIns(scenario: Scenario): Scenario {
   const { deployment, clients } = scenario;
   // A client on the host of a node can go down with it.
-  const isEnough = (client: ClientPlan): boolean => followsFailover(client, deployment) && client.at === null;
+  const isEnough = (client: ClientPlan): boolean =>
+    followsFailover(client, deployment) &&
+    client.at === null &&
+    (client.fromUs <= scenario.durationUs || isStandIn(client));
   const groups = masterGroupsOf(deployment).filter((group) => !writersOf(scenario, group).some(isEnough));
   if (groups.length === 0) return scenario;
   const standIns = groups.map(

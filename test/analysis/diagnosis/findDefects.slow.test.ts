@@ -1,0 +1,58 @@
+/** The defect of a run, and the plainest fixes. */
+
+import { expect, test } from 'vitest';
+import { bestFixOf, defectFixesOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
+import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
+import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
+import { diagnose, diagnosisOf } from '../../support/diagnosis.ts';
+
+const lastingFixOf = (...args) => bestFixOf(diagnose(...args).advice(), 'lasting');
+
+test('a finding of check is the defect of any fault that its repair cures, and leads the Cause', () => {
+  const faults = ['--fault', 'shutdown redis-master for 30s', '--fault', 'restart all at 80s'];
+  const cause = diagnosisOf(['example:redis-ha', ...faults]).cause();
+  expect(cause.defects).toHaveLength(1);
+  expect(cause.evidence.cured).toBeGreaterThan(1);
+  expect(causeText(cause).startsWith(cause.defects[0].cause)).toBe(true);
+  expect(defectFixesOf(cause)).toEqual([expect.stringMatching(/announce.* Replayed: write downtime over/)]);
+});
+
+test('a finding is no defect of a harm that its repair leaves as it is', () => {
+  const cause = diagnosisOf(['example:redis-ha', '--fault', 'crash all']).cause();
+  expect(cause).toMatchObject({ harm: { figure: 'downtimeMs' }, defects: [] });
+});
+
+test('a command that has started the harm is left out', () => {
+  const fix = lastingFixOf(['crash redis-1', 'command @sentinels SENTINEL RESET * at 1s']);
+  expect(fix.text).toBe('leave out SENTINEL RESET at 1.0 s');
+  expect(fix.effects.find(({ figure }) => figure === 'downtimeMs')).toMatchObject({
+    before: { isOpen: true },
+    after: { value: expect.toSatisfy((ms) => ms < 15_000) },
+  });
+});
+
+test('a swap of roles by hand is explained by its outage, and done through Sentinel instead', () => {
+  const swap = ['command redis-3 REPLICAOF NO ONE', 'command redis-1 REPLICAOF redis-3 6379 at 1s'];
+  const advice = diagnose(swap).advice();
+  expect(advice.harm.figure).toBe('downtimeMs');
+  expect(bestFixOf(advice, 'lasting')).toMatchObject({
+    text: expect.stringContaining('SENTINEL FAILOVER'),
+    omittedEntries: [1],
+  });
+});
+
+test.each([1, 2])('a master that keeps %i of four replicas gets the smallest count that stops it', (kept) => {
+  const side = ['redis-1', 'redis-2', 'redis-3'].slice(0, kept + 1);
+  const others = ['redis-3', 'redis-4', 'redis-5'].slice(kept - 1);
+  const fault = `partition ${side},app from ${others},sentinel-1,sentinel-2,sentinel-3 for 60s`;
+  const { fixes } = diagnose([fault], 'replicas=4 min-replicas-to-write=0').advice();
+  const counts = fixes.flatMap(({ options }) =>
+    options.filter((each) => /^min-replicas-to-write=/.test(each)),
+  );
+  expect(counts).toEqual([`min-replicas-to-write=${kept + 1}`]);
+});
+
+test('a serious harm has a Fix row, also if nothing helps', () => {
+  const { fixes } = causeAndFixOfRun(diagnose(['crash all']).advice(), false);
+  expect(fixes).toEqual([{ text: expect.stringMatching(/^None was found/) }]);
+});
