@@ -58,7 +58,7 @@ export function whyNoFailover({ findings }: Explanation): NoFailover[] {
     master: subject,
     text: `${title}${ahead === null ? '' : ` (${ahead.text})`}.`,
     because: obstacle ?? title,
-...(obstacle === undefined && { isTitle: true }),
+    ...(obstacle === undefined && { isTitle: true }),
     lasting,
   }));
 }

@@ -161,8 +161,8 @@ export interface NoFailover {
   /** A summary of what prevented the failover. */
   readonly because: string;
   /** Set if `because` is no clause, but the title with which `text` begins. */
-readonly isTitle?: boolean;
-readonly lasting: PermanentProblem | null;
+  readonly isTitle?: boolean;
+  readonly lasting: PermanentProblem | null;
 }
 
 /** What imported logs cover. Nothing is known of other nodes and times. */

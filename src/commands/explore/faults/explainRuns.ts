@@ -1,5 +1,5 @@
 /** The Cause and the Fix of a variant's run, which are those that `run` gives. */
-import { causeText } from '../../../analysis/diagnosis/cause.ts';
+import { causeText } from '../../../analysis/diagnosis/causeText.ts';
 import { diagnoseRun, type RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../../analysis/diagnosis/fixes/fix.ts';
 import { causeAndFixOfRun } from '../../../cli/runScreen/adviceRows.ts';

@@ -1,7 +1,5 @@
 /** Adds to a listed variant the figures of each run, its typical runs, and the runs that end otherwise. */
 
-import { causeOf } from '../../../analysis/diagnosis/cause.ts';
-import { causeText } from '../../../analysis/diagnosis/causeText.ts';
 import { lossPartsOf } from '../../../analysis/diagnosis/lossParts.ts';
 import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
 import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../analysis/search/runEnding.ts';

@@ -1,5 +1,7 @@
 /** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
+
 import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
+import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -18,7 +20,8 @@ export const isInFiles = ({ source }: KnownFailure): boolean =>
 /** False for what the compared runs have shown, and for what may refute the answer. */
 export function isBesideQuestion(failure: KnownFailure): boolean {
   const { code, required, mayRefute, ineffectiveAction, allow } = failure;
-  if (required || mayRefute || ineffectiveAction || isStartFailure(failure)) return false;
+  if (required || mayRefute || ineffectiveAction || isStartFailure(failure) || isNextCrashFailure(failure))
+    return false;
   return (
     isInFiles(failure) || isApplicationFailure(failure) || code === SURVIVES_RESTARTS || allow !== undefined
   );

@@ -1,6 +1,11 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
-import { type CauseAndFix, causeAndFixLines, causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
+import {
+  type CauseAndFix,
+  causeAndFixLines,
+  causeAndFixTexts,
+  rowLines,
+} from '../../../../cli/causeAndFix.ts';
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
 import {
   type Headline,
@@ -9,6 +14,8 @@ import {
   labelledText,
   noteLines,
 } from '../../../../cli/screen.ts';
+import { worstNextCrash } from '../../../../domain/runResult/nextCrash.ts';
+import { afterText } from '../../../../domain/runResult/nextCrashText.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
@@ -109,13 +116,23 @@ export function sentencesOf(answer: FaultAnswer): string[] {
   return [first!, ...knownFailureTexts(failuresOfQuestion(answer)), ...others];
 }
 
+const variantText = (variant: FaultVariant): string =>
+  variant.isCurrent ? 'the current configuration' : fullNameOf(variant);
+
+/** Of the variant that is worst off in the next crash. */
+function afterRowOf({ variants }: FaultAnswer): string[] {
+  const worst = worstNextCrash(variants.flatMap(({ nextCrash }) => nextCrash ?? []));
+  const variant = worst && variants.find(({ nextCrash }) => nextCrash === worst);
+  if (variant === undefined) return [];
+  return rowLines('After', { text: `With ${variantText(variant)}: ${afterText(worst!, false)}` });
+}
+
 /** Of the variant that fails, or else of the check that fails beside the thresholds. */
 export function causeAndFixOfStudy(answer: FaultAnswer): CauseAndFix {
   const failed = answer.variants.find(({ explainedRun }) => explainedRun?.cause);
   if (failed === undefined) return { cause: failuresOfQuestion(answer)[0]?.cause };
   const { seed, cause, fix } = failed.explainedRun!;
-  const name = failed.isCurrent ? 'the current configuration' : fullNameOf(failed);
-  return { cause: `With ${name} (seed ${seed}): ${cause}`, fixes: fix ? [fix] : [] };
+  return { cause: `With ${variantText(failed)} (seed ${seed}): ${cause}`, fixes: fix ? [fix] : [] };
 }
 
 function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
@@ -148,7 +165,7 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   ];
   // Two blank lines, the heads, and a legend of up to two lines.
   const freeLines = maxLines - head.length - footer.length - 5;
-  const advice = causeAndFixLines(causeAndFixOfStudy(answer));
+  const advice = [...afterRowOf(answer), ...causeAndFixLines(causeAndFixOfStudy(answer))];
   const noteRoom = freeLines - advice.length - (searched === null ? variants.length : MIN_ROWS);
   const note = [
     ...advice,
