@@ -37,11 +37,12 @@ export function bestFixOf(
   );
 }
 
-/** A fix with options is easier to try than the same advice on a choice that the reasons have told. */
+/** For a choice that the reasons have told, the search of this run has the better advice. */
 export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>>): string[] {
   const { harm, defects, fixes = [] } = cause;
   const isTold = defects.every((each) => each.choice !== undefined && each.cause === undefined);
-  if (isTold && bestFixOf({ harm, fixes }, 'lasting')?.options.length) return [];
+  const best = isTold ? bestFixOf({ harm, fixes }, 'lasting') : undefined;
+  if (best?.options.length || best?.client) return [];
   return [defectsFixText(cause)].filter(Boolean);
 }
 
@@ -51,8 +52,9 @@ function needsSearch(cause: RunCause, run: Replay): boolean {
   // A setting would change the old version of a rollout, and so undo the change that is deployed.
   if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
   if (defects.every(({ rule, choice }) => rule === undefined || choice !== undefined)) return true;
-  // Against lost data, settings and the order of the starts are alternatives to the edit.
-  return !isDeployment && (cureOf(cause) === undefined || blockerOfRun(run) === undefined);
+  // Only an error that prevents every failover has no alternative to its repair.
+  const isRepaired = cureOf(cause) !== undefined && defects.every(({ ideal }) => ideal === undefined);
+  return !isDeployment && !(isRepaired && blockerOfRun(run) !== undefined);
 }
 
 /** The real value of an unknown directive may already do what a fix would. */
@@ -71,6 +73,7 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
     breakdown: run.breakdown(),
     losses,
     evictedKeys: run.evictedKeys(),
+    version: decidingVersionOf(run, cause.harm),
     fixes: [],
     failedTries: 0,
   };
@@ -79,9 +82,11 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   if (mayRestOnUnknownValue(run, figure)) return advice;
   const search = new FixSearch(run, reload);
   // The fix of such a defect undoes the command already.
-  const isActionKnown = cause.defects.some(({ at }) => at === undefined);
-  const fixes = search.find(figure, cause.reasons[0]?.setting, isActionKnown ? undefined : cause.trigger);
-  const found = { ...advice, fixes, version: decidingVersionOf(run, cause.harm) };
+  const isActionKnown = cause.defects.some(({ atMs }) => atMs !== undefined);
+  const fixes = search
+    .find(figure, cause.reasons[0]?.setting)
+    .filter(({ omittedEntries, entry }) => !isActionKnown || !omittedEntries || entry);
+  const found = { ...advice, fixes };
   const best = bestFixOf(found, 'lasting');
   const hasFix = defectFixesOf(found).length > 0 || (best !== undefined && !best.endsFault);
   return hasFix ? found : { ...found, failedTries: search.triedCount };

@@ -63,9 +63,10 @@ function observedCauseOf(run: Replay, missed: readonly FigureName[]): RunCause {
   return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, run) };
 }
 
-/** A choice that a reason has told needs no second sentence. */
-function withoutRepeats(defects: readonly Defect[], { reasons }: RunCause, run: Replay): Defect[] {
-  const isTold = ({ choice }: Defect): boolean => {
+/** What the trigger or a reason has told needs no second sentence. */
+function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
+  const isTold = ({ choice, atMs }: Defect): boolean => {
+    if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
     return choice !== undefined && reasons.some(({ setting }) => setting === choice);
   };
@@ -92,8 +93,9 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
 }
 
 /** The times of the events that the Cause names. */
-export function eventsOfCause({ trigger, reasons }: RunCause): number[] {
+export function eventsOfCause({ trigger, reasons, defects }: RunCause): number[] {
   return [
+    ...defects.map(({ atMs }) => atMs ?? []),
     trigger?.atMs ?? [],
     trigger?.commandAtMs ?? [],
     ...reasons.map(({ eventsAtMs }) => eventsAtMs),

@@ -3,10 +3,11 @@
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, MINOR_LOSS_WRITES, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { MINOR_LOSS_WRITES } from '../../domain/runResult/runDocument.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
@@ -106,7 +107,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
   const outcome = worstOutcomeOf(document, prepared.scenario.deployment, datasetKeys)?.outcome;
   const loss = LOSS_FIGURES.find((name) => isSerious(name, run)) ?? LOSS_FIGURES.find(has) ?? 'lostWrites';
   const unsynced = run.unsynced();
-  const isUnsynced = unsynced.some(({ stage }) => stage !== 'cut-off');
+  const isUnsynced = outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off');
   // The downtime includes the failover.
   const missedHarms = missed
     .filter((name) => name !== 'failoverMs' || !missed.includes('downtimeMs'))
@@ -115,12 +116,12 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     [loss, outcome === 'data-lost' || has('lostKeys')],
     ['downtimeMs', outcome === 'writes-stop'],
     ...missedHarms.map((name) => [name, has(name === 'unsyncedReplicas' ? 'unhealthyNodes' : name)] as const),
+    ['unsyncedReplicas', isUnsynced && (outcome === 'two-masters' || has('spoiltFailover'))],
     ['spoiltFailover', has('spoiltFailover')],
-    ['unsyncedReplicas', outcome === 'two-masters' && isUnsynced],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],
     [loss, hasLoss(run)],
-    ['unsyncedReplicas', outcome !== undefined && isUnsynced],
+    ['unsyncedReplicas', isUnsynced],
     ['downtimeMs', hasAvoidableDowntime(run)],
     ['failedSteps', has('failedSteps')],
     ['readDowntimeMs', isSerious('readDowntimeMs', run)],

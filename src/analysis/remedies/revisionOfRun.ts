@@ -11,15 +11,11 @@ import { deploymentSource, Revision } from './revision.ts';
 const settingsText = ({ redis, sentinels }: Deployment): string =>
   JSON.stringify([...redis, ...sentinels].map((node) => [node.name, ...settingsOfNode(node)]));
 
-/** A scenario's own topology has only the settings that its timeline needs, so it has no findings. */
-const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
-  !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
-
 const revisions = new WeakMap<Deployment, Revision>();
 
 function createRevision(prepared: PreparedRun): Revision {
   const { deployment } = prepared.scenario;
-  const files = isOwnTopology(prepared) ? null : filesOf(prepared);
+  const files = filesOf(prepared);
   const source = { ...deploymentSource(prepared.path, prepared.reading ?? {}), edits: 'memory' } as const;
   const loaded = { loaded: () => prepared };
   if (files === null)

@@ -168,6 +168,3 @@ function wasRestartedByKubelet(failover: RunFailover, run: Pick<RunDocument, 'ac
     run.actions.some((action) => action.t === faultAt && action.pods !== undefined && isPowerLoss(action.do))
   );
 }
-
-/** A crash can lose the writes in flight, whatever the settings are. */
-export const MINOR_LOSS_WRITES = 3;

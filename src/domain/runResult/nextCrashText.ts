@@ -1,6 +1,7 @@
 /** The words of the row `After`, and of the warning about a spoilt failover. */
 
 import {
+  capitalize,
   formatDowntime,
   formatExactMs,
   formatList,
@@ -8,9 +9,9 @@ import {
   joinSentences,
   pluralize,
 } from '../../util/text/format.ts';
-import { MINOR_LOSS_WRITES } from '../metrics/runMetrics.ts';
 import type { CrashedClient, CrashTrial, NextCrash, NoTrialReason } from './nextCrash.ts';
 import { hasResumed, longestDowntimeMsOf, mostHarmedClientOf } from './nextCrash.ts';
+import { MINOR_LOSS_WRITES } from './runDocument.ts';
 
 const NO_TRIAL_TEXTS: Readonly<Record<NoTrialReason, string>> = {
   'unfinished-timeline': 'the run ends before its timeline is over',
@@ -74,7 +75,9 @@ export function afterText(next: NextCrash, hasOtherMasters: boolean): string {
   if (down.length > 0 && !next.survives && !isTold)
     state.push(`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`);
   if (next.hasPartition) state.push('a partition is still open');
-  const sentences = [`${hasOtherMasters ? `For ${masterName}, ` : ''}${state.join('; ')}`];
+  const roles = `${hasOtherMasters ? `For ${masterName}, ` : ''}${state.join('; ')}`;
+  // The name of a node keeps its case.
+  const sentences = [next.masters.length === 0 ? capitalize(roles) : roles];
   if (!isTold) sentences.push(crashResultText(next));
   const text = `${joinSentences(sentences)}.`;
   return other === undefined ? text : `${text} ${afterText(other, true)}`;

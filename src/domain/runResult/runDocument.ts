@@ -280,3 +280,6 @@ export interface FullResync {
     | 'soft-limit'
     | 'timeout';
 }
+
+/** A crash can lose the writes in flight, whatever the settings are. */
+export const MINOR_LOSS_WRITES = 3;

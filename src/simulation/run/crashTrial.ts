@@ -97,7 +97,8 @@ function downtimeSince(atMs: number, { gaps, hasOpenOutage }: RunClient): number
 function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial | null {
   const { cluster } = simulation;
   const { master, masterName, clients } = plan;
-  const writing = clients.filter((client) => isStandIn(client) || isWriting(cluster, client));
+  const blocked = clients.filter((client) => !isWriting(cluster, client));
+  const writing = clients.filter((client) => isStandIn(client) || !blocked.includes(client));
   const followers = writing.filter((client) => followsFailover(client, cluster.scenario.deployment));
   const lostBefore = lostWritesOf(resultsOf(simulation, clients)) ?? 0;
   const entry = crashEntryOf(simulation, plan);
@@ -109,6 +110,11 @@ function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial 
 
   const waitedMs = Math.min(plan.waitMs, simulation.nowUs / 1000 - atMs);
   const results = resultsOf(simulation, clients);
+  const downtimeOf = (client: ClientPlan, result: RunClient): number | null => {
+    if (!blocked.includes(client)) return downtimeSince(atMs, result);
+    // A stand-in that has never written has no gap.
+    return isStandIn(client) && isWriting(cluster, client) ? waitedMs - RESUMED_US / 1000 : null;
+  };
   const lost = lostWritesOf(results);
   const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
   const [promotion] = promotionsOf({ failovers });
@@ -126,7 +132,7 @@ function measureCrash(simulation: TrialSimulation, plan: CrashPlan): CrashTrial 
     clients: clients.map(
       (client, index): CrashedClient => ({
         name: client.name,
-        downtimeMs: writing.includes(client) ? downtimeSince(atMs, results[index]!) : null,
+        downtimeMs: downtimeOf(client, results[index]!),
         ...(!writing.includes(client) && { hadStopped: true }),
         ...(isStandIn(client) && { isStandIn: true }),
       }),

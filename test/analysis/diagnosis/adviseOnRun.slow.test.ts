@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
+import { bestFixOf, defectFixesOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
@@ -109,7 +109,10 @@ test('Sentinels that no longer monitor the master are named', () => {
 });
 
 test('a flush is the cause of a lost data set', () => {
-  expect(adviceOn(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause).toContain('without FLUSHALL');
+  expect(adviceOn(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause).toContain('receives FLUSHALL');
+  expect(defectFixesOf(diagnose(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause())).toEqual([
+    expect.stringContaining('Replayed without FLUSHALL'),
+  ]);
 });
 
 test('other seeds are reported only if they end otherwise, with one that shows it', () => {
@@ -234,15 +237,15 @@ test('with large data, the handover to the next master does not make a sound lay
 
 test('data that a restart has lost gets a Cause without an If, and the name of the node keeps its case', () => {
   const folder = filesWith({ primary: 'save ""', r2: 'save ""' });
-  const { likelyCause } = diagnosisOf([join(folder, 'd'), '--fault', 'crash primary for 1s']);
-  expect(causeAndFixTexts({ cause: likelyCause.why })[0]).toMatch(/^Cause: primary has neither an AOF nor/);
+  const cause = diagnosisOf([join(folder, 'd'), '--fault', 'crash primary for 1s']).cause();
+  expect(causeAndFixTexts({ cause: causeText(cause) })[0]).toMatch(/^Cause: primary has neither an AOF nor/);
 });
 
 test('a replica-priority of 0 in the files joins the reason why it mattered', () => {
   const folder = filesWith({ ...WITH_AOF, r3: `${AOF}\nreplica-priority 0` });
   const faults = ['--fault', 'shutdown r2', '--fault', 'crash primary at 10s for 30s'];
   const cause = diagnosisOf([join(folder, 'd'), ...faults]).advice();
-  expect(causeText(cause)).toMatch(/r2 is down.*replica-priority is 0 on r3/);
+  expect(causeText(cause)).toMatch(/^replica-priority is 0 on r3.*r2 is down/);
 });
 
 test.each([
@@ -261,7 +264,7 @@ test('a wrong masterauth is undone, and not hidden by a lower min-replicas-to-wr
     'partition redis-1 from redis-2,redis-3 at 10s for 70s',
   ]).advice();
   expect(fixes.flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
-  expect(cause.defects[0].fix).toMatch(/^Undo it/);
+  expect(cause.defects[0].fix).toMatch(/^Undo that command, or/);
   expect(causeText(cause).match(/needs 1 replica/g)).toHaveLength(1);
 });
 
@@ -269,7 +272,7 @@ test('a defect that loses writes comes with the way in which they were lost', ()
   const folder = filesWith({ ...WITH_AOF, r3: `${AOF}\nreplica-priority 10` });
   const faults = ['--fault', 'partition r3 from primary for 20s', '--fault', 'crash primary at 10s'];
   const cause = diagnosisOf([join(folder, 'd'), ...faults]).advice();
-  expect(causeText(cause)).toMatch(/did not reach r3.*replica-priority is 10 on r3/);
+  expect(causeText(cause)).toMatch(/^replica-priority is 10 on r3.*did not reach r3/);
 });
 
 test('new writes do not make up for lost keys', () => {

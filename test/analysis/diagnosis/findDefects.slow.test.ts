@@ -18,7 +18,7 @@ test('a finding of check is the defect of any fault that its repair cures, and l
 });
 
 test('a finding is no defect of a harm that its repair leaves as it is', () => {
-  const cause = diagnosisOf(['example:redis-ha', '--fault', 'crash all']).cause();
+  const cause = diagnosisOf(['example:redis-ha', '--fault', 'crash @master,@replicas,@sentinels']).cause();
   expect(cause).toMatchObject({ harm: { figure: 'downtimeMs' }, defects: [] });
 });
 
@@ -53,6 +53,6 @@ test.each([1, 2])('a master that keeps %i of four replicas gets the smallest cou
 });
 
 test('a serious harm has a Fix row, also if nothing helps', () => {
-  const { fixes } = causeAndFixOfRun(diagnose(['crash all']).advice(), false);
+  const { fixes } = causeAndFixOfRun(diagnose(['crash @master,@replicas,@sentinels']).advice(), false);
   expect(fixes).toEqual([{ text: expect.stringMatching(/^None was found/) }]);
 });

@@ -235,7 +235,7 @@ test('a replica that never rejoins gets the cause, and not the time of the failo
       'crash redis-1 at 15s for 20s',
     ).concat('--change', 'min-replicas-to-write=0'),
   );
-  expect(screen).toMatch(/Cause .*password.*out of sync 1 → 0/);
+  expect(screen).toMatch(/Cause [^.]*0.0 s, with the command that changes a password.*do not recover 1 → 0/);
   expect(screen).not.toContain('Lower down-after');
 });
 

@@ -55,7 +55,7 @@ test.each([
 
 test('test names only the defect that blocks every failover as the cause', async () => {
   const text = await textOf('test', withDefects('replicas without replicaof'), '--runs', '12');
-  expect(text).toMatch(/there is none\. redis-0 has no replica to promote \S+ Fix/);
+  expect(text).toMatch(/Cause redis-0 has no replica to promote .* there is none\. Fix (?!.* Also )/);
 });
 
 test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
@@ -63,7 +63,7 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   async (other) => {
     const path = withDefects(other, 'no masterauth on the first master');
     expect(await textOf('run', path)).toMatch(
-      /\(masterauth\)\. redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
+      /(Cause|Also) redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
     );
   },
 );

@@ -90,12 +90,12 @@ function topologyWith(serverLines, sentinelLines, masterLines = [], rest = {}) {
 
 test('says that the assumed version decides whether bind turns protected mode off', async () => {
   const { assumedVersion } = await adviceOn(topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []));
-  expect(assumedVersion).toContain('pass on Redis 6.2');
+  expect(assumedVersion).toContain('Replayed on Redis 6.2');
 });
 
 test.each([
   [
-    /restarted without them .* but yes on its peers \(cluster.yaml:1\)\. Fix On a, set appendonly to yes [^.]*CONFIG SET first/,
+    /but yes on its peers \(cluster.yaml:1\)\. .* restarted without data .* Fix On a, set appendonly to yes [^.]*CONFIG SET first/,
     [],
     [],
     ['appendonly no', 'save 60 1'],
@@ -103,7 +103,7 @@ test.each([
   ],
   [/only assumed. Replayed on Redis 6.2/, ['bind 0.0.0.0', 'protected-mode yes'], [], [], 'crash a for 9s'],
   [
-    /Cause .* The servers refuse the login of app/,
+    /Cause The servers refuse the login of app/,
     ['requirepass oak', 'masterauth oak'],
     ['auth-pass m oak'],
     ['masterauth elm'],

@@ -5,7 +5,7 @@ import { crashResultText } from '../../../domain/runResult/nextCrashText.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import type { FigureName } from '../../explain/figures.ts';
-import { clearlyImproves, effectsOf, figuresOf, sizeOf } from '../../explain/figures.ts';
+import { clearlyImproves, differenceIn, effectsOf, figuresOf, sizeOf } from '../../explain/figures.ts';
 import { endDifferenceOf, endsWorse } from '../fixes/runEnd.ts';
 import { withSharedFaults } from '../fixes/variants.ts';
 import { isSerious } from '../harms.ts';
@@ -16,7 +16,7 @@ import type { Cure } from './defect.ts';
 /** The harm is over, or less than this share of it is left. */
 const MAX_REMAINING_SHARE = 1 / 3;
 
-/** A cure is told with these, besides its aim. */
+/** A cure is told with its aim, and with those of these that it changes. */
 const HARM_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'downtimeMs'];
 
 export class CureTrials {
@@ -91,7 +91,9 @@ export class CureTrials {
     const end = counts && endDifferenceOf(this.#original, changed);
     if (counts === null || end === 'worse') return null;
     const [before, after] = [figuresOf(this.#original), figuresOf(changed)];
-    const effects = effectsOf(before, after, [...new Set([this.#aim, ...HARM_FIGURES])]);
+    const differs = (name: FigureName): boolean =>
+      before[name] !== null && after[name] !== null && differenceIn(name, before, after) !== 'undecided';
+    const effects = effectsOf(before, after, [...new Set([this.#aim, ...HARM_FIGURES.filter(differs)])]);
     if (end === 'no-worse') return { ...counts, effects };
     return { ...counts, effects, limit: crashResultText(changed.nextCrash()!) };
   }

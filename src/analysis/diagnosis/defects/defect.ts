@@ -17,6 +17,8 @@ export interface Defect {
   /** A clause. Absent if the trigger or a reason of the run says as much. */
   readonly cause?: string | undefined;
   readonly at?: Position;
+  /** Set for an action of the timeline. */
+  readonly atMs?: number;
   /** The instruction that undoes it, without a full stop. Empty if there is none. */
   readonly fix: string;
   /** Set if `fix` has the result of a trial of its own. */
@@ -99,10 +101,11 @@ export function defectsFixText(found: FoundDefects): string {
   const { defects, evidence } = found;
   const cure = cureOf(found);
   const isReplayed = cure !== undefined || evidence === 'insufficient';
-  const fixes = defects
-    .filter(({ fix }) => fix !== '')
-    .map(({ fix, ideal, isFixTried }) => (isFixTried || (isReplayed && !ideal) ? fix : notSimulated(fix)));
-  if (fixes.length === 0) return '';
+  const own = defects.filter(({ fix }) => fix !== '');
+  if (own.length === 0) return '';
+  const isTried = ({ ideal, isFixTried }: Defect): boolean => isFixTried === true || (isReplayed && !ideal);
+  const untried = joinSentences(own.filter((each) => !isTried(each)).map(({ fix }) => fix));
+  const fixes = [...own.filter(isTried).map(({ fix }) => fix), untried && notSimulated(untried)];
   if (evidence === 'insufficient') return joinSentences([...fixes, 'In a replay, this alone is not enough']);
   const moves = defects.flatMap(({ move }) => move ?? []);
   const tradeOff = moves.length === 0 ? undefined : briefTradeOff(...moves).slice(0, -1);

@@ -2,6 +2,8 @@
 
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
@@ -47,28 +49,39 @@ const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate
 
 const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
 
+/** A scenario's own topology has only the settings that its timeline needs, so what it lacks is no defect. */
+const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
+  !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
+
 const singly = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
 
 export class FileSuspects {
   readonly revision: Revision;
   readonly #deployment: Deployment;
+  readonly #isOwnTopology: boolean;
   readonly #selector = lazy(() => new RepairSelector(this.revision.withEditsInMemory(), true));
 
   /** The revision must be one that can be simulated. */
   constructor(revision: Revision) {
     this.revision = revision;
+    this.#isOwnTopology = isOwnTopology(revision.prepared()!);
     this.#deployment = revision.prepared()!.scenario.deployment;
   }
 
-  readonly findings = lazy((): LintFinding[] =>
-    this.revision
+  readonly findings = lazy((): LintFinding[] => {
+    const { revision } = this;
+    if (this.#isOwnTopology) return [];
+    return revision
       .findings()
-      .filter((each) => isReported(each) && !isAboutApplication(each, this.revision.context)),
-  );
+      .filter((each) => isReported(each) && !isAboutApplication(each, revision.context));
+  });
 
-  readonly #plain = lazy((): Remedy[] =>
-    this.revision.read(() => plainRemediesOf(this.revision.context, this.#deployment)),
-  );
+  readonly #plain = lazy((): Remedy[] => {
+    const { revision } = this;
+    return this.#isOwnTopology
+      ? []
+      : revision.read(() => plainRemediesOf(revision.context, this.#deployment));
+  });
 
   /** Null if the suspects cannot be removed together. */
   deploymentWithout(suspects: readonly Suspect[]): Deployment | null {
@@ -105,7 +118,9 @@ export class FileSuspects {
   /** A finding about an ideal part knows more than the part does. */
   ofRemedy(remedy: Remedy): Suspect {
     const { cause, at, ideal, move, steps, setting, repairs } = remedy;
-    const findings = this.findings().filter(({ rule }) => ideal?.rules.includes(rule.id));
+    const findings = this.revision
+      .findings()
+      .filter((each) => isReported(each) && ideal?.rules.includes(each.rule.id));
     const own = { cause, at, fix: repairSentence(remedy).slice(0, -1) };
     const defect = {
       ...(findings.length > 0 ? defectOfFinding(findings[0]!) : own),
@@ -113,6 +128,7 @@ export class FileSuspects {
       move,
       steps,
       setting,
+      choice: setting === undefined ? move?.setting : undefined,
       condition: ideal?.condition,
       repairs: [...repairs, ...findings.flatMap((each) => each.repairs)],
     };
@@ -145,7 +161,7 @@ export class FileSuspects {
     const deployment = this.#deployment;
     const plain = this.#ofRemedies(this.#plain());
     // A change of the pods can also break their first start.
-    const hasPods = deployment.kubernetes !== undefined;
+    const hasPods = podsOf(deployment).size > 0;
     const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
     const harmless = [
       ...this.#ofFindings().filter((each) => !isTradeOff(each)),
@@ -182,6 +198,7 @@ export class FileSuspects {
   /** Each gives up something that the user has chosen. */
   *reverts(): Generator<Suspect[]> {
     const { revision } = this;
+    if (this.#isOwnTopology) return;
     const remedies = revision.read(() => revertRemediesOf(revision.context, this.#deployment));
     yield* this.#withErrors(singly(remedies.slice(0, MAX_REVERTS).map((each) => this.ofRemedy(each))));
   }

@@ -110,10 +110,13 @@ function* setsOf(
     if (isOfClient || !mayHaveDefect(harm, run)) return yield* clientSetsOf(run, suspects);
   }
   if (!mayHaveDefect(harm, run)) return;
-  for (const set of suspects.realEdits()) {
-    if (set.length > 1 || set[0] !== own) yield set.map((each) => (each === own ? named! : each));
+  const proven = fitting?.isProven ? fitting.defect : undefined;
+  // Another edit could only hide a proven defect.
+  for (const set of proven && !named ? [] : suspects.realEdits()) {
+    const others = set.filter((each) => each !== own);
+    if (others.length > 0) yield named && (proven || set.includes(own)) ? [named, ...others] : others;
   }
-  yield* idealSetsOf(run, harm, suspects, fitting?.isProven ? fitting.defect : undefined);
+  yield* idealSetsOf(run, harm, suspects, proven);
 }
 
 /** The first set that cures the run, without the suspects that it does not need. */
@@ -200,7 +203,8 @@ export function decidingVersionOf(run: Replay, harm: Harm | undefined): string |
   for (const { cause, text, ideal, apply } of assumedVersionPartsOf(deployment)) {
     const prepared = withDeployment(run.prepared, apply(deployment));
     const cure = trials.cures(prepared) && trials.confirm(prepared);
-    if (cure) return `${cause}. Replayed ${ideal!.condition}: ${effectsText(cure.effects)}. ${text}`;
+    if (cure)
+      return `${cause}. Replayed ${ideal!.condition}: ${effectsText(cure.effects.slice(0, 1))}. ${text}`;
   }
   return undefined;
 }

@@ -9,7 +9,8 @@ import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { withDeployedLogin } from '../../../simulation/run/trialClients.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { formatList } from '../../../util/text/format.ts';
+import { formatList, formatRoughTime } from '../../../util/text/format.ts';
+import { toMs } from '../../../util/time.ts';
 import type { Replay } from '../replay.ts';
 import type { Defect } from './defect.ts';
 
@@ -49,7 +50,7 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] |
   if (command === 'logins')
     return [
       LOGIN_COMMAND,
-      'Undo it, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+      'Undo that command, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
     ];
   return command === '' ? undefined : [command, 'Undo that command'];
 }
@@ -79,10 +80,16 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Timel
 function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   const { scenario } = prepared;
   for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
+    const atMs = toMs(entries[0]!.atUs);
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
     const clients = scenario.clients.map((client) => withDeployedLogin(client, scenario));
     yield {
-      defect: { fix: mistakeOf(entries[0]!)![1], condition: `without ${name}` },
+      defect: {
+        cause: `it begins at ${formatRoughTime(atMs)}, with ${name}`,
+        atMs,
+        fix: mistakeOf(entries[0]!)![1],
+        condition: `without ${name}`,
+      },
       prepared: {
         ...prepared,
         scenario: { ...scenario, timeline, ...(name === LOGIN_COMMAND && { clients }) },

@@ -11,7 +11,6 @@ import { formatRoughTime } from '../../../util/text/format.ts';
 import { toMs } from '../../../util/time.ts';
 import { harmedGroupOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
-import type { Trigger } from '../trigger.ts';
 import { commandName } from '../trigger.ts';
 import type { Fix } from './fix.ts';
 import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
@@ -137,17 +136,22 @@ export function actionFixes(run: Replay): Fix[] {
 /** These stand for a fault, or do what the operator wants. To do without them is the last resort. */
 const IS_INTENDED = /^(?:DEBUG|SHUTDOWN|CLIENT (?:PAUSE|KILL)|SENTINEL (?:FAILOVER|SIMULATE-FAILURE))\b/i;
 
-/** Leaves out the command that has started the harm, on all its receivers. */
-export function* omissionFixes({ prepared }: Replay, trigger: Trigger | undefined): Generator<Fix> {
-  const atMs = trigger?.commandAtMs ?? trigger?.atMs;
+/** Each costs a replay. */
+const MAX_OMITTED_COMMANDS = 4;
+
+/** Each leaves out one command on all its receivers, the latest first. */
+export function* omissionFixes({ prepared }: Replay): Generator<Fix> {
   const commands = prepared.scenario.timeline.flatMap(({ atUs, verb }, index) =>
-    verb.do === 'command' && toMs(atUs) === atMs ? { index, name: commandName(verb.words) } : [],
+    verb.do === 'command' ? { index, atUs, name: commandName(verb.words) } : [],
   );
-  for (const [name, entries] of groupBy(commands, (each) => each.name))
+  const groups = [...groupBy(commands, ({ atUs, name }) => `${atUs} ${name}`).values()];
+  for (const entries of groups.toReversed().slice(0, MAX_OMITTED_COMMANDS)) {
+    const { name, atUs } = entries[0]!;
     yield {
-      text: `leave out ${escapeLine(name)} at ${formatRoughTime(atMs!)}`,
+      text: `leave out ${escapeLine(name)} at ${formatRoughTime(toMs(atUs))}`,
       group: 'omission',
       omittedEntries: entries.map(({ index }) => index),
       ...(!IS_INTENDED.test(name) && { correctsAction: true }),
     };
+  }
 }

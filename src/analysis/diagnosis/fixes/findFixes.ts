@@ -27,7 +27,6 @@ import { separateFailoverPartOf } from '../failoverPart.ts';
 import { nextCrashPartOf } from '../harmReasons.ts';
 import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
 import { maxOutageMsAfter, otherSeedsOf, type Replay, replay } from '../replay.ts';
-import type { Trigger } from '../trigger.ts';
 import { actionFixes, omissionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
@@ -44,14 +43,14 @@ const SEARCHED_SEEDS = 4;
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
 
-function* candidatesOf(run: Replay, harm: FigureName, trigger: Trigger | undefined): Generator<Fix> {
+function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
   if (harm === 'failoverMs') yield* partFixes(run, [separateFailoverPartOf(run)!]);
   const nextPart = NEXT_CRASH_FIGURES.includes(harm) ? nextCrashPartOf(run) : undefined;
   if (nextPart !== undefined) yield* partFixes(run, [nextPart]);
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
-  if (canEdit) yield* [...actionFixes(run), ...omissionFixes(run, trigger)];
+  if (canEdit) yield* [...actionFixes(run), ...omissionFixes(run)];
   if (hasAnyLoss && canEdit) yield* startOrderFixes(run);
   for (const fix of unnecessaryFailoverFixes(run)) yield { ...fix, alsoAims: 'falseFailovers' };
   if (hasAnyLoss) yield* lossFixes(run);
@@ -247,9 +246,9 @@ export class FixSearch {
       .every((each) => !figuresOf(replay(each, this.#seed)).downtimeMs?.isOpen);
   }
 
-  #tryCandidates(harm: FigureName, trigger: Trigger | undefined): Trial[] {
+  #tryCandidates(harm: FigureName): Trial[] {
     const trials: Trial[] = [];
-    const candidates = [...candidatesOf(this.#original, harm, trigger)];
+    const candidates = [...candidatesOf(this.#original, harm)];
     // The loop also visits the candidates that it adds.
     for (const fix of candidates) {
       if (this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED) break;
@@ -262,11 +261,11 @@ export class FixSearch {
     return trials;
   }
 
-  /** The best first. Those against `harm` precede the others. `setting` and `trigger` are those of the Cause. */
-  find(harm: FigureName, setting?: string, trigger?: Trigger): TriedFix[] {
+  /** The best first. Those against `harm` precede the others. `setting` is the one that the Cause names. */
+  find(harm: FigureName, setting?: string): TriedFix[] {
     const isConfirmed = (trial: Trial): boolean =>
       this.#isConfirmed(trial) && this.#holdsForNextMaster(trial) && this.#leavesClusterNoWorse(trial);
-    const selected = selectTrials(this.#tryCandidates(harm, trigger), harm, setting, isConfirmed);
+    const selected = selectTrials(this.#tryCandidates(harm), harm, setting, isConfirmed);
     const limited = selected.map((trial) => this.#withLimit(trial));
     return rankTrials(limited, harm, setting).map(triedFixOf);
   }

@@ -1,7 +1,7 @@
 /** Orders the replayed fixes of an incident, and chooses those to show. */
 
 import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
-import { MINOR_LOSS_WRITES } from '../../../domain/metrics/runMetrics.ts';
+import { MINOR_LOSS_WRITES } from '../../../domain/runResult/runDocument.ts';
 import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
 import {
   clearlyImproves,

@@ -2,7 +2,7 @@
 
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
-import { MINOR_LOSS_WRITES } from '../../../domain/metrics/runMetrics.ts';
+import { MINOR_LOSS_WRITES } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { FaultVariant, RunFigure, VariantFigure } from '../shared/faultAnswer.ts';
