@@ -6,7 +6,7 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
 import type { Defect, FoundDefects } from './defects/defect.ts';
-import { defectText } from './defects/defect.ts';
+import { defectText, NO_DEFECTS } from './defects/defect.ts';
 import type { DefectSources } from './defects/findDefects.ts';
 import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
@@ -32,35 +32,49 @@ export interface CauseInput extends DefectSources {
   readonly missed?: readonly FigureName[];
 }
 
-function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause['also'] {
+function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): Harm | undefined {
+  if (harm === undefined) return undefined;
   const tellsOfReplica =
-    harm?.figure === 'unsyncedReplicas' ||
-    (harm?.figure === 'downtimeMs' &&
+    harm.figure === 'unsyncedReplicas' ||
+    (harm.figure === 'downtimeMs' &&
       conditionNamed(mainConditionOf(run)).settings?.includes('min-replicas-to-write'));
   const isNew = ({ figure }: Harm): boolean =>
     !tellsOfReplica && (figure === 'unsyncedReplicas' || figure === 'fullResyncs');
   const loss = others.find(
-    ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm!.figure),
+    ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm.figure),
   );
   const spoilt = others.find(({ figure }) => figure === 'spoiltFailover');
   const outage = others.find(
-    ({ figure, needsFix }) => harm!.figure === 'spoiltFailover' && figure === 'downtimeMs' && needsFix,
+    ({ figure, needsFix }) => harm.figure === 'spoiltFailover' && figure === 'downtimeMs' && needsFix,
   );
-  const next = spoilt ?? loss ?? outage ?? others.find(isNew);
-  const reason = next && harmReasonOf(next.figure, run);
-  if (reason === undefined) return undefined;
-  return { text: reason.text, isMinor: next !== loss && !next!.needsFix };
+  return spoilt ?? loss ?? outage ?? others.find(isNew);
 }
 
-/** What the run itself shows: everything but the defect. */
-function observedCauseOf(run: Replay, missed: readonly FigureName[]): RunCause {
-  const harms = harmsOf(run, missed);
-  const [harm] = harms;
+/** What the run itself shows: everything but the defects. */
+function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
   const reasons = [earlier ?? [], harmReasonOf(harm.figure, run) ?? []].flat();
   const trigger = harm.figure === 'failedSteps' ? undefined : triggerOf(harm.figure, run);
-  return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, run) };
+  return { harm, trigger, reasons, defects: [] };
+}
+
+/** Its reason, after a defect that the first harm lacks. Only a replica that stays out of sync is worth a search. */
+function alsoOf(
+  harm: Harm,
+  { defects }: FoundDefects,
+  run: Replay,
+  sources: DefectSources,
+): RunCause['also'] {
+  const reason = harmReasonOf(harm.figure, run);
+  if (reason === undefined) return undefined;
+  const isLoss = LOSS_FIGURES.includes(harm.figure);
+  const needsFix = harm.needsFix && harm.figure === 'unsyncedReplicas';
+  const found = isLoss || needsFix ? findDefects(run, { ...harm, needsFix }, sources) : NO_DEFECTS;
+  const isNew = ({ cause, choice }: Defect): boolean =>
+    defects.every((each) => each.cause !== cause) && (choice === undefined || choice !== reason.setting);
+  const own = found.evidence === 'likely' ? [] : found.defects.filter(isNew);
+  return { text: joinSentences([...own.map(defectText), reason.text]), isMinor: !isLoss && !harm.needsFix };
 }
 
 /** What the trigger or a reason has told needs no second sentence. */
@@ -74,8 +88,9 @@ function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCau
 }
 
 export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
-  const observed = observedCauseOf(run, missed);
-  const { harm } = observed;
+  const harms = harmsOf(run, missed);
+  const [harm] = harms;
+  const observed = observedCauseOf(harm, run);
   if (hasUnknownRoles(run.prepared.scenario.deployment))
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
   const undone = missed.length === 0 ? undoneFailoverOf(run) : undefined;
@@ -84,11 +99,12 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
     const found = findDefects(run, { figure: 'undoneFailovers', needsFix: true }, sources);
     return { harm, ...undone, ...found, also: { text, isMinor: !harm?.needsFix }, isUndone: true };
   }
-  const { beside, ...found } = findDefects(run, harm, sources);
+  const found = findDefects(run, harm, sources);
+  const second = secondHarmOf(harms, run);
+  const also = second && alsoOf(second, found, run, sources);
   // An ordinary failover has nothing to do with the defect, which has then shown in another way.
   if (found.defects.length > 0 && !harm?.needsFix)
-    return { ...observed, ...found, trigger: undefined, reasons: [] };
-  const also = beside ? { text: defectText(beside)!, isMinor: false } : observed.also;
+    return { ...observed, ...found, trigger: undefined, reasons: [], also };
   return { ...observed, ...found, defects: withoutRepeats(found.defects, observed, run), also };
 }
 

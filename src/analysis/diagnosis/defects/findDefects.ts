@@ -169,30 +169,22 @@ function replayedDefectsOf(
   return firstCureOf(run, trials, suspects, setsOf(run, harm, suspects, fitting));
 }
 
-export interface RunDefects extends FoundDefects {
-  /** A defect that loses data, where the harm is an outage. */
-  readonly beside?: Defect | undefined;
-}
-
 export function findDefects(
   run: Replay,
   harm: Harm | undefined,
   { revision = revisionOfRun(run.prepared), emptiedMasters = [] }: DefectSources = {},
-): RunDefects {
+): FoundDefects {
   const suspects = suspectsIn(revision);
-  const all = [...fittingDefectsOf(run, harm, suspects, emptiedMasters)];
-  const isOutage = harm?.figure === 'downtimeMs' && harm.needsFix;
-  const beside = all.find(({ defect, isProven }) => isOutage && isProven && defect.losesData);
-  const fitting = all.filter((each) => each !== beside);
+  const fitting = [...fittingDefectsOf(run, harm, suspects, emptiedMasters)];
   const canReplay = harm !== undefined && run.prepared.scenario.next === undefined;
   const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, fitting[0]) : null;
-  if (replayed !== null) return { ...replayed, beside: beside?.defect };
+  if (replayed !== null) return replayed;
   const isRefuted = ({ finding }: FittingDefect): boolean =>
     finding !== undefined && mayHaveDefect(harm, run) && suspects.ofFinding(finding) !== null;
   const first = fitting.find((each) => each.isProven || !isRefuted(each));
-  if (first === undefined) return { ...NO_DEFECTS, beside: beside?.defect };
+  if (first === undefined) return NO_DEFECTS;
   const proof = isRefuted(first) ? 'insufficient' : 'proven';
-  return { defects: [first.defect], evidence: first.isProven ? proof : 'likely', beside: beside?.defect };
+  return { defects: [first.defect], evidence: first.isProven ? proof : 'likely' };
 }
 
 /** A sentence without a full stop, if the version is only assumed, and the run does no harm on another. */

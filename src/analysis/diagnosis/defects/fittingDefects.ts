@@ -125,7 +125,8 @@ export function* fittingDefectsOf(
   const interrupted = interruptedLoadOf(document.events, prepared.scenario.deployment);
   const problem = revision.read(() => blockerOfRun(run)) ?? interrupted;
   if (problem) yield* ofProblem(problem, suspects);
-  yield* dataLossDefects(run, suspects, emptiedMasters);
+  // A defect that loses data does not explain an outage.
+  if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
   yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run)];
   let findings = suspects.findings();
