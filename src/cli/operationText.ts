@@ -40,7 +40,7 @@ function operationFixText({ cause, defects }: OperationAdvice): string {
   const moves = defects.flatMap(({ move }) => move ?? []);
   const conditions = defects.flatMap(({ condition }) => condition ?? []);
   return [
-    ...defects.map(({ fix, ideal }) => asSentence(ideal ? notSimulated(fix) : fix)),
+    ...defects.map(({ fix, isFixTried = true }) => asSentence(isFixTried ? fix : notSimulated(fix))),
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
     ...(defects.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
     `${['Tried', formatList(conditions)].join(' ').trim()}: it survives every operation.`,

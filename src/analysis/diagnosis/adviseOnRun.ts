@@ -5,12 +5,11 @@ import type { TriedFix } from '../explain/explanation.ts';
 import { clearlyImproves, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
 import { withOtherValues } from '../verdict/unknownValues.ts';
 import type { RunCause } from './cause.ts';
-import { cureOf, defectsFixText } from './defects/defect.ts';
+import { defectsFixText } from './defects/defect.ts';
 import { decidingVersionOf } from './defects/findDefects.ts';
 import { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type LossPart, lossPartsOf } from './lossParts.ts';
-import { blockerOfRun } from './noFailover.ts';
 import { type Replay, replay } from './replay.ts';
 
 export interface RunAdvice extends RunCause {
@@ -51,10 +50,8 @@ function needsSearch(cause: RunCause, run: Replay): boolean {
   const { isDeployment, scenario } = run.prepared;
   // A setting would change the old version of a rollout, and so undo the change that is deployed.
   if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
-  if (defects.every(({ rule, choice }) => rule === undefined || choice !== undefined)) return true;
-  // Only an error that prevents every failover has no alternative to its repair.
-  const isRepaired = cureOf(cause) !== undefined && defects.every(({ ideal }) => ideal === undefined);
-  return !isDeployment && !(isRepaired && blockerOfRun(run) !== undefined);
+  // The built-in failover test is no incident, so the fix of a finding is all that it needs.
+  return !isDeployment || defects.every(({ rule, choice }) => rule === undefined || choice !== undefined);
 }
 
 /** The real value of an unknown directive may already do what a fix would. */

@@ -21,8 +21,8 @@ export interface Defect {
   readonly atMs?: number;
   /** The instruction that undoes it, without a full stop. Empty if there is none. */
   readonly fix: string;
-  /** Set if `fix` has the result of a trial of its own. */
-  readonly isFixTried?: true;
+  /** True if `fix` has the result of a trial of its own, and false if a replay changes something else. */
+  readonly isFixTried?: boolean;
   /** What a replay changes in place of `fix`, as in "with unlimited disk space". */
   readonly condition?: string | undefined;
   /** The rule of `check` that reports it. */
@@ -103,7 +103,7 @@ export function defectsFixText(found: FoundDefects): string {
   const isReplayed = cure !== undefined || evidence === 'insufficient';
   const own = defects.filter(({ fix }) => fix !== '');
   if (own.length === 0) return '';
-  const isTried = ({ ideal, isFixTried }: Defect): boolean => isFixTried === true || (isReplayed && !ideal);
+  const isTried = ({ isFixTried = isReplayed }: Defect): boolean => isFixTried;
   const untried = joinSentences(own.filter((each) => !isTried(each)).map(({ fix }) => fix));
   const fixes = [...own.filter(isTried).map(({ fix }) => fix), untried && notSimulated(untried)];
   if (evidence === 'insufficient') return joinSentences([...fixes, 'In a replay, this alone is not enough']);

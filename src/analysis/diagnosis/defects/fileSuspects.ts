@@ -106,7 +106,11 @@ export class FileSuspects {
     const edits = this.#editsOf(finding);
     const move = edits.map((each) => this.#selector().planOf(each)?.move).find(Boolean);
     const choice = finding.severity === 'warning' ? move?.setting : undefined;
-    const defect = { ...defectOfFinding(finding), move, choice };
+    const isRevert = finding.repairs.length === 0;
+    const change = isRevert
+      ? { condition: 'with that setting taken back', isFixTried: false }
+      : { move, choice };
+    const defect = { ...defectOfFinding(finding), ...change };
     const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
     // It needs no file to be writable, or to be read again.
     if (remedies.length === 1 && edits.every((each) => sharesRepair([each], remedies[0]!.repairs)))
@@ -129,7 +133,7 @@ export class FileSuspects {
       steps,
       setting,
       choice: setting === undefined ? move?.setting : undefined,
-      condition: ideal?.condition,
+      ...(ideal && { condition: ideal.condition, isFixTried: false }),
       repairs: [...repairs, ...findings.flatMap((each) => each.repairs)],
     };
     return { defect, remedy };

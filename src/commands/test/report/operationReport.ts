@@ -25,7 +25,7 @@ export function operationFields(report: OperationReport): object {
     ...(failure && {
       operationAdvice: {
         repairs,
-        isTried: failure.defects.length > 0 && failure.defects.every(({ ideal }) => !ideal),
+        isTried: failure.defects.length > 0 && failure.defects.every(({ isFixTried = true }) => isFixTried),
         replay: failure.replay,
       },
     }),
