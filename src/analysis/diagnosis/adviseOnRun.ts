@@ -70,7 +70,7 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
     breakdown: run.breakdown(),
     losses,
     evictedKeys: run.evictedKeys(),
-    version: decidingVersionOf(run, cause.harm),
+    version: cause.isUndone ? undefined : decidingVersionOf(run, cause.harm),
     fixes: [],
     failedTries: 0,
   };
