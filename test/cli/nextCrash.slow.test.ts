@@ -69,6 +69,12 @@ test('a runbook is judged by what it leaves', async () => {
     verdict: 'PASS',
     nextCrash: { survives: false },
   });
+  const remove = (node) =>
+    `docker compose exec ${node} redis-cli -p 26379 -a secret SENTINEL REMOVE mymaster`;
+  expect(await rehearse([1, 2, 3].map((n) => remove(`sentinel-${n}`)).join('\n'))).toMatchObject({
+    verdict: 'WARN',
+    knownFailures: [{ cause: expect.stringMatching(/step 1.*no Sentinel monitors mymaster/) }],
+  });
   expect(await rehearse(exclude('redis-2'), exclude('redis-3'))).toMatchObject({
     verdict: 'WARN',
     knownFailures: [

@@ -31,8 +31,11 @@ export function obstacleOfNextCrash(simulation: Simulation, next: NextCrash): Do
   runTo(atMs + waitedMs);
   const document = simulation.document();
   rewind();
-  const client = document.clients.find(({ name }) => name === mostHarmedClientOf(next).name)!;
-  const gap = longestGap(gapsEndingAfter(client.gaps, atMs));
+  const harmed = mostHarmedClientOf(next);
+  const client = document.clients.find(({ name }) => name === harmed.name)!;
+  let gap = longestGap(gapsEndingAfter(client.gaps, atMs));
+  // A stand-in that never finds the master has no gap on record.
+  if (harmed.downtimeMs === null) gap ??= [atMs, atMs + waitedMs];
   if (gap === null) return undefined;
   const part = mainPartOf(breakDownGap(simulation, document, client, gap, { omitsMasterProblem: true }));
   return { ...part, reason: `if ${plan.master} crashes, ${part.reason}` };

@@ -310,7 +310,8 @@ test.each([
     'shutdown-timeout',
   ],
   ['writes-paused', ['command: [redis-1, CLIENT, PAUSE, 20000, WRITE]'], '', 'down-after-milliseconds'],
-  ['loading', ['crash redis-1 for 1s'], 'data=300mb maxmemory=8gb', 'master-reboot-down-after-period'],
+  ['loading', ['crash redis-1 for 1s'], 'data=1gb maxmemory=8gb', 'master-reboot-down-after-period'],
+  ['loading', ['crash redis-1 for 1s'], 'data=300mb maxmemory=8gb', undefined],
   [
     'maxclients',
     ['command: [redis-1, CONFIG, SET, maxclients, 2]', 'partition app at 2s for 3s'],

@@ -222,12 +222,14 @@ async function citesTruly({ args, advice, otherCauses }) {
   return settings.length === 0 ? null : settings.flatMap((each) => originViolationsOf(each, args));
 }
 
-function replayWith({ options, entry }, args) {
+function replayWith({ options, entry, omittedEntries = [] }, args) {
   const prepared = preparedRunOf([...args, ...options]);
-  if (entry === undefined) return replay(prepared, 1);
-  const replaced = JSON.stringify(preparedRunOf(args).scenario.timeline[entry.index]);
+  if (entry === undefined && omittedEntries.length === 0) return replay(prepared, 1);
+  const original = preparedRunOf(args).scenario.timeline.map((each) => JSON.stringify(each));
+  const indexOf = (each) => original.indexOf(JSON.stringify(each));
   const timeline = prepared.scenario.timeline
-    .map((each) => (JSON.stringify(each) === replaced ? entry.by : each))
+    .filter((each) => !omittedEntries.includes(indexOf(each)))
+    .map((each) => (indexOf(each) === entry?.index ? entry.by : each))
     .sort((a, b) => a.atUs - b.atUs);
   const durationUs = prepared.scenario.durationUs + 600_000_000;
   return replay({ ...prepared, scenario: { ...prepared.scenario, timeline, durationUs } }, 1);
@@ -254,6 +256,9 @@ function fixUndoesIt({ args, run, advice, screen }) {
     ({ figure, after }) => !after?.isOpen && figuresOf(fixed)[figure]?.value !== after?.value,
   );
   if (wrong.length > 0) return [`another replay differs in ${wrong[0].figure}: ${text}`];
+  const totalOf = (each) => sizeOf(figuresOf(each).totalDowntimeMs);
+  if (fix.aim === 'downtimeMs' && totalOf(fixed) > totalOf(run))
+    return [`it only splits the outage: ${text}`];
   if (fix.aim !== 'downtimeMs' && fix.aim !== 'lostWrites') return [];
   const [before, after] = [partSizesOf(run, fix.aim), partSizesOf(fixed, fix.aim)];
   const large = Object.entries(before).filter(([, size]) => size > sum(Object.values(before)) / 5);

@@ -82,6 +82,16 @@ test('a client that fails on its own hides nothing, and gets a stand-in', () => 
   expect(afterScenario({ ...scenario, timeline }).isSpoilt).toBe(true);
 });
 
+test('a client that never starts gets a stand-in, and one that cannot write does not survive', () => {
+  const next = afterScenario({
+    deployment: 'example:basic',
+    duration: '20s',
+    clients: [{ name: 'app', write: '100ms', from: '1h' }],
+    timeline: [{ at: '0s', crash: '@sentinels' }],
+  });
+  expect(next).toMatchObject({ survives: false, downtimeMs: null });
+});
+
 test('open connections do not hide that the Sentinels lack the new password', () => {
   const rotation = ['@replicas', '@master'].map((target) =>
     command('0s', target, 'CONFIG SET masterauth new-one requirepass new-one'),
