@@ -1,14 +1,17 @@
 /** The Cause of one run with its rows and fixes. */
 
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import type { TriedFix } from '../explain/explanation.ts';
 import { clearlyImproves, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
+import { placementFixes } from '../search/checkAdvice.ts';
 import { withOtherValues } from '../verdict/unknownValues.ts';
 import type { RunCause } from './cause.ts';
 import { defectsFixText } from './defects/defect.ts';
 import { decidingVersionOf } from './defects/findDefects.ts';
 import { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
+import { mainConditionOf } from './harms.ts';
 import { type LossPart, lossPartsOf } from './lossParts.ts';
 import { type Replay, replay } from './replay.ts';
 
@@ -21,6 +24,8 @@ export interface RunAdvice extends RunCause {
   readonly version?: string | undefined;
   /** The best first. Those against `harm` precede the others. */
   readonly fixes: readonly TriedFix[];
+  /** Set if only another placement would help, which no replay can try on hosts that the user has named. */
+  readonly placementFix?: string | undefined;
   /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
   readonly failedTries: number;
 }
@@ -86,5 +91,9 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   const found = { ...advice, fixes };
   const best = bestFixOf(found, 'lasting');
   const hasFix = defectFixesOf(found).length > 0 || (best !== undefined && !best.endsFault);
-  return hasFix ? found : { ...found, failedTries: search.triedCount };
+  if (hasFix) return found;
+  const isOfHosts =
+    figure === 'downtimeMs' && conditionNamed(mainConditionOf(run)).settings?.includes('hosts');
+  const [placementFix] = isOfHosts ? placementFixes(run.prepared.scenario) : [];
+  return { ...found, placementFix, failedTries: search.triedCount };
 }

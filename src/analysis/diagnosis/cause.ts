@@ -62,12 +62,14 @@ function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
 /** Its reason, after a defect that the first harm lacks. Only a replica that stays out of sync is worth a search. */
 function alsoOf(
   harm: Harm,
-  { defects }: FoundDefects,
+  { defects, reasons }: RunCause,
   run: Replay,
   sources: DefectSources,
 ): RunCause['also'] {
   const reason = harmReasonOf(harm.figure, run);
   if (reason === undefined) return undefined;
+  const isTold = reasons.some(({ subject }) => subject !== undefined && subject === reason.subject);
+  if (harm.figure === 'spoiltFailover' && isTold) return undefined;
   const isLoss = LOSS_FIGURES.includes(harm.figure);
   const needsFix = harm.needsFix && harm.figure === 'unsyncedReplicas';
   const found = isLoss || needsFix ? findDefects(run, { ...harm, needsFix }, sources) : NO_DEFECTS;
@@ -101,7 +103,7 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
   }
   const found = findDefects(run, harm, sources);
   const second = secondHarmOf(harms, run);
-  const also = second && alsoOf(second, found, run, sources);
+  const also = second && alsoOf(second, { ...observed, ...found }, run, sources);
   // An ordinary failover has nothing to do with the defect, which has then shown in another way.
   if (found.defects.length > 0 && !harm?.needsFix)
     return { ...observed, ...found, trigger: undefined, reasons: [], also };

@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../util/text/format.ts';
 import type { RunCause } from './cause.ts';
-import { defectsText } from './defects/defect.ts';
+import { defectsText, isAboutSetting } from './defects/defect.ts';
 
 /** What the run shows, without the defects. */
 export function reasonsText({ trigger, reasons }: RunCause): string {
@@ -12,7 +12,12 @@ export function reasonsText({ trigger, reasons }: RunCause): string {
 
 /** Clauses without a final full stop. A guess comes last, and any other defect first. Undefined if nothing is known. */
 export function causeText(cause: RunCause): string | undefined {
-  const clauses = [defectsText(cause), reasonsText(cause)];
-  const isNamed = cause.evidence !== 'likely' && cause.defects.some((each) => each.cause !== undefined);
-  return joinSentences(isNamed ? clauses : clauses.toReversed()) || undefined;
+  const named = cause.defects.filter((each) => each.cause !== undefined);
+  if (cause.evidence === 'likely' || named.length === 0)
+    return joinSentences([reasonsText(cause), defectsText(cause)]) || undefined;
+  // A reason about the setting of a defect would tell it again.
+  const reasons = cause.reasons.filter(
+    ({ subject }) => subject === undefined || !named.some((each) => isAboutSetting(each, subject)),
+  );
+  return joinSentences([defectsText(cause), reasonsText({ ...cause, reasons })]);
 }

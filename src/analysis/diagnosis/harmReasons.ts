@@ -9,6 +9,7 @@ import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
 import { sentinelSettingOf } from '../../simulation/conditions/governingSetting.ts';
 import { obstacleOfNextCrash } from '../../simulation/conditions/nextCrashObstacle.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { copyOfRun } from '../../simulation/run/nextCrash.ts';
 import { Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -24,6 +25,8 @@ export interface Reason {
   readonly text: string;
   /** The name of the setting that it cites. */
   readonly setting?: string | undefined;
+  /** The setting that it is about, also if it cites none. */
+  readonly subject?: string | undefined;
   /** The times of the events that it names. */
   readonly eventsAtMs: readonly number[];
   /** Set if it begins with a fault of the master: the time of that fault. */
@@ -50,8 +53,15 @@ function lossReason(figure: FigureName, run: Replay): Reason | undefined {
   return { text: joinSentences([part.reason, stranded]), setting: part.setting?.name, eventsAtMs: [] };
 }
 
-function reasonOfPart({ reason, setting, eventsAtMs = [], masterFaultAtMs }: DowntimePart): Reason {
-  return { text: reason, setting: setting?.name, eventsAtMs, masterFaultAtMs };
+function reasonOfPart({
+  condition,
+  reason,
+  setting,
+  eventsAtMs = [],
+  masterFaultAtMs,
+}: DowntimePart): Reason {
+  const subject = setting?.name ?? conditionNamed(condition).settings?.[0];
+  return { text: reason, setting: setting?.name, subject, eventsAtMs, masterFaultAtMs };
 }
 
 function downtimeReason(run: Replay): Reason | undefined {
@@ -127,11 +137,8 @@ export const nextCrashPartOf = memoize(
 function nextCrashReason(run: Replay): Reason | undefined {
   const part = nextCrashPartOf(run);
   if (part === undefined) return undefined;
-  return {
-    text: part.reason,
-    setting: part.setting?.name,
-    eventsAtMs: (part.eventsAtMs ?? []).filter((atMs) => atMs <= run.document.durationMs),
-  };
+  const { eventsAtMs, masterFaultAtMs: _, ...reason } = reasonOfPart(part);
+  return { ...reason, eventsAtMs: eventsAtMs.filter((atMs) => atMs <= run.document.durationMs) };
 }
 
 /** Undefined if the run does not show one. */

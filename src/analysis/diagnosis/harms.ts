@@ -117,6 +117,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     ['downtimeMs', outcome === 'writes-stop'],
     ...missedHarms.map((name) => [name, has(name === 'unsyncedReplicas' ? 'unhealthyNodes' : name)] as const),
     ['unsyncedReplicas', isUnsynced && (outcome === 'two-masters' || has('spoiltFailover'))],
+    ['downtimeMs', has('spoiltFailover') && isSerious('downtimeMs', run)],
     ['spoiltFailover', has('spoiltFailover')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],

@@ -289,13 +289,16 @@ export function clientPartsOf({ clients }: Scenario): Remedy[][] {
 const PROBE_EFFECTS = {
   livenessProbe: [
     'stops a container that the cluster needs',
-    'Check its command and port. It must pass in either role, and while a server loads its data',
+    'Check the command and port of the livenessProbe. It must pass in either role, and while a server loads its data',
   ],
   startupProbe: [
     'stops a container before it has started',
-    'Let it outlast the load of the data and a full resync',
+    'Let the startupProbe outlast the load of the data and a full resync',
   ],
-  readinessProbe: ['keeps a pod unready that the others wait for', 'Let it pass in either role'],
+  readinessProbe: [
+    'keeps a pod unready that the others wait for',
+    'Let the readinessProbe pass in either role',
+  ],
 } as const;
 
 function probes({ kubernetes }: Deployment, kinds: readonly (keyof typeof PROBE_EFFECTS)[]): Remedy[] {
@@ -313,7 +316,7 @@ function probes({ kubernetes }: Deployment, kinds: readonly (keyof typeof PROBE_
         : partOf('probes', {
             cause: `the ${kind} of the container ${labelOf(own)} ${effect}`,
             at: own[kind].at,
-            text: text.replace(' it ', ` the ${kind} `),
+            text,
             condition: 'without that probe',
             rules: kind === 'livenessProbe' ? ['liveness-beats-down-after'] : [],
             apply: (each) =>

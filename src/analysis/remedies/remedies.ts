@@ -307,7 +307,7 @@ export const outlierRemediesOf = (context: LintContext): Remedy[] =>
   );
 
 /** The changes of volumes, addresses and start conditions. The likeliest cause comes first. */
-export function structuralRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
+function structuralRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
   const { redis, sentinels, kubernetes } = context.draft;
   return [
     ...dataVolumes(context),

@@ -17,7 +17,7 @@ import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { Check } from './searchPlan.ts';
 
 /** Empty unless pods are pinned together, or a whole host or site fails in the scenario, and the placement cannot survive that. */
-function placementFixes({ deployment, timeline }: Scenario): string[] {
+export function placementFixes({ deployment, timeline }: Scenario): string[] {
   const [crowded] = masterGroupsOf(deployment)
     .flatMap(({ servers, sentinels }) => [servers, sentinels])
     .flatMap((nodes) => findCrowdedHost(deployment, nodes) ?? []);

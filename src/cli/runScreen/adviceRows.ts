@@ -5,7 +5,7 @@ import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
 import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
 import { LOSS_FIGURES } from '../../analysis/explain/figures.ts';
-import { triedFixText } from '../../analysis/explain/fixText.ts';
+import { notSimulated, triedFixText } from '../../analysis/explain/fixText.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import {
@@ -48,17 +48,19 @@ export function isCauseMinor(
 
 /** Unless verbose, one Fix and at most one Now, both against the harm of the headline. */
 export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAndFix {
-  const { also, version, fixes, failedTries } = advice;
+  const { harm, also, version, placementFix, fixes, failedTries } = advice;
   const best = [bestFixOf(advice, 'lasting') ?? [], bestFixOf(advice, 'immediate') ?? []].flat();
   const shown = isVerbose ? fixes : best.filter(({ endsFault }) => !endsFault);
   const lasting = [
     ...defectFixesOf(advice).map((text) => ({ text })),
     ...shown.filter(({ isImmediate }) => !isImmediate).map(instructionOf),
   ];
-  if (failedTries > 0)
+  if (placementFix !== undefined) lasting.push({ text: notSimulated(placementFix.replace(/\.$/, '')) });
+  else if (failedTries > 0)
     lasting.push({
       text: `None was found in ${pluralize(failedTries, 'replay')} with other settings or actions`,
     });
+  if (lasting.length === 0 && harm?.needsFix) lasting.push({ text: 'None was found' });
   return {
     cause: causeText(advice),
     also: also?.isMinor && !isVerbose ? undefined : also?.text,

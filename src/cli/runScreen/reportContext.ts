@@ -8,6 +8,7 @@ import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { Footer } from '../footer.ts';
@@ -37,6 +38,8 @@ export interface ReportContext extends VerdictContext {
   readonly furtherWarnings?: () => readonly string[];
   /** The limits on memory and disk that are reached, unless the headline quotes them. */
   readonly exhaustedResources?: readonly string[];
+  /** The limits that the stated data or load exceeds. */
+  readonly shortages?: readonly KnownFailure[];
   /** Why writes were lost, and what else takes a replay to find out. They precede the other warnings. */
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */

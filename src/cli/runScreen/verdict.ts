@@ -188,9 +188,9 @@ export function asideTexts(document: RunDocument, context: ReportContext, subjec
 }
 
 /** The findings of `check` that the Cause gives as its defect. */
-function textsInCause({ knownFailures = [], advice }: ReportContext): string[] {
+function textsInCause({ knownFailures = [], shortages = [], advice }: ReportContext): string[] {
   const { defects = [] } = advice?.() ?? {};
-  return knownFailures
+  return [...knownFailures, ...shortages]
     .filter(
       ({ code, at }) =>
         at && defects.some((each) => each.cause && each.rule === code && isSameLine(each.at!, at)),
@@ -327,10 +327,12 @@ function noFailoverText(
   { master, text, because, isTitle }: NoFailover,
   showMaster: boolean,
   isHarmless: boolean,
+  isFurther: boolean,
 ): string {
-  if (because === '') return text;
-  if (isTitle) return `No failover. ${text}`;
-  return `No failover${showMaster ? ` of ${master}` : ''}${isHarmless ? ' was needed' : ''}: ${because}.`;
+  const lead = isFurther ? 'No further failover' : 'No failover';
+  if (because === '') return isFurther ? `${lead}.` : text;
+  if (isTitle) return `${lead}. ${text}`;
+  return `${lead}${showMaster ? ` of ${master}` : ''}${isHarmless ? ' was needed' : ''}: ${because}.`;
 }
 
 function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[]): MasterOutcome {
@@ -338,7 +340,12 @@ function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[
   // Of several attempts for one master, the last one tells how the run ended.
   const reasons = [...new Map(noFailover.map((reason) => [reason.master, reason])).values()];
   const texts = reasons.flatMap((reason) => [
-    noFailoverText(reason, reasons.length > 1, writeDowntimeOf(document)?.ms === 0 && !reason.lasting),
+    noFailoverText(
+      reason,
+      reasons.length > 1,
+      writeDowntimeOf(document)?.ms === 0 && !reason.lasting,
+      promotions.length > 0,
+    ),
     ...(reason.lasting ? [fixText(reason.lasting)] : []),
   ]);
   const [first] = promotions;
@@ -351,5 +358,5 @@ function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[
     promotions.length === 1
       ? `Failover in ${slowest}: ${first.to} replaced ${first.from}.`
       : `${promotions.length} failovers, the slowest in ${slowest}.`;
-  return { text, details: texts.map((each) => each.replace(/^No failover/, 'No further failover')) };
+  return { text, details: texts };
 }

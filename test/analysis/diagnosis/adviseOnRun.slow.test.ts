@@ -264,7 +264,7 @@ test('a wrong masterauth is undone, and not hidden by a lower min-replicas-to-wr
     'partition redis-1 from redis-2,redis-3 at 10s for 70s',
   ]).advice();
   expect(fixes.flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
-  expect(cause.defects[0].fix).toMatch(/^Undo that command, or/);
+  expect(cause.defects[0].fix).toMatch(/^Keep the old login, or/);
   expect(causeText(cause).match(/needs 1 replica/g)).toHaveLength(1);
 });
 

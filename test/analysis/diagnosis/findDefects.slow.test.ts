@@ -1,10 +1,13 @@
 /** The defect of a run, and the plainest fixes. */
 
+import { appendFileSync, cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bestFixOf, defectFixesOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnose, diagnosisOf } from '../../support/diagnosis.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const lastingFixOf = (...args) => bestFixOf(diagnose(...args).advice(), 'lasting');
 
@@ -50,6 +53,35 @@ test.each([1, 2])('a master that keeps %i of four replicas gets the smallest cou
     options.filter((each) => /^min-replicas-to-write=/.test(each)),
   );
   expect(counts).toEqual([`min-replicas-to-write=${kept + 1}`]);
+});
+
+test('of two commands of one kind, the harmless one is not blamed', () => {
+  const require = (count, at) => `command redis-1 CONFIG SET min-replicas-to-write ${count} at ${at}`;
+  const cause = diagnose([require(2, '0s'), require(3, '40s')]).cause();
+  expect(cause.defects).toMatchObject([{ atMs: 40_000, fix: expect.stringContaining('at 40.0 s') }]);
+});
+
+test('an outage comes before the spoilt failover that it shares a reason with', () => {
+  const faults = ['command @replicas CONFIG SET replica-priority 0', 'pause @master at 10s for 100s'];
+  expect(diagnose(faults).cause()).toMatchObject({ harm: { figure: 'downtimeMs' }, also: undefined });
+});
+
+test.each([
+  ['replica-priority=0', /replica-priority/g],
+  ['quorum=3', /quorum 3/gi],
+  ['data=1gb', /OOM/g],
+])('the Cause tells of %s once', (change, pattern) => {
+  const text = causeText(diagnose(['crash host-1'], change).cause()).replace(/\(--change .*?\)/g, '');
+  expect(text.match(pattern)).toHaveLength(1);
+});
+
+test('hosts that the user has named get the advice on placement', () => {
+  const hosts = 'hosts: { a: [redis-1, sentinel-1, sentinel-2], b: [redis-2, redis-3, sentinel-3] }';
+  const folder = writeFiles({ '.env': 'REDIS_PASSWORD=secret\n' });
+  cpSync('examples/recommended', folder, { recursive: true });
+  appendFileSync(join(folder, 'docker-compose.yml'), `\nx-sentinelsim:\n  ${hosts}\n`);
+  const { fixes } = causeAndFixOfRun(diagnosisOf([folder, '--fault', 'down a']).advice(), false);
+  expect(fixes).toEqual([{ text: expect.stringMatching(/^Add a third host.*\(not simulated\)$/) }]);
 });
 
 test('a serious harm has a Fix row, also if nothing helps', () => {

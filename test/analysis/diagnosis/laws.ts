@@ -25,7 +25,7 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
-import { searchTest, setupOf } from '../../support/judging.ts';
+import { searchTest } from '../../support/judging.ts';
 import { blockOf, rowOf, screenOf, unwrapped } from './screenRows.ts';
 
 export function observe(args) {
@@ -305,7 +305,7 @@ async function testCauseOf({ args, run, figure }) {
     LOSS_FIGURES.includes(name) ? 'lostWrites atMost 0' : 'downtime within 100ms';
   const settings = { require: [thresholdOn(figure)], runs: 1 };
   const test = await searchTest(run.prepared, settings);
-  const { cause } = await diagnosisTexts(run.prepared, test, setupOf(settings));
+  const { cause } = await diagnosisTexts(run.prepared, test);
   const [{ check, counterexample }] = failedWorstFirst(test.summary.findings);
   const { prepared, seed } = counterexample;
   const { clients, timeline, durationUs } = prepared.scenario;

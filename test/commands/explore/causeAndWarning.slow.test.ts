@@ -1,4 +1,5 @@
 /** A comparison explains its own failure as `run` does, and tells what the files have anyway at its end. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { faultStudyPage } from '../../../src/commands/explore/faults/report/page.ts';
 import { faultStudyMarkdown, faultStudyText } from '../../../src/commands/explore/faults/report/text.ts';
@@ -6,6 +7,7 @@ import { splitCommandLine } from '../../../src/input/compose/parser/commandLine.
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { rowOf, unwrapped } from '../../analysis/diagnosis/screenRows.ts';
 import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const outOf = async (line) => (await runCli(splitCommandLine(line).words)).out;
 const compared = async (line) => JSON.parse(await outOf(`explore ${line} --workers 1 --json`));
@@ -34,6 +36,36 @@ test('a finding that only a variant has is charged to it', async () => {
   expect(knownFailures).toMatchObject([{ code: 'quorum-needs-all', at: { file: '--change quorum=3' } }]);
   expect(knownFailures[0].text).toMatch(/^With quorum 3, /);
   expect(knownFailures[0].isOfFiles).toBeUndefined();
+});
+
+/** A copy of the basic example, with each file edited. */
+const basicWith = (edit) =>
+  writeFiles(
+    Object.fromEntries(
+      readdirSync('examples/basic').map((name) => [
+        name,
+        edit(readFileSync(`examples/basic/${name}`, 'utf8'), name),
+      ]),
+    ),
+  );
+const withoutCandidates = () =>
+  basicWith((text, name) => (/^redis-[23]/.test(name) ? `${text}replica-priority 0\n` : text));
+
+test('the defect of a second target is not charged to the first', async () => {
+  const quorum3 = basicWith((text) => text.replace(/^(sentinel monitor .*) 2$/m, '$1 3'));
+  const screen = await outOf(`explore ${withoutCandidates()} ${quorum3} --runs 12 --workers 1`);
+  expect(rowOf(screen, 'Cause')).toMatch(/^Quorum 3/);
+  expect(rowOf(screen, 'Warning')).toMatch(/replica-priority 0/);
+});
+
+test('a failed built-in check keeps its cause and its fix in the JSON', async () => {
+  const { knownFailures } = await compared(
+    `${withoutCandidates()} --vary hz=10,20 --fault "crash @master" --require "no failover" --runs 1`,
+  );
+  expect(knownFailures[0]).toMatchObject({
+    cause: expect.stringContaining('replica-priority 0'),
+    fix: expect.stringContaining('replica-priority'),
+  });
 });
 
 test.each([

@@ -272,9 +272,10 @@ it('every label appears in at least one scenario', () => {
   for (const trace of traces()) {
     if (unused.size === 0) break;
     for (let t = 0; t < trace.document.durationMs; t += 250)
-      for (const [, { head, detail, brief, epoch }] of viewModelsAt(trace, t))
+      for (const [, { head, detail, predicate, brief, epoch }] of viewModelsAt(trace, t))
         for (const fragment of unused)
-          if (`${head} ${detail} ${brief} ${epoch?.text}`.includes(fragment)) unused.delete(fragment);
+          if (`${head} ${detail} ${predicate} ${brief} ${epoch?.text}`.includes(fragment))
+            unused.delete(fragment);
   }
   expect([...unused]).toEqual([]);
 }, 600_000);

@@ -23,6 +23,8 @@ export interface Defect {
   readonly fix: string;
   /** True if `fix` has the result of a trial of its own, and false if a replay changes something else. */
   readonly isFixTried?: boolean;
+  /** The instruction that was replayed, if `fix` is more general. */
+  readonly testedEdit?: string | undefined;
   /** What a replay changes in place of `fix`, as in "with unlimited disk space". */
   readonly condition?: string | undefined;
   /** The rule of `check` that reports it. */
@@ -36,7 +38,7 @@ export interface Defect {
   readonly ideal?: Remedy['ideal'];
   readonly move?: Remedy['move'];
   readonly steps?: Remedy['steps'];
-  readonly setting?: Remedy['setting'];
+  readonly setting?: Remedy['setting'] | undefined;
 }
 
 /** What the replays without the defects have shown. */
@@ -53,7 +55,7 @@ export interface FoundDefects {
   /** Several only if the cure needs all their fixes. */
   readonly defects: readonly Defect[];
   /**
-   * `proven` by the state of the run or by the files, and `insufficient` if also its repair has not cured the replay.
+   * `proven` by the state of the run or by the files, and `insufficient` if replays have not confirmed its repair.
    * A `likely` defect fits the symptoms, and has no repair that can be replayed.
    */
   readonly evidence?: Cure | 'proven' | 'insufficient' | 'likely';
@@ -74,6 +76,9 @@ export function defectOfFinding(finding: LintFinding): Defect {
     repairs: finding.repairs,
   };
 }
+
+export const isAboutSetting = ({ setting, move, ideal }: Defect, name: string): boolean =>
+  name === setting || name === move?.setting || ideal?.settings?.test(name) === true;
 
 /** The cause with its line. Undefined if it has no cause of its own. */
 export function defectText({ cause, at }: Pick<Defect, 'cause' | 'at'>): string | undefined {
@@ -105,8 +110,12 @@ export function defectsFixText(found: FoundDefects): string {
   if (own.length === 0) return '';
   const isTried = ({ isFixTried = isReplayed }: Defect): boolean => isFixTried;
   const untried = joinSentences(own.filter((each) => !isTried(each)).map(({ fix }) => fix));
-  const fixes = [...own.filter(isTried).map(({ fix }) => fix), untried && notSimulated(untried)];
-  if (evidence === 'insufficient') return joinSentences([...fixes, 'In a replay, this alone is not enough']);
+  const tried = own
+    .filter(isTried)
+    .flatMap(({ fix, testedEdit }) => [fix, testedEdit && `The tested edit: ${testedEdit}`]);
+  const fixes = [...tried, untried && notSimulated(untried)];
+  if (evidence === 'insufficient')
+    return joinSentences([...fixes, 'Replays do not show that this alone is enough']);
   const moves = defects.flatMap(({ move }) => move ?? []);
   const tradeOff = moves.length === 0 ? undefined : briefTradeOff(...moves).slice(0, -1);
   return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff]);

@@ -8,6 +8,7 @@ import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { lazy, memoize } from '../../../util/memoize.ts';
+import { joinSentences } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
 import {
   limitPartsOf,
@@ -106,11 +107,9 @@ export class FileSuspects {
     const edits = this.#editsOf(finding);
     const move = edits.map((each) => this.#selector().planOf(each)?.move).find(Boolean);
     const choice = finding.severity === 'warning' ? move?.setting : undefined;
-    const isRevert = finding.repairs.length === 0;
-    const change = isRevert
-      ? { condition: 'with that setting taken back', isFixTried: false }
-      : { move, choice };
-    const defect = { ...defectOfFinding(finding), ...change };
+    const reverts = edits.filter((each) => each.reverts !== undefined);
+    const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
+    const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
     const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
     // It needs no file to be writable, or to be read again.
     if (remedies.length === 1 && edits.every((each) => sharesRepair([each], remedies[0]!.repairs)))

@@ -23,7 +23,7 @@ import { isSerious, mainConditionOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import { CureTrials } from './cure.ts';
 import type { Defect, FoundDefects } from './defect.ts';
-import { defectText, NO_DEFECTS } from './defect.ts';
+import { NO_DEFECTS } from './defect.ts';
 import type { Suspect } from './fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from './fileSuspects.ts';
 import type { FittingDefect } from './fittingDefects.ts';
@@ -48,7 +48,7 @@ const MAX_IDEAL_PARTS = 2;
 const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
 
 /** True if the harm is more than the settings lead one to expect. */
-export function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
+function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
   // A change would apply to the old version of a rollout.
   if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
   return !LESSER_HARMS.includes(harm.figure) && isSerious(aimOf(harm), run);
@@ -127,8 +127,10 @@ function firstCureOf(
   sets: Iterable<Suspect[]>,
 ): FoundDefects | null {
   const known = new Map<string, PreparedRun | null>();
+  let count = 0;
+  const idOf = memoize((_change: object) => count++);
   const preparedOf = (set: readonly Suspect[]): PreparedRun | null => {
-    const key = set.map(({ defect }) => `${defectText(defect)} ${defect.condition} ${defect.fix}`).join('\n');
+    const key = set.map(({ remedy, edits }) => idOf(remedy ?? edits!)).join();
     if (!known.has(key)) {
       const deployment = suspects.deploymentWithout(set);
       known.set(key, deployment && withDeployment(run.prepared, deployment));

@@ -36,8 +36,8 @@ function settingCommandOf({ verb }: TimelineEntry): string {
 
 const LOGIN_COMMAND = 'the command that changes a password or a user';
 
-/** An action that could have been avoided, unlike a crash, with the advice against it. */
-function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] | undefined {
+/** An action that could have been avoided, unlike a crash. Without a fix, the advice is to leave it out. */
+function mistakeOf(entry: TimelineEntry): readonly [name: string, fix?: string] | undefined {
   const { verb } = entry;
   if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
   if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, ''];
@@ -50,9 +50,9 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] |
   if (command === 'logins')
     return [
       LOGIN_COMMAND,
-      'Undo that command, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+      'Keep the old login, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
     ];
-  return command === '' ? undefined : [command, 'Undo that command'];
+  return command === '' ? undefined : [command];
 }
 
 /** Ideal logins cure a client's wrong password too, and would blame the files for it. */
@@ -76,19 +76,33 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Timel
     };
 }
 
+/** Each costs a replay. */
+const MAX_TIMES = 4;
+
+/** Actions of one kind: those of each time, the latest first, and then all together. */
+function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<TimelineEntry[]> {
+  for (const entries of groupBy(timeline.filter(mistakeOf), (each) => mistakeOf(each)![0]).values()) {
+    const byTime = [...groupBy(entries, ({ atUs }) => atUs).values()];
+    if (byTime.length > 1) yield* byTime.toReversed().slice(0, MAX_TIMES);
+    yield entries;
+  }
+}
+
 /** The ideal parts concern the files, so they miss a setting that the timeline changes. */
 function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   const { scenario } = prepared;
-  for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
+  for (const entries of mistakenSetsOf(scenario.timeline)) {
+    const [name, fix] = mistakeOf(entries[0]!)!;
     const atMs = toMs(entries[0]!.atUs);
+    const times = formatList([...new Set(entries.map(({ atUs }) => formatRoughTime(toMs(atUs))))]);
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
     const clients = scenario.clients.map((client) => withDeployedLogin(client, scenario));
     yield {
       defect: {
         cause: `it begins at ${formatRoughTime(atMs)}, with ${name}`,
         atMs,
-        fix: mistakeOf(entries[0]!)![1],
-        condition: `without ${name}`,
+        fix: fix ?? `Leave out ${name} at ${times}, or undo it`,
+        condition: fix === undefined ? undefined : `without ${name}`,
       },
       prepared: {
         ...prepared,

@@ -5,7 +5,7 @@ import { explainWithDefects, resultTexts } from '../../../analysis/diagnosis/exp
 import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
 import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
 import { gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
-import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
+import { exhaustedResourceTexts, shortageFailures } from '../../../analysis/verdict/exhaustedResources.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
@@ -66,6 +66,7 @@ export function simulationScreen(
     tests,
     datasetKeys,
     knownFailures: gatherEvidence('run', { prepared, run: { document, tests } }, LEADING_ROWS),
+    shortages: shortageFailures(prepared),
     exhaustedResources: exhaustedResourceTexts(prepared.scenario, document),
     steps: protocolStepsOf(diagnosis.explanation()),
     footer: footerOf(prepared, diagnosis.explanation(), hasClientOption),

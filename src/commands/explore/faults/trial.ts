@@ -10,7 +10,7 @@ import {
   independentFailuresOfTest,
   testDeployment,
 } from '../../../analysis/verdict/testDeployment.ts';
-import { asSentence } from '../../../cli/causeAndFix.ts';
+import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
@@ -21,7 +21,6 @@ import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
-import { causeOfSeed } from './explainRuns.ts';
 
 export interface TrialHost {
   readonly worker: URL;
@@ -139,11 +138,7 @@ export async function runTrial(
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
     const warning = COMMAND_EVIDENCE.failedTest.warn(failureClauses(failed, plan), failed.check.name);
-    const { seed } = failed.counterexample!;
-    const cause = isTimeline
-      ? await interruptibly(() => causeOfSeed({ configuration, prepared }, study, seed))
-      : undefined;
-    return [{ ...warning, cause: cause && asSentence(cause) }, ...others, ...libraries];
+    return [{ ...warning, ...(await diagnosisTexts(prepared, results[0]!)) }, ...others, ...libraries];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
   return {

@@ -32,7 +32,7 @@ import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
-import { failureOfFiles, isBesideQuestion } from '../shared/studyFailures.ts';
+import { failureOfFiles, isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
 import { narrowThresholdsOf } from './nearThresholds.ts';
 import { type GoalResult, isMet } from './searchGoal.ts';
 import { tieMsOf } from './settingChooser.ts';
@@ -206,8 +206,11 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     })),
     ...changes.map((each) => editOf(each, result)),
   ].filter(({ text }) => text !== '');
-  const isOfFiles = (failure: KnownFailure): boolean =>
-    isBesideQuestion(failure) && result.newFindings.every(({ rule }) => rule.id !== failure.code);
+  const isOfFiles = (failure: KnownFailure): boolean => {
+    if (!isBesideQuestion(failure)) return false;
+    if (!isInFiles(failure)) return result.earlierCodes.includes(failure.code);
+    return result.newFindings.every(({ rule }) => rule.id !== failure.code);
+  };
   const worse =
     edits.length === 0 || end !== 'firm'
       ? []

@@ -25,6 +25,7 @@ import { withChanges } from '../../../library/defineCluster.ts';
 import { InterruptedError } from '../../../util/environmentError.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
 import { lastResortsIn } from './chooseSettings.ts';
 import { failsBeyondSplitVotes, narrowThresholdsOf, repetitionsAfter } from './nearThresholds.ts';
 import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
@@ -55,6 +56,8 @@ export interface GoalResult extends Tuning {
   /** The deployment with the repairs, to which `changes` apply. */
   readonly repaired: Revision;
   readonly knownFailures: readonly KnownFailure[];
+  /** The codes of the known failures that runs show without the edits too. */
+  readonly earlierCodes: readonly string[];
   /** What `check` reports only after the edits. */
   readonly newFindings: readonly LintFinding[];
   /** The cost of a split vote with the result, if that meets the goal. */
@@ -247,6 +250,7 @@ export async function searchGoal(
     before,
     repaired,
     splitVote,
+    earlierCodes: [],
     knownFailures: knownFailures.filter((each) => !isRepaired(each)),
     newFindings: newFindingsOf(revisionWith(written, base), revisionWith(repaired, final.prepared)),
     runs: search.runs,
@@ -264,5 +268,10 @@ export async function searchGoal(
     const own = await withLibrary.after.judge(repaired.files);
     return resultOf(withLibrary, [...ofOtherLibraries, ...own.knownFailures], own.splitVote);
   }
-  return unlessInterrupted(withOwnLibrary(), resultOf(tuning, []));
+  async function withEarlierCodes(result: GoalResult): Promise<GoalResult> {
+    if (!result.knownFailures.some((each) => isBesideQuestion(each) && !isInFiles(each))) return result;
+    const { knownFailures } = result.after === before ? result : await before.judge();
+    return { ...result, earlierCodes: knownFailures.map(({ code }) => code) };
+  }
+  return unlessInterrupted(withOwnLibrary().then(withEarlierCodes), resultOf(tuning, []));
 }

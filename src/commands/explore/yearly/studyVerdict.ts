@@ -51,13 +51,23 @@ async function failuresOfVariant({ failure, advice, knownFailures }: VariantTest
   return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) }, ...own];
 }
 
-/** True if the current files have the failure too, and no requirement is about it. */
-function isOfFiles(failure: KnownFailure, { test }: SampledVariant, current: SampledVariant): boolean {
-  if (failure.code === 'test-fails') return test!.missed === undefined && Boolean(current.test?.failure);
-  if (!isBesideQuestion(failure)) return false;
-  return (
-    !isInFiles(failure) || codesInFilesOf({ ...current.variant, isDeployment: false }).includes(failure.code)
-  );
+/** The same failure of the current files. Undefined if they lack it, or if a requirement is about it. */
+async function sharedFailureOf(
+  failure: KnownFailure,
+  candidate: SampledVariant,
+  current: SampledVariant,
+): Promise<KnownFailure | undefined> {
+  const { test, variant } = candidate;
+  const isOfTest = failure.code === 'test-fails';
+  if (isOfTest ? test!.missed !== undefined : !isBesideQuestion(failure)) return undefined;
+  if (candidate === current) return failure;
+  if (variant.path !== current.variant.path) return undefined;
+  if (isInFiles(failure)) {
+    const codes = codesInFilesOf({ ...current.variant, isDeployment: false });
+    return codes.includes(failure.code) ? failure : undefined;
+  }
+  if (current.test === undefined || (isOfTest && current.test.check !== test!.check)) return undefined;
+  return (await failuresOfVariant(current.test)).find(({ code }) => code === failure.code);
 }
 
 /** Judges the leading variants rather than the files, because a variant may repair an error, or cause one. */
@@ -70,9 +80,11 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Stud
     if (candidate?.test === undefined) continue;
     const name = `“${titleOf(candidate.variant, varied)}”`;
     for (const failure of await failuresOfVariant(candidate.test)) {
-      if (!isOfFiles(failure, candidate, current))
+      const shared = await sharedFailureOf(failure, candidate, current);
+      if (shared === undefined)
         failures.push(isComparison || candidate !== current ? failureWith(name, failure) : failure);
-      else if (!failures.some(({ code }) => code === failure.code)) failures.push(failureOfFiles(failure));
+      else if (!failures.some((each) => each.isOfFiles && each.code === shared.code))
+        failures.push(failureOfFiles(shared));
     }
   }
   return failures;

@@ -18,6 +18,8 @@ import type { Study, Variant } from '../shared/studyDefinition.ts';
 export interface VariantTest {
   /** What fails under which fault, without a capital or a full stop. */
   readonly failure: Clauses | null;
+  /** The check that has failed. */
+  readonly check?: string | undefined;
   /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
   readonly missed?: { readonly text: string; readonly value: number } | undefined;
   /** The cause and the fix of `failure`. Takes further runs. */
@@ -72,6 +74,7 @@ export async function testVariant(
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
     failure: failed?.counterexample ? failureClauses(failed, plan) : null,
+    check: failed?.check.name,
     advice: () => diagnosisTexts(prepared, test, true),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };

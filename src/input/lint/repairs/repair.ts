@@ -114,6 +114,8 @@ export interface RepairCandidate {
   readonly needs: readonly RepairCandidate[];
   /** A repair that comes with it only if it cannot be written otherwise. */
   readonly enabledBy?: RepairCandidate;
+  /** The setting that it takes back, if it is a revert. */
+  readonly reverts?: string;
   /** Set if it may harm, so that the search tries it by itself. */
   readonly isTradeOff: boolean;
 }

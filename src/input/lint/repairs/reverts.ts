@@ -71,6 +71,7 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
   return {
     key: `revert ${name} ${nodes.map(nameOf)} ${model && nameOf(model)}`,
     needs: [],
+    reverts: name,
     isTradeOff: true,
     plan: (context) =>
       makesUnreachable(context, settings) ? null : settingsRepair(context, settings, details),

@@ -197,6 +197,7 @@ const explained = {
   verdict: 'FAIL',
   knownFailures: [],
   ownLibraries: [],
+  nextCrash: () => undefined,
 };
 
 it('JUnit output has one test case per check, with the replay command in failures', () => {
