@@ -1,6 +1,6 @@
 /** The defect of a run, and the plainest fixes. */
 
-import { appendFileSync, cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bestFixOf, defectFixesOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
@@ -79,7 +79,9 @@ test('hosts that the user has named get the advice on placement', () => {
   const hosts = 'hosts: { a: [redis-1, sentinel-1, sentinel-2], b: [redis-2, redis-3, sentinel-3] }';
   const folder = writeFiles({ '.env': 'REDIS_PASSWORD=secret\n' });
   cpSync('examples/recommended', folder, { recursive: true });
-  appendFileSync(join(folder, 'docker-compose.yml'), `\nx-sentinelsim:\n  ${hosts}\n`);
+  const file = join(folder, 'compose.yaml');
+  const services = readFileSync(file, 'utf8').split(/^x-sentinelsim:/m)[0];
+  writeFileSync(file, `${services}x-sentinelsim:\n  ${hosts}\n`);
   const { fixes } = causeAndFixOfRun(diagnosisOf([folder, '--fault', 'down a']).advice(), false);
   expect(fixes).toEqual([{ text: expect.stringMatching(/^Add a third host.*\(not simulated\)$/) }]);
 });

@@ -72,7 +72,7 @@ test.each([
   [
     'a setting',
     'example:basic --change quorum=3 --vary hz=10,20 --fault "down host-1" --runs 1',
-    /quorum 3 \(--change\)/,
+    /quorum 3 .*\(--change quorum=3\)/,
   ],
   [
     'a defect of the files',
