@@ -32,8 +32,9 @@ export interface CauseInput extends DefectSources {
   readonly missed?: readonly FigureName[];
 }
 
-function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): Harm | undefined {
-  if (harm === undefined) return undefined;
+/** The one that matters most beside the first, and a spoilt failover. */
+function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[] {
+  if (harm === undefined) return [];
   const tellsOfReplica =
     harm.figure === 'unsyncedReplicas' ||
     (harm.figure === 'downtimeMs' &&
@@ -44,10 +45,7 @@ function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): Harm | u
     ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm.figure),
   );
   const spoilt = others.find(({ figure }) => figure === 'spoiltFailover');
-  const outage = others.find(
-    ({ figure, needsFix }) => harm.figure === 'spoiltFailover' && figure === 'downtimeMs' && needsFix,
-  );
-  return spoilt ?? loss ?? outage ?? others.find(isNew);
+  return [loss ?? others.find(isNew) ?? [], spoilt ?? []].flat();
 }
 
 /** What the run itself shows: everything but the defects. */
@@ -102,8 +100,14 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
     return { harm, ...undone, ...found, also: { text, isMinor: !harm?.needsFix }, isUndone: true };
   }
   const found = findDefects(run, harm, sources);
-  const second = secondHarmOf(harms, run);
-  const also = second && alsoOf(second, { ...observed, ...found }, run, sources);
+  const further = furtherHarmsOf(harms, run).flatMap(
+    (each) => alsoOf(each, { ...observed, ...found }, run, sources) ?? [],
+  );
+  const notable = further.filter(({ isMinor }) => !isMinor);
+  const also =
+    notable.length > 1
+      ? { text: joinSentences(notable.map(({ text }) => text)), isMinor: false }
+      : (notable[0] ?? further[0]);
   // An ordinary failover has nothing to do with the defect, which has then shown in another way.
   if (found.defects.length > 0 && !harm?.needsFix)
     return { ...observed, ...found, trigger: undefined, reasons: [], also };

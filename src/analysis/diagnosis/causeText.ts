@@ -3,6 +3,7 @@
 import { joinSentences } from '../../util/text/format.ts';
 import type { RunCause } from './cause.ts';
 import { defectsText, isAboutSetting } from './defects/defect.ts';
+import type { Reason } from './harmReasons.ts';
 
 /** What the run shows, without the defects. */
 export function reasonsText({ trigger, reasons }: RunCause): string {
@@ -15,9 +16,10 @@ export function causeText(cause: RunCause): string | undefined {
   const named = cause.defects.filter((each) => each.cause !== undefined);
   if (cause.evidence === 'likely' || named.length === 0)
     return joinSentences([reasonsText(cause), defectsText(cause)]) || undefined;
-  // A reason about the setting of a defect would tell it again.
-  const reasons = cause.reasons.filter(
-    ({ subject }) => subject === undefined || !named.some((each) => isAboutSetting(each, subject)),
-  );
+  const isRepeat = ({ subject, eventsAtMs }: Reason): boolean =>
+    subject !== undefined &&
+    named.some((each) => isAboutSetting(each, subject)) &&
+    eventsAtMs.every((atMs) => atMs === cause.trigger?.atMs);
+  const reasons = cause.reasons.filter((each) => !isRepeat(each));
   return joinSentences([defectsText(cause), reasonsText({ ...cause, reasons })]);
 }
