@@ -92,11 +92,11 @@ test.each([
   [['down-after-milliseconds=40000'], /^PASS .* for 4\d\.\d s of it, .*down-after-milliseconds 40000/],
   [
     ['wait=2'],
-    /Cause .* WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. Fix Add 1 replica/,
+    /Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. At 0\.0 s, redis-1 crashes\. Fix Add 1 replica/,
   ],
   [
     ['load=20mb/s', 'bandwidth=10mb/s'],
-    /Cause .* The load is 20 MB.s, but the link to a replica carries only 10 MB/,
+    /Cause The load is 20 MB.s, but the link to a replica carries only 10 MB/,
   ],
 ])('test gives the reason with %j, and no unrelated advice', async (changes, reason) => {
   const screen = await screenOf('test', 'example:basic', ...changes.flatMap((each) => ['--change', each]));

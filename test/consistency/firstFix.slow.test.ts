@@ -75,7 +75,7 @@ law(
       knownFailures: [first],
     } = JSON.parse(json);
     const fix = /^Fix +(.*(?:\n {9}.*)*)/m.exec(screen)?.[1].replace(/\s+/g, ' ');
-    if (advice && !advice.fixFlags) return void expect(fix, screen).toMatch(/Not tried|None was found/);
+    if (advice && !advice.fixFlags) return void expect(fix, screen).toMatch(/not simulated|None was found/);
     if (advice) await cli(['check', folder, ...advice.fixFlags, '--yes']);
     else applyWords(fix, folder);
 

@@ -27,10 +27,17 @@ const wordsOf = (line) =>
     .map((word) => word.replaceAll("'", ''));
 const downtimeOf = (run) => writeDowntimeOf(run)?.ms ?? 0;
 
+/** Fills in the options that a command names as "(add your --fault and --seed)", from those that were typed. */
+function completed(line, typed) {
+  const [command, named = ''] = line.split(' (add your ');
+  const flags = named.match(/--[a-z-]+/g) ?? [];
+  return [...wordsOf(command), ...flags.flatMap((flag) => [flag, typed[typed.indexOf(flag) + 1]])];
+}
+
 /** The commands of the last row that take a threshold. */
-const nextCommandsOn = (screen) =>
+const nextCommandsOn = (screen, typed) =>
   (screen.slice(screen.search(/^Next /m)).match(/sentinelsim (run|test|explain) [^·\n]*/g) ?? []).map(
-    wordsOf,
+    (line) => completed(line, typed),
   );
 
 law(
@@ -40,7 +47,7 @@ law(
   async ({ deployment, fault, threshold, seed }) => {
     const args = [writeDeployment(deployment), '--fault', fault, '--require', threshold, '--seed', seed];
     const [{ observed }] = (await jsonOf(['run', ...args])).expectations;
-    const [explain] = nextCommandsOn((await cli(['run', ...args])).out);
+    const [explain] = nextCommandsOn((await cli(['run', ...args])).out, args);
     const { out } = await cli(explain);
     expect(out.replace(/\s+/g, ' ')).toContain(`observed ${observed}.`);
 
@@ -50,7 +57,7 @@ law(
     }
 
     const batch = (await cli(['run', ...args, '--runs', 3])).out;
-    const worst = await jsonOf(nextCommandsOn(batch)[0]);
+    const worst = await jsonOf(nextCommandsOn(batch, args)[0]);
     expect(worst.expectations).toMatchObject([{ expect: threshold }]);
     if (downtimeOf(worst) > 0) expect(batch).toContain(formatDowntime(downtimeOf(worst)));
 

@@ -386,6 +386,7 @@ export function workloadPartsOf(findings: readonly LintFinding[]): Remedy[] {
           text: finding.fix.replace(/\.$/, ''),
           condition,
           rules: [ruleId],
+          ...(id === 'wait' && { settings: /^WAIT$/ }),
           apply: (each) => withIdeal(each, ideal),
         }),
       ),

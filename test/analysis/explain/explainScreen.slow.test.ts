@@ -75,7 +75,7 @@ it('a failover: the harm comes first, and the steps follow their part; only --ve
 it('a configuration that prevents every failover comes first, with its location and only its fix', () => {
   const { out } = runExplain('test/deployments/sentinels-that-share-a-file');
   expect(oneLine(out)).toMatch(
-    /Cause main is down .* watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\)\. Fix Give each Sentinel/,
+    /Cause watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\)\. main is down .* Fix Give each Sentinel/,
   );
   expect(out.match(/^Fix/gm)).toHaveLength(1);
 });

@@ -110,7 +110,7 @@ test.each([
     'crash c for 1s',
   ],
   [
-    /SET timeout and min-replicas-to-write:/,
+    /Leave out CONFIG SET timeout and min-replicas-to-write at /,
     [],
     [],
     [],

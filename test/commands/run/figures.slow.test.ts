@@ -29,7 +29,7 @@ test('two failovers have their total downtime and the final master', async () =>
   ]);
   expect((await run(...args)).out).toMatch(
     new RegExp(
-      `in total, in 2 outages.*as down.*agree.*elected.*promoted.*Final master +${finalMasters}`,
+      `in total, in 2 outages.*as down.*agree.*elected.*promoted.*After +${finalMasters} is the master`,
       's',
     ),
   );

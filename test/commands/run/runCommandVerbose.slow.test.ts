@@ -74,7 +74,7 @@ describe('examples/redis-ha', () => {
 test('without a failover, the verdict has the reason and the fix, and --client says that it was skipped', async () => {
   const outcome = await outcomeOf('test/deployments/one-sentinel --client ioredis');
   expectOneScreen(outcome);
-  expect(outcome.out).toMatch(/^FAIL {2}No failover is possible.*\nCause .*sentinel\.conf:3\)\.\nFix /s);
+  expect(outcome.out).toMatch(/^FAIL {2}No failover is possible.*\nCause .*sentinel\.conf:3\)\..*\nFix /s);
   expect(outcome.out).toContain('--client was not simulated');
 });
 

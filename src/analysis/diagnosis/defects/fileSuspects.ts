@@ -7,6 +7,7 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
+import { losesData } from '../../../input/lint/runRules.ts';
 import { lazy, memoize } from '../../../util/memoize.ts';
 import { joinSentences } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
@@ -50,7 +51,7 @@ const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate
 
 const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
 
-/** A scenario's own topology has only the settings that its timeline needs, so what it lacks is no defect. */
+/** A scenario's own topology has only the settings that its timeline needs, so only its errors are defects, and no lack of persistence is. */
 const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
 
@@ -71,10 +72,10 @@ export class FileSuspects {
 
   readonly findings = lazy((): LintFinding[] => {
     const { revision } = this;
-    if (this.#isOwnTopology) return [];
     return revision
       .findings()
-      .filter((each) => isReported(each) && !isAboutApplication(each, revision.context));
+      .filter((each) => isReported(each) && !isAboutApplication(each, revision.context))
+      .filter((each) => !this.#isOwnTopology || (each.severity === 'error' && !losesData(each)));
   });
 
   readonly #plain = lazy((): Remedy[] => {

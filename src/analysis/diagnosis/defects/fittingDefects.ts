@@ -7,6 +7,7 @@ import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { sentinelLoginProblem } from '../../../domain/scenario/clientCredentials.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import { directivePosition, nameOf, serversOf } from '../../../input/lint/lintContext.ts';
+import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { isSameLine } from '../../../util/parsing/diagnostic.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
@@ -97,12 +98,13 @@ function sentinelLoginDefects(run: Replay): FittingDefect[] {
 }
 
 /** A further replica would hide a resync loop, and not end it. */
-function resyncLoopDefects({ document, prepared }: Replay): FittingDefect[] {
+function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
   const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
-  return fix === undefined
-    ? []
-    : [proven({ cause: 'a full resync keeps starting over', fix, isFixTried: true })];
+  if (fix === undefined) return [];
+  const load = suspects.findings().find(({ rule }) => rule.id === loadTooHigh.id);
+  const defect = load ? defectOfFinding(load) : { cause: `${last!.replica} is in a resync loop` };
+  return [proven({ ...defect, fix, isFixTried: true })];
 }
 
 /** The first error with which a node does not start, or the lack of any Sentinel. */
@@ -128,7 +130,7 @@ export function* fittingDefectsOf(
   // A defect that loses data does not explain an outage.
   if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
-  yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run)];
+  yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run, suspects)];
   let findings = suspects.findings();
   const symptoms = findings.length === 0 ? [] : symptomsOfRun(run);
   for (;;) {

@@ -42,7 +42,7 @@ it('1 replica, min-replicas-to-write 1 (R-MINREP-3): reports that the new master
 it('1 replica, no masterauth on the master: reports that the old master cannot rejoin', () => {
   const redis = { r1: ['requirepass secret'], r2: ['requirepass secret', 'masterauth secret'] };
   expect(headline({ replicas: 1, redis, sentinel: ['sentinel auth-pass mymaster secret'] })).toMatch(
-    /^FAIL {2}At the end, r1 is not in sync with a master\. Failover in 6\.\d s from r1 to r2, but 1 of 8 test steps failed\. After its restart, r1 cannot replicate from r2\. Authentication fails \(masterauth\)\./,
+    /^FAIL {2}At the end, r1 is not in sync with a master\. Failover in 6\.\d s from r1 to r2, but 1 of 8 test steps failed\. After its restart, r1 cannot replicate from r2: authentication fails \(masterauth\)\./,
   );
 });
 
