@@ -16,7 +16,7 @@ test('the loss of a host under a quorum of all Sentinels', async () => {
   const once = ['--runs', '1', '--workers', '1'];
   const limit = [...fault, ...once, '--require', 'downtime within 20s'];
 
-  const [cause] = /^.*redis-1 is down .* quorum 3 .* sentinel-1 is down [^)]*\)/.exec(
+  const [cause] = /^Quorum 3 .*\)\. At 0\.0 s, redis-1 and sentinel-1 lose power/.exec(
     await causeOf('run', 'new', ...fault),
   );
 

@@ -32,6 +32,8 @@ export interface FittingDefect {
   readonly isProven: boolean;
 }
 
+const NO_SENTINEL_RULE = 'no-sentinel';
+
 const proven = (defect: Defect, finding?: LintFinding): FittingDefect => ({
   defect,
   finding,
@@ -97,6 +99,12 @@ function sentinelLoginDefects(run: Replay): FittingDefect[] {
   return problem ? [proven({ cause: `the client ${client.name} ${problem.text}`, fix: problem.fix })] : [];
 }
 
+function noSentinelDefects({ prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
+  if (prepared.scenario.deployment.sentinels.length > 0) return [];
+  const finding = suspects.findings().find(({ rule }) => rule.id === NO_SENTINEL_RULE);
+  return finding ? [proven(defectOfFinding(finding), finding)] : [];
+}
+
 /** A further replica would hide a resync loop, and not end it. */
 function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
@@ -110,7 +118,7 @@ function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspect
 /** The first error with which a node does not start, or the lack of any Sentinel. */
 export function startDefectOf(revision: Revision): FoundDefects {
   const findings = revision.findings().filter((each) => !isAboutApplication(each, revision.context));
-  const symptom = { outcome: 'cannot-start', defects: ['no-sentinel'] } as const;
+  const symptom = { outcome: 'cannot-start', defects: [NO_SENTINEL_RULE] } as const;
   const found = findingFor([symptom], findings, revision.context);
   return found ? { defects: [defectOfFinding(found.finding)], evidence: 'proven' } : NO_DEFECTS;
 }
@@ -130,6 +138,7 @@ export function* fittingDefectsOf(
   // A defect that loses data does not explain an outage.
   if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
+  if (harm.figure === 'downtimeMs') yield* noSentinelDefects(run, suspects);
   yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run, suspects)];
   let findings = suspects.findings();
   const symptoms = findings.length === 0 ? [] : symptomsOfRun(run);
