@@ -20,15 +20,15 @@ function rowOf({ name, text, settings = [], timers = [] }, page) {
 
 test('the manual lists the conditions for a write', () => {
   const page = readFileSync(PAGE, 'utf8');
+  const [old] = /(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s.exec(page);
   const lines = Object.entries(WRITE_CONDITIONS).flatMap(([group, rows]) => [
     `#### ${HEADINGS[group]}`,
     '',
     '| name | a write waits because | settings | what else may help |',
     '|---|---|---|---|',
-    ...rows.map((row) => rowOf(row, page)),
+    ...rows.map((row) => rowOf(row, old)),
     '',
   ]);
-  const [old] = /(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s.exec(page);
   expectGoldenFile(PAGE, page.replace(old, `${lines.join('\n')}\n`));
 });
 

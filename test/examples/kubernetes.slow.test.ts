@@ -22,7 +22,7 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
 test('a pod that appoints itself is reported as split brain, with advice for its script', async () => {
   const { out } = await runCli(['run', `${FOLDER}/self-appointed-master.yaml`]);
   expect(out).toMatch(/Split brain +2 min/);
-  expect(out.replace(/\s+/g, ' ')).toContain('Fix: Make the start script wait');
+  expect(out.replace(/\s+/g, ' ')).toContain('Fix Make the start script wait');
   const verbose = await runCli(['run', `${FOLDER}/self-appointed-master.yaml`, '--verbose']);
   expect(verbose.out).toContain('old-address silent or unreachable');
 });

@@ -5,7 +5,8 @@ export interface RunNote {
   readonly rules: readonly string[];
   /** True for normal behaviour, which the default screen leaves out. */
   readonly isRoutine: boolean;
-  readonly hasFix?: true;
+  /** The two parts of `text`, if it tells of a broken state. The fix is an instruction without a full stop. */
+  readonly defect?: { readonly text: string; readonly fix: string };
 }
 
 export function warning(text: string, ...rules: readonly string[]): RunNote {
@@ -18,5 +19,5 @@ export function remark(text: string, ...rules: readonly string[]): RunNote {
 
 /** A broken state, and the instruction that undoes it. */
 export function defectNote(text: string, fix: string, ...rules: readonly string[]): RunNote {
-  return { ...warning(`${text} Fix: ${fix} (not simulated).`, ...rules), hasFix: true };
+  return { ...warning(`${text} Fix: ${fix} (not simulated).`, ...rules), defect: { text, fix } };
 }

@@ -4,9 +4,10 @@ import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { eventsOfCause } from '../../analysis/diagnosis/cause.ts';
 import { createEventContext, type EventContext } from '../../analysis/explain/eventContext.ts';
+import { notSimulated } from '../../analysis/explain/fixText.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
-import { pluralize } from '../../util/text/format.ts';
+import { joinSentences, pluralize } from '../../util/text/format.ts';
 import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import { causeAndFixLines } from '../causeAndFix.ts';
 import { shortFooterLines } from '../footer.ts';
@@ -22,6 +23,7 @@ import {
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
+import type { RunNote } from './runNote.ts';
 import { runNotesOf } from './runNotes.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { storySection } from './story.ts';
@@ -38,11 +40,11 @@ function failedChecksSection(document: RunDocument, { tests, steps }: ReportCont
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-/** What was not simulated, and a broken state that has its own fix. */
-function warningsOf(events: EventContext, { furtherWarnings }: ReportContext, advice: RunAdvice): string[] {
-  const hasFix = defectFixesOf(advice).length > 0 || advice.fixes.some(({ isImmediate }) => !isImmediate);
-  const state = hasFix ? undefined : runNotesOf(events).find((note) => note.hasFix);
-  return [state?.text ?? [], furtherWarnings?.() ?? []].flat();
+/** A broken state that has its own fix. Undefined if the diagnosis has found one. */
+function brokenStateOf(events: EventContext, advice: RunAdvice): RunNote['defect'] {
+  if (defectFixesOf(advice).length > 0 || advice.fixes.some(({ isImmediate }) => !isImmediate))
+    return undefined;
+  return runNotesOf(events).find(({ defect }) => defect)?.defect;
 }
 
 function noteTexts(document: RunDocument, context: ReportContext): string[] {
@@ -68,7 +70,14 @@ export function runScreenText(
   const forecasts = context.applications?.() ?? null;
   const advice = context.advice!();
   const hidesCause = isCauseMinor(advice, document);
-  const rows = causeAndFixOfRun(advice, false);
+  const state = brokenStateOf(events, advice);
+  let rows = causeAndFixOfRun(advice, false);
+  if (state !== undefined)
+    rows = {
+      ...rows,
+      also: joinSentences([rows.also, state.text]),
+      fixes: [{ text: notSimulated(state.fix) }],
+    };
   const sections = [
     runVerdictSection(document, context, paint, false),
     storySection(
@@ -86,7 +95,7 @@ export function runScreenText(
       ...otherSeedsLines(context),
     ]),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
-    warningsSection('Warnings', warningsOf(events, context, advice), paint),
+    warningsSection('Warnings', context.furtherWarnings?.() ?? [], paint),
     fixedSection([
       ...noteLines(noteTexts(document, context)),
       ...(footer === undefined ? [] : shortFooterLines(footer)),

@@ -22,7 +22,10 @@ test('the loss of a host under a quorum of all Sentinels', async () => {
 
   expect(await causeOf('explain', 'new', ...fault)).toContain(cause);
   expect(await causeOf('test', 'new', ...limit)).toContain(cause);
-  expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toContain(cause);
+  // The headline of the gate states the defect.
+  expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toMatch(
+    /quorum 3 .* sentinel-1 is down .* The edit of sentinel monitor/,
+  );
   expect(await causeOf('survive', 'new', '--runs', '1')).toContain(cause);
 });
 
