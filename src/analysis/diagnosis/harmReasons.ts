@@ -119,7 +119,7 @@ export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
 
 function unsyncedReason(run: Replay): Reason | undefined {
   const [server] = run.unsynced();
-  return server && { text: server.reason, eventsAtMs: server.eventsAtMs };
+  return server && { text: server.reason, setting: server.setting, eventsAtMs: server.eventsAtMs };
 }
 
 function fullResyncReason({ document, prepared }: Replay): Reason | undefined {

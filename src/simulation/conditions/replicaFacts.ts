@@ -186,6 +186,8 @@ export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFa
 export interface UnsyncedServer extends ReplicaFacts {
   readonly master: string;
   readonly reason: string;
+  /** The setting that the reason cites. */
+  readonly setting?: string | undefined;
   readonly eventsAtMs: readonly number[];
 }
 
@@ -216,6 +218,7 @@ export function unsyncedServersOf(instant: RunInstant): UnsyncedServer[] {
             replicaStageText({ ...instant, citedMs }, each, master),
             isDue ? 'they do so only after failover-timeout' : undefined,
           ]),
+          setting: isDue ? 'failover-timeout' : undefined,
           eventsAtMs: citedMs,
         };
       });

@@ -18,6 +18,7 @@ import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../../src/cli/testAdvice.ts';
 import { summarizeLostWrites } from '../../../src/domain/runResult/lostWrites.ts';
 import { eventsWithStartUp } from '../../../src/domain/runResult/runDocument.ts';
+import { CHECK_NAMES } from '../../../src/domain/scenario/checkNames.ts';
 import { failedRunLines } from '../../../src/library/failedRunLines.ts';
 import { mainPartOf, mainPartsOf } from '../../../src/simulation/conditions/breakdown.ts';
 import { settingValuesOf } from '../../../src/simulation/run/settingValues.ts';
@@ -269,13 +270,15 @@ function fixUndoesIt({ args, run, advice, screen }) {
 }
 
 /** Precondition: the screen has a Cause. These clusters are sound, so an action has started each harm. */
-function storyHasItsEvents({ run, screen }) {
+function storyHasItsEvents({ run, advice, screen }) {
   const cause = rowOf(screen, 'Cause');
   if (cause === '') return null;
   const timesIn = (text, pattern) => [...text.matchAll(pattern)].map(([, time]) => time);
   const told = timesIn(screen.split(/\n\n(?:Downtime|Lost|Cause) /)[0], /^ +(-?[\d.]+) s {2}/gm);
   const pattern = /\b(?:[Aa]t|since) (-?[\d.]+) s\b/g;
-  const [trigger] = timesIn(cause.split(/\. /)[0], pattern);
+  // A defect precedes the trigger.
+  const leadsWithDefect = advice.defects.some((each) => each.cause !== undefined && each.atMs === undefined);
+  const [trigger] = timesIn(leadsWithDefect ? cause : cause.split(/\. /)[0], pattern);
   const isAction = run.document.actions.some(({ t }) => Math.abs(t - 1000 * trigger) <= 50);
   return [
     ...unless(isAction, `it begins with no action: ${cause}`),
@@ -311,7 +314,10 @@ async function testCauseOf({ args, run, figure }) {
   const { clients, timeline, durationUs } = prepared.scenario;
   const sameRunOf = (more) => {
     const own = preparedRunOf([...args, '--require', thresholdOn(figureOfCheck(check)), ...more]);
-    return { ...own, scenario: { ...own.scenario, clients, timeline, durationUs } };
+    // As in the saved run, which expects the check that has failed.
+    const isBuiltIn = check.requirement === null && CHECK_NAMES.includes(check.name);
+    const expect = isBuiltIn ? [{ kind: 'check', text: check.name, name: check.name }] : own.scenario.expect;
+    return { ...own, scenario: { ...own.scenario, clients, timeline, durationUs, expect } };
   };
   const reload = (changes) =>
     sameRunOf(changes.flatMap(({ name, value }) => ['--change', `${name}=${value}`]));

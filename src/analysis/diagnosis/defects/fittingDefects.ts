@@ -1,6 +1,7 @@
 /** The defects that fit a run without a replay: by its state, which proves them, or by its symptoms. */
 
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
+import { placeKeyOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
 import { missingKeysText } from '../../../domain/metrics/lostDataset.ts';
 import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
@@ -111,7 +112,11 @@ function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspect
   const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
   if (fix === undefined) return [];
   const load = suspects.findings().find(({ rule }) => rule.id === loadTooHigh.id);
-  const defect = load ? defectOfFinding(load) : { cause: `${last!.replica} is in a resync loop` };
+  const at = prepared.scenario.deployment.redis
+    .map(({ lines }) => lines?.get(placeKeyOf('client-output-buffer-limit')))
+    .find(Boolean);
+  const own = { cause: `${last!.replica} is in a resync loop`, ...(at && { at }) };
+  const defect = load ? defectOfFinding(load) : own;
   return [proven({ ...defect, fix, isFixTried: true })];
 }
 

@@ -40,7 +40,7 @@ const LOGIN_COMMAND = 'the command that changes a password or a user';
 function mistakeOf(entry: TimelineEntry): readonly [name: string, fix?: string] | undefined {
   const { verb } = entry;
   if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
-  if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, ''];
+  if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, 'Repair the network'];
   if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
     return [
       verb.words[0]!,
