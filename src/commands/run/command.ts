@@ -313,6 +313,7 @@ function summaryTexts(
   return {
     problemWithoutFaults,
     details: withCautions(details, deployment, tests),
+    explainedSeed: seed,
     advice: {
       cause: cause && `With seed ${seed}: ${cause}`,
       fixes: defectFixesOf(diagnosis.cause()).map((text) => ({ text })),

@@ -58,17 +58,19 @@ export const STEP_MS = 50;
 const RESOLUTION = 0.02;
 
 interface BreakdownOptions {
-  /** Set if the caller tells what is wrong with the master. */
-  readonly omitsMasterProblem?: boolean;
+  /** Set if the caller supposes a crash of the master at this time, and tells of it. */
+  readonly supposedCrashMs?: number;
 }
 
-function sampleOf(state: WriteFacts, fromMs: number, { omitsMasterProblem }: BreakdownOptions): Sample {
+function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: BreakdownOptions): Sample {
   const condition = unmetConditionOf(state);
   const { name, text, settings: [first = ''] = [], timers = [] } = condition;
-  const facts = { ...state, citedMs: [] as number[] };
+  const facts = { ...state, supposedCrashMs, citedMs: [] as number[] };
   // A condition of the failover matters only because of the master's problem, so that comes first.
   const problem =
-    FAILOVER_CONDITIONS.includes(condition) && !omitsMasterProblem ? masterProblemText(facts) : undefined;
+    FAILOVER_CONDITIONS.includes(condition) && supposedCrashMs === undefined
+      ? masterProblemText(facts)
+      : undefined;
   const [masterFaultAtMs] = facts.citedMs;
   const timer = timers.find(({ applies }) => applies(facts));
   const own = governingSettingOf(first, facts);

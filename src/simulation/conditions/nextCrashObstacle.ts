@@ -37,6 +37,6 @@ export function obstacleOfNextCrash(simulation: Simulation, next: NextCrash): Do
   // A stand-in that never finds the master has no gap on record.
   if (harmed.downtimeMs === null) gap ??= [atMs, atMs + waitedMs];
   if (gap === null) return undefined;
-  const part = mainPartOf(breakDownGap(simulation, document, client, gap, { omitsMasterProblem: true }));
+  const part = mainPartOf(breakDownGap(simulation, document, client, gap, { supposedCrashMs: atMs }));
   return { ...part, reason: `if ${plan.master} crashes, ${part.reason}` };
 }

@@ -17,6 +17,8 @@ export interface RunInstant {
   readonly cluster: Cluster;
   readonly document: RunDocument;
   readonly nowMs: number;
+  /** The time of a crash that is only supposed, and so no event to cite. */
+  readonly supposedCrashMs?: number | undefined;
   /** Collects the times of the events that a reason names. */
   readonly citedMs?: number[];
 }
@@ -73,7 +75,7 @@ function whyStopped(instant: RunInstant, name: string): string | undefined {
     return recent.some(({ event }) => event === 'disk-error')
       ? 'it exited when it could not write to its disk'
       : 'exit status 1';
-  if (fault?.t !== sinceMs) return undefined;
+  if (fault?.t !== sinceMs || fault.t >= (instant.supposedCrashMs ?? Infinity)) return undefined;
   if (staysDownAfterReboot(instant, name, fault)) return 'no restart policy for a reboot';
   const kind = isPowerLoss(fault.do)
     ? 'power loss'

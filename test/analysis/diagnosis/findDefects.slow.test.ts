@@ -86,6 +86,13 @@ test('hosts that the user has named get the advice on placement', () => {
   expect(fixes).toEqual([{ text: expect.stringMatching(/^Add a third host.*\(not simulated\)$/) }]);
 });
 
+test('the limit that stops a partitioned master is no defect, since it would only lose the writes', () => {
+  const fault = 'partition redis-1,sentinel-3,app from redis-2,redis-3,sentinel-1,sentinel-2';
+  const { defects, fixes } = diagnose([fault]).advice();
+  expect(defects).toEqual([]);
+  expect(fixes.flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
+});
+
 test('a serious harm has a Fix row, also if nothing helps', () => {
   const { fixes } = causeAndFixOfRun(diagnose(['crash @master,@replicas,@sentinels']).advice(), false);
   expect(fixes).toEqual([{ text: expect.stringMatching(/^None was found/) }]);

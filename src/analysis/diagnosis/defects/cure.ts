@@ -6,9 +6,10 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import type { FigureName } from '../../explain/figures.ts';
 import { clearlyImproves, differenceIn, effectsOf, figuresOf, sizeOf } from '../../explain/figures.ts';
+import { lostMsOf } from '../../search/runEnding.ts';
 import { endDifferenceOf, endsWorse } from '../fixes/runEnd.ts';
 import { withSharedFaults } from '../fixes/variants.ts';
-import { isSerious } from '../harms.ts';
+import { hasLoss, isSerious } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import { maxOutageMsAfter, otherSeedsOf, replay } from '../replay.ts';
 import type { Cure } from './defect.ts';
@@ -18,6 +19,12 @@ const MAX_REMAINING_SHARE = 1 / 3;
 
 /** A cure is told with its aim, and with those of these that it changes. */
 const HARM_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'downtimeMs'];
+
+/** True if much of the outage has only become a time in which writes are accepted, and lost. */
+function losesInstead(harmed: Replay, changed: Replay): boolean {
+  const addedLossMs = lostMsOf(changed) - lostMsOf(harmed);
+  return hasLoss(changed) && addedLossMs > figuresOf(harmed).downtimeMs!.value / 2;
+}
 
 export class CureTrials {
   readonly #original: Replay;
@@ -48,6 +55,7 @@ export class CureTrials {
     const aim = this.#aim;
     const [before, after] = [figuresOf(harmed), figuresOf(changed)];
     if (!clearlyImproves(aim, before, after) || endsWorse(harmed, changed)) return false;
+    if (aim === 'downtimeMs' && losesInstead(harmed, changed)) return false;
     return !isSerious(aim, changed) || sizeOf(after[aim]) < MAX_REMAINING_SHARE * sizeOf(before[aim]);
   }
 

@@ -66,8 +66,9 @@ function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][]
 }
 
 /** True if the cluster should have come back by itself. */
-function hasOnlyPassingFaults({ document, prepared }: Replay): boolean {
+function hasOnlyPassingFaults({ document, prepared, nextCrash }: Replay): boolean {
   const { deployment } = prepared.scenario;
+  if (nextCrash()?.hasPartition) return false;
   return !document.final.some((view) => 'down' in view && isLeftDown(view.node, document, deployment));
 }
 

@@ -116,7 +116,8 @@ export interface SummaryContext extends VerdictContext {
   readonly nextCrash?: NextCrashOfSeed | undefined;
   /** The lines of the row `After`. */
   readonly after: readonly string[];
-  /** That of the worst run. */
+  /** The run that `advice` is about. Default: the worst. */
+  readonly explainedSeed?: number | undefined;
   readonly advice: CauseAndFix;
   readonly warnings: readonly string[];
   /** Returns the command that reproduces the run with this seed. */
@@ -150,13 +151,14 @@ export function runsSummaryText(
     return `Interrupted before the first run of ${escapeLine(context.scenario)} finished.`;
   const seeds = runs.length === 1 ? `seed ${first.seed}` : `seeds ${first.seed} to ${runs.at(-1)!.seed}`;
   const worst = worstRunOf(runs);
-  const { podRestarts = [] } = context;
+  const { podRestarts = [], explainedSeed = worst.seed } = context;
+  const isWorst = explainedSeed === worst.seed && Boolean(worst.figures.downtime);
   const spoilt = spoiltClauseOf(context);
   const footer = {
     assumptions: context.assumptions,
     alsoAssumes: [seeds, ...podRunAssumptions(context)],
     dependence: context.dependence ?? null,
-    next: [`${worst.figures.downtime ? 'worst run: ' : ''}${context.replay(worst.seed)}`],
+    next: [`${isWorst ? 'worst run: ' : ''}${context.replay(explainedSeed)}`],
   };
   const sections = [
     verdictSection(
