@@ -140,7 +140,14 @@ test(
       const { run, master, replicas, sentinels } = clusters.start(drawn);
       const nodes = [master, ...replicas, ...sentinels];
       for (const { kind, node, waitMs, forMs } of drawn.faults) {
-        run.inject({ [kind]: nodes[node], for: `${forMs}ms` });
+        const name = nodes[node];
+        const faults = {
+          crash: { crash: name },
+          shutdown: { shutdown: name },
+          pause: { pause: name },
+          partition: { partition: name },
+        };
+        run.inject({ ...faults[kind], for: `${forMs}ms` });
         run.advance(`${waitMs}ms`);
       }
       // A start has no effect on a node that is still shutting down, so each gets another.
