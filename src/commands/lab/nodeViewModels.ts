@@ -146,7 +146,7 @@ function downSinceText(track: Track<ServerSnapshot>, t: number): string {
 }
 
 function replicationTexts({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): Texts {
-  if (master === null) return { detail: '', predicate: 'has no master' };
+  if (master === null) return { detail: '' };
   if (isResyncing) return withVerb('is in a', `full resync from ${master}`);
   if (link !== 'up') return withVerb('has', `no link to ${master}`);
   return isMasterReachable

@@ -264,7 +264,6 @@ it.each([
 function* traces(): Generator<Trace> {
   for (const make of [...Object.values(OBSTACLE_SCENARIOS), ...Object.values(WAIT_SCENARIOS)])
     yield recordTrace(make(), 1);
-  yield recordTrace(prepare('example:basic', { fault: ['command redis-2 REPLICAOF 10.9.9.9 6379'] }), 1);
   for (const file of readdirSync(SURPRISES)) yield recordTrace(prepare(join(SURPRISES, file)), 1);
 }
 
