@@ -176,7 +176,9 @@ function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOption
     const text = causeText(cause);
     if (text === undefined) break;
     const told = seed === options.seed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
-    return { why: `${joinSentences([told, ...defectFixesOf(cause)])}.`, hasDefect: cause.defects.length > 0 };
+    // The report has a Fix of its own for a setting that the reason cites.
+    const hasDefect = cause.defects.some((each) => each.cause !== undefined);
+    return { why: `${joinSentences([told, ...(hasDefect ? defectFixesOf(cause) : [])])}.`, hasDefect };
   }
   return { hasDefect: false };
 }

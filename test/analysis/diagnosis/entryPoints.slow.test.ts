@@ -26,7 +26,9 @@ test('the loss of a host under a quorum of all Sentinels', async () => {
   expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toMatch(
     /quorum 3 .* sentinel-1 is down .* The edit of sentinel monitor/,
   );
-  expect(await causeOf('survive', 'new', '--runs', '1')).toContain(cause);
+  expect(await causeOf('survive', 'new', '--runs', '1')).toMatch(
+    /quorum 3 .* sentinel-1 is down[^.]*\.0 s\) \(failure/,
+  );
 });
 
 test('the double failures of survive', async () => {
