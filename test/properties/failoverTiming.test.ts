@@ -154,15 +154,15 @@ test(
       run.advance(`${Math.max(...drawn.faults.map(({ forMs }) => forMs)) + 30_000}ms`);
       run.inject({ start: nodes });
 
-      const { trial, survives, isSpoilt } = run.nextCrash!();
-      expect(trial).not.toBeNull();
+      const { trial, survives, isSpoilt } = run.nextCrash?.() ?? {};
+      expect(trial).toBeTruthy();
       expect(isSpoilt).toBe(false);
       // Without the old master, min-replicas-to-write may need more replicas than are left.
       expect(survives).toBe(drawn.minReplicas < drawn.replicas);
       // A split vote adds the time to the next attempt.
-      fc.pre(trial!.splitVotes === 0);
+      fc.pre(trial?.splitVotes === 0);
       // Detection, agreement, election and promotion, as above.
-      expect(trial!.failoverMs).within(0, drawn.downAfterMs + 3 * PERIOD_MS + 9 * TICK_MS);
+      expect(trial?.failoverMs).within(0, drawn.downAfterMs + 3 * PERIOD_MS + 9 * TICK_MS);
     });
     assertProperty(property, { numRuns: 20, mustReach: ['failover'] });
   },

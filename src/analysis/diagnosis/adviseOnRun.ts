@@ -26,6 +26,8 @@ export interface RunAdvice extends RunCause {
   readonly fixes: readonly TriedFix[];
   /** Set if only another placement would help, which no replay can try on hosts that the user has named. */
   readonly placementFix?: string | undefined;
+  /** Set if the harm may rest on an unknown value, so that no fix is sought. */
+  readonly isHarmUncertain?: true;
   /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
   readonly failedTries: number;
 }
@@ -81,7 +83,7 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   };
   if (!needsSearch(cause, run)) return advice;
   const { figure } = cause.harm!;
-  if (mayRestOnUnknownValue(run, figure)) return advice;
+  if (mayRestOnUnknownValue(run, figure)) return { ...advice, isHarmUncertain: true };
   const search = new FixSearch(run, reload);
   // The fix of such a defect undoes the command already.
   const isActionKnown = cause.defects.some(({ atMs }) => atMs !== undefined);

@@ -60,7 +60,8 @@ export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAn
     lasting.push({
       text: `None was found in ${pluralize(failedTries, 'replay')} with other settings or actions`,
     });
-  if (lasting.length === 0 && harm?.needsFix) lasting.push({ text: 'None was found' });
+  if (lasting.length === 0 && harm?.needsFix && !advice.isHarmUncertain)
+    lasting.push({ text: 'None was found' });
   return {
     cause: causeText(advice),
     also: also?.isMinor && !isVerbose ? undefined : also?.text,
