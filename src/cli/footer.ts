@@ -40,11 +40,13 @@ function clientText(
 const MAX_LISTED_CLIENTS = 3;
 
 function clientItems(clients: readonly AssumedClient[], isBrief: boolean): string[] {
-  const all = [...new Set(clients.map((each) => clientText(each, isBrief)))];
+  const kindOf = (client: AssumedClient): string => clientText({ ...client, writesPerSecond: null }, isBrief);
+  const kindsWithRate = clients.filter(({ writesPerSecond }) => writesPerSecond !== null).map(kindOf);
   // A client without a write rate adds nothing to one of its kind that has a rate.
-  const texts = all.filter(
-    (text) => !all.some((other) => other.replace(/, \S+ writes\/s$/, '') === text && other !== text),
+  const shown = clients.filter(
+    (each) => each.writesPerSecond !== null || !kindsWithRate.includes(kindOf(each)),
   );
+  const texts = [...new Set(shown.map((each) => clientText(each, isBrief)))];
   if (texts.length <= MAX_LISTED_CLIENTS) return texts;
   return [`${texts.length} kinds of client`, ...new Set(clients.flatMap(({ library }) => library ?? []))];
 }

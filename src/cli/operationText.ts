@@ -7,10 +7,10 @@ import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { operationText, platformOf } from '../domain/scenario/operations.ts';
+import { operationTitle, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
 import { groupBy } from '../util/sorted.ts';
-import { capitalize, formatList, joinSentences } from '../util/text/format.ts';
+import { formatList, joinSentences } from '../util/text/format.ts';
 import { asSentence } from './causeAndFix.ts';
 
 export interface OperationRow {
@@ -25,9 +25,7 @@ export const plannedDowntimeText = (results: readonly OperationResult[]): string
 /** One for each operation, with the worse of its results before and after a failover. */
 export function operationRowsOf({ results }: OperationResults, deployment: Deployment): OperationRow[] {
   return [...groupBy(results, ({ operation }) => operation)].map(([operation, own]) => {
-    const name = capitalize(
-      operationText(operation, platformOf(deployment)).replace(/^(?:a|the) /, ''),
-    ).replace('Docker', 'docker');
+    const name = operationTitle(operation, platformOf(deployment));
     const worse = own.find(({ failure }) => failure !== null) ?? own.find(({ runs }) => runs === 0);
     if (worse === undefined) return { mark: '✓', name, text: plannedDowntimeText(own) };
     const text = `${worse.isAfterFailover ? 'after a failover, ' : ''}${worse.failure?.text ?? 'not checked'}`;
@@ -44,6 +42,7 @@ function operationFixText({ cause, defects }: OperationAdvice): string {
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
     ...(defects.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
     `${['Tried', formatList(conditions)].join(' ').trim()}: it survives every operation.`,
+    ...defects.flatMap(({ remark }) => (remark === undefined ? [] : asSentence(remark))),
   ].join(' ');
 }
 

@@ -66,6 +66,8 @@ interface HeadlineParts {
   readonly reason?: string | undefined;
   /** The first of these gets the second line if that is still free, and it fits. */
   readonly notes?: readonly string[];
+  /** Set if the report tells the other known failures, and how to accept the first, by itself. */
+  readonly omitsFurtherFailures?: boolean;
 }
 
 export interface Headline {
@@ -89,6 +91,7 @@ function orderOf({
   knownFailures = [],
   reason = '',
   notes = [],
+  omitsFurtherFailures,
 }: HeadlineParts): HeadlineOrder {
   const own = typeof result === 'string' ? [result] : result;
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
@@ -106,7 +109,8 @@ function orderOf({
     return { lead: [first!], second: own, paragraphs: [further.join(' '), ...details] };
   }
   const [first] = known;
-  const [warning = '', ...further] = knownFailureTexts(verdict === 'WARN' ? known : []);
+  const [warning = '', ...others] = knownFailureTexts(verdict === 'WARN' ? known : []);
+  const further = omitsFurtherFailures ? [] : others;
   const startFailure = known.find(isStartFailure);
   if (startFailure !== undefined) {
     const other = paragraphOf(own);

@@ -202,7 +202,9 @@ function untriedJson(found: FoundDefects): object {
   const cure = cureOf(found);
   return {
     cause: defects.map(({ cause, condition }) => cause ?? `the run passes ${condition}`).join('; '),
-    fix: defects.flatMap(({ fix }) => (fix === '' ? [] : asSentence(fix))).join(' '),
+    fix: defects
+      .flatMap(({ fix, remark }) => (fix === '' ? [] : asSentence(joinSentences([fix, remark]))))
+      .join(' '),
     file: fileText(file),
     line,
     isCauseShown: evidence !== 'likely',

@@ -23,6 +23,8 @@ export function withConsequencesUnderCauses(findings: readonly LintFinding[]): L
         ...each,
         causedBy: root.rule,
         fix,
+        fixWithoutRemark: fix,
+        remark: undefined,
         repairs: [],
         advice: [],
         repeats: each.repeats.map((repeat) => ({ ...repeat, fix })),

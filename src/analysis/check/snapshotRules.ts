@@ -21,7 +21,6 @@ function hitOf(
 ): Hit {
   const facts = shown.slice(0, MAX_SHOWN).map(({ node, text }) => `${node} ${text}`);
   const sentences = [
-    title,
     [...facts, ...(shown.length > MAX_SHOWN ? ['and more'] : [])].join('; '),
     ...follows,
     ...unknown.map((text) => `Unknown: ${text}`),
@@ -30,7 +29,8 @@ function hitOf(
   return {
     at: fileStart(join(folder, SNAPSHOT_FILE)),
     severity,
-    message: `${sentences.join('. ')}.`,
+    message: `${title}.`,
+    detail: `${sentences.join('. ')}.`,
     ...(steps.length > 0 && { fix: `${steps.join('. ')}.` }),
   };
 }

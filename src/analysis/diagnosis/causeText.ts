@@ -8,7 +8,8 @@ import type { Reason } from './harmReasons.ts';
 /** What the run shows, without the defects. */
 export function reasonsText({ trigger, reasons }: RunCause): string {
   const start = reasons[0]?.masterFaultAtMs === trigger?.atMs ? undefined : trigger?.text;
-  return joinSentences([start, ...reasons.map(({ text }) => text)]);
+  const told = reasons.filter(({ isSelfEvident }) => !isSelfEvident || start === undefined);
+  return joinSentences([start, ...told.map(({ text }) => text)]);
 }
 
 /** Clauses without a final full stop. A guess comes last, and any other defect first. Undefined if nothing is known. */

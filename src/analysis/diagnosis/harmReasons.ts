@@ -13,7 +13,7 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { copyOfRun } from '../../simulation/run/nextCrash.ts';
 import { Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
 import { memoize } from '../../util/memoize.ts';
-import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
+import { formatList, formatRoughTime, joinSentences, pluralize } from '../../util/text/format.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, NEXT_CRASH_FIGURES, sizeOf } from '../explain/figures.ts';
 import { separateFailoverPartOf } from './failoverPart.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
@@ -23,6 +23,8 @@ import type { Replay } from './replay.ts';
 export interface Reason {
   /** Clauses without a final full stop. */
   readonly text: string;
+  /** Set if it adds nothing to the trigger. */
+  readonly isSelfEvident?: true | undefined;
   /** The name of the setting that it cites. */
   readonly setting?: string | undefined;
   /** The setting that it is about, also if it cites none. */
@@ -50,7 +52,9 @@ function lossReason(figure: FigureName, run: Replay): Reason | undefined {
     figure === 'strandedWrites'
       ? `the old master has ${pluralize(run.strandedWrites, 'acknowledged write')} that the new one lacks, and discards them when it rejoins`
       : undefined;
-  return { text: joinSentences([part.reason, stranded]), setting: part.setting?.name, eventsAtMs: [] };
+  const { reason, setting, isSelfEvident } = part;
+  if (stranded === undefined) return { text: reason, setting: setting?.name, isSelfEvident, eventsAtMs: [] };
+  return { text: joinSentences([reason, stranded]), setting: setting?.name, eventsAtMs: [] };
 }
 
 function reasonOfPart({
@@ -88,33 +92,53 @@ function minorityFailoverReason(run: Replay): Reason | undefined {
   return { text, setting: 'quorum', eventsAtMs: [] };
 }
 
-function followsPause({ from, sdownAt }: RunFailover, { document }: Replay): boolean {
-  if (sdownAt === null) return false;
-  return (
-    document.actions.findLast(({ t, args }) => t <= sdownAt && args.flat().includes(from))?.do === 'pause'
-  );
+/** The time of the pause for which the master was marked as down. */
+function pauseAtMsOf({ from, sdownAt }: RunFailover, { document }: Replay): number | undefined {
+  if (sdownAt === null) return undefined;
+  const last = document.actions.findLast(({ t, args }) => t <= sdownAt && args.flat().includes(from));
+  return last?.do === 'pause' ? last.t : undefined;
 }
+
+const followsPause = (failover: RunFailover, run: Replay): boolean =>
+  pauseAtMsOf(failover, run) !== undefined;
 
 function falseFailoverReason(run: Replay): Reason | undefined {
   // A threshold can also forbid the failover after a long pause.
   const failover = falseFailoverOf(run) ?? promotionsOf(run.document).find((each) => followsPause(each, run));
   if (failover === undefined) return undefined;
   const { from } = failover;
-  const problem = followsPause(failover, run)
-    ? 'was only paused, but'
-    : 'was running, but its replies were missing';
+  const pauseAtMs = pauseAtMsOf(failover, run);
+  const problem =
+    pauseAtMs === undefined
+      ? 'was running, but its replies were missing'
+      : `was only paused (at ${formatRoughTime(pauseAtMs)}), but`;
   const setting = 'down-after-milliseconds';
   const text = `${from} ${problem} for longer than ${leaderSettingText(run, failover, setting)}, so the Sentinels replaced it`;
-  return { text, setting, eventsAtMs: [] };
+  return {
+    text,
+    setting,
+    eventsAtMs: pauseAtMs === undefined ? [] : [pauseAtMs],
+    masterFaultAtMs: pauseAtMs,
+  };
 }
 
-/** Why a master was replaced that no action had touched, or that only a minority missed. */
+/** True if the outage is mainly what has followed a failover, and not the failover itself. */
+function isAftermath(run: Replay): boolean {
+  const breakdown = run.breakdown();
+  return breakdown !== null && !conditionNamed(mainPartOf(breakdown).condition).isRoutine;
+}
+
+/** Why a master was replaced that no action had touched, that only a minority missed, or whose short pause cost more than the failover. */
 export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
+  const minority = minorityFailoverReason(run);
   const failover = falseFailoverOf(run);
-  const isUntouched =
-    failover &&
-    !run.document.actions.some(({ t, args }) => t <= failover.tryAt && args.flat().includes(failover.from));
-  return minorityFailoverReason(run) ?? (isUntouched ? falseFailoverReason(run) : undefined);
+  if (minority !== undefined || failover === undefined) return minority;
+  const isTouched = run.document.actions.some(
+    ({ t, args }) => t <= failover.tryAt && args.flat().includes(failover.from),
+  );
+  return !isTouched || (followsPause(failover, run) && isAftermath(run))
+    ? falseFailoverReason(run)
+    : undefined;
 }
 
 function unsyncedReason(run: Replay): Reason | undefined {

@@ -22,6 +22,8 @@ export interface LossPart {
   readonly text: string;
   /** A clause that stands alone, and cites the setting. */
   readonly reason: string;
+  /** Set if `reason` says no more than `text`. */
+  readonly isSelfEvident?: true;
   /** Absent if no setting would have kept them, as after FLUSHALL. */
   readonly setting?: SourcedSetting | undefined;
   /** When the event happened without which they would have been kept, at the latest. */
@@ -32,7 +34,7 @@ export interface LossPart {
   readonly discardedCopy: WriteCopy | undefined;
 }
 
-type PartTexts = Pick<LossPart, 'text' | 'reason' | 'setting' | 'takeoverMs'>;
+type PartTexts = Pick<LossPart, 'text' | 'reason' | 'isSelfEvident' | 'setting' | 'takeoverMs'>;
 
 interface Loss {
   readonly writes: readonly LostWrite[];
@@ -152,8 +154,9 @@ function textsOf(loss: Loss): PartTexts {
       setting,
     };
   }
-  if (trace === undefined || trace.gap === 'deletion')
-    return { text: because, reason: `writes were lost because ${because}` };
+  const plain = { text: because, reason: `writes were lost because ${because}` };
+  if (trace === undefined) return plain;
+  if (trace.gap === 'deletion') return { ...plain, isSelfEvident: true };
   return trace.gap === 'restart' ? restartTexts(loss, trace) : unreplicatedTexts(loss, trace);
 }
 

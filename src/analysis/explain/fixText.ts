@@ -4,9 +4,8 @@ import { capitalize } from '../../util/text/format.ts';
 import type { TriedFix } from './explanation.ts';
 import { effectsText } from './figures.ts';
 
-/** For advice that no replay has tried. It goes before a trade-off. */
-export const notSimulated = (advice: string): string =>
-  advice.replace(/(\. Trade-off: .*)?$/, (tradeOff) => ` (not simulated)${tradeOff}`);
+/** For advice that no replay has tried. */
+export const notSimulated = (advice: string): string => `${advice} (not simulated)`;
 
 /** The instruction and its effect, in lower case and without a full stop. */
 export function triedFixText({ text, effects, limit, rest, tradeOff }: TriedFix): string {

@@ -17,5 +17,5 @@ export function outputLimitFix(
   // The trial has no timeline, so it would lack the slower link.
   if (node === undefined || scenario.timeline.some(({ verb }) => verb.do === 'network')) return undefined;
   const { text, factor } = outputLimitAdvice(scenario, node.name);
-  return factor === null ? text : `${text}. Trade-off: more memory use`;
+  return factor === null ? text : `${text}, which takes more memory`;
 }

@@ -8,7 +8,7 @@ import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
-import { defectOf, fixWithoutRemark, type LintFinding, losesData } from '../../input/lint/runRules.ts';
+import { defectOf, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
@@ -204,7 +204,7 @@ function causeBehind(
     cause: defectOf(finding),
     at: finding.at,
     generalFix:
-      isOwnFix || saferAlternativeTo(plan.move) !== undefined ? undefined : fixWithoutRemark(finding),
+      isOwnFix || saferAlternativeTo(plan.move) !== undefined ? undefined : finding.fixWithoutRemark,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Names the limits on memory and disk that a run has reached. */
+
 import { allowsDataLoss, allowsNotChecked, notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -11,6 +12,7 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { placeSuffix } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatBytes, pluralize } from '../../util/text/format.ts';
 
@@ -66,12 +68,23 @@ export function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
   }));
 }
 
-/** One sentence for each effect. */
-export function exhaustedResourceTexts(scenario: Scenario, document: RunDocument): string[] {
+export interface ExhaustedResource {
+  readonly effect: Shortage['effect'];
+  /** One sentence. */
+  readonly text: string;
+  /** Set if `check` reports it too. */
+  readonly finding?: { readonly rule: string; readonly at: Position };
+}
+
+/** One for each effect. */
+export function exhaustedResourcesOf(scenario: Scenario, document: RunDocument): ExhaustedResource[] {
   const forecast = resourceShortagesOf(scenario)
     .filter((each) => ['certain', 'undecided'].includes(each.certainty) && !isAllowed(scenario, each))
-    .map((each) => [each.effect, shortageText(each)] as const);
-  return firstOfEach([...forecast, ...observedTexts(scenario, document)], ([effect]) => effect).map(
-    ([, text]) => text,
-  );
+    .map((each) => ({
+      effect: each.effect,
+      text: shortageText(each),
+      finding: { rule: each.rule, at: shortagePosition(each) },
+    }));
+  const observed = observedTexts(scenario, document).map(([effect, text]) => ({ effect, text }));
+  return firstOfEach<ExhaustedResource>([...forecast, ...observed], ({ effect }) => effect);
 }

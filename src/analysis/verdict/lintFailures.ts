@@ -8,7 +8,7 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
-import { fixOutsideCheck } from '../../input/lint/runRules.ts';
+import { remarkOutsideCheck } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../check/findings.ts';
@@ -29,24 +29,23 @@ export function lintFailures(
   const applicationAt = ({ file, line }: Position) =>
     applicationWiringsOf(context).find(({ route: { at } }) => at.file === file && at.line === line)?.name;
   return lintDeployment(context).findings.flatMap((finding): KnownFailure[] => {
-    const { rule, severity, message, at, causedBy } = finding;
-    const [sentence] = message.split(/(?<=\.) /);
+    const { rule, severity, statement, at, causedBy } = finding;
     if (LIVE_RULES.includes(rule) && severity !== 'note')
-      return [{ source: 'snapshot', code: rule.id, text: `The snapshot has a finding: ${sentence}` }];
+      return [{ source: 'snapshot', code: rule.id, text: `The snapshot has a finding: ${statement}` }];
     const outcome = outcomeOfFinding(finding);
     if (outcome === undefined || causedBy !== undefined || (omitsPersistence && rule.id === DATA_LOSS_RULE))
       return [];
     const text =
       severity === 'error'
-        ? `check reports the error ${rule.id}: ${sentence}`
-        : `${sentence!.replace(/\.$/, '')} (${rule.id}).`;
+        ? `check reports the error ${rule.id}: ${statement}`
+        : `${statement.replace(/\.$/, '')} (${rule.id}).`;
     // Only loading knows whether a start error stops a node, or another service.
     const failure: KnownFailure = {
       source: 'check',
       code: rule.id,
       text,
       at,
-      fix: fixOutsideCheck(finding),
+      fix: remarkOutsideCheck(finding) === undefined ? finding.fixWithoutRemark : finding.fix,
       outcome: outcome === 'cannot-start' ? 'writes-stop' : outcome,
       ...(rule.id === APPLICATION_RULE && { subject: applicationAt(at) }),
     };

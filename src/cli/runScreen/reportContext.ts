@@ -5,10 +5,10 @@ import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
 import type { RunCause } from '../../analysis/diagnosis/cause.ts';
 import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
 import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
+import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
-import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { Footer } from '../footer.ts';
@@ -36,10 +36,8 @@ export interface ReportContext extends VerdictContext {
   readonly applications?: () => Forecasts | null;
   /** Warnings about client libraries and DNS, which take further simulations. Also called lazily. */
   readonly furtherWarnings?: () => readonly string[];
-  /** The limits on memory and disk that are reached, unless the headline quotes them. */
-  readonly exhaustedResources?: readonly string[];
-  /** The limits that the stated data or load exceeds. */
-  readonly shortages?: readonly KnownFailure[];
+  /** The limits on memory and disk that are reached. */
+  readonly exhaustedResources?: readonly ExhaustedResource[];
   /** Why writes were lost, and what else takes a replay to find out. They precede the other warnings. */
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */

@@ -49,7 +49,7 @@ function brokenStateOf(events: EventContext, advice: RunAdvice): RunNote['defect
 
 function noteTexts(document: RunDocument, context: ReportContext): string[] {
   if (context.steps !== undefined) return [];
-  const asides = asideTexts(document, context, 'the WARN').join(' ');
+  const asides = asideTexts(document, context).join(' ');
   if (asides !== '') return [asides];
   const count = context.tests.length === 0 ? 0 : configWarningsOf(context, false).length;
   return count === 0

@@ -3,6 +3,7 @@
 import { harmText } from '../../analysis/diagnosis/harmText.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
+import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
 import { isNextCrashFailure } from '../../analysis/verdict/nextCrashFailures.ts';
 import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
@@ -34,19 +35,19 @@ import { podFailureText } from './cornerTexts.ts';
 import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
-import { withCautions } from './warnings.ts';
+import { cautionsOf, withCautions } from './warnings.ts';
 
 interface Headline {
   readonly verdict: Verdict | null;
   readonly sentences: readonly Sentence[];
   readonly details: readonly string[];
-  /** The paragraphs that the caller prints elsewhere. */
-  readonly omitted?: readonly string[];
+  /** Set if the caller prints what follows the first known failure elsewhere. */
+  readonly omitsFurtherFailures?: boolean;
 }
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentences, details, omitted = [] }: Headline,
+  { verdict, sentences, details, omitsFurtherFailures = false }: Headline,
   { knownFailures = [], cautions = [] }: VerdictContext,
   paint: Paint,
 ): Section {
@@ -59,17 +60,13 @@ export function verdictSection(
     ({ text }, index) => index === 0 || !cautions.some((each) => each.text === text),
   );
   const { lines, rest } = headlineOf(
-    { verdict, result: sentences, knownFailures: uncautioned, notes },
+    { verdict, result: sentences, knownFailures: uncautioned, notes, omitsFurtherFailures },
     paint,
-  );
-  const paragraphs = rest.filter(
-    (text) =>
-      !omitted.includes(text) && !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
   );
   return {
     entries: [
       { lines, rank: RANK.always },
-      ...paragraphs.map((text, index) => ({
+      ...rest.map((text, index) => ({
         lines: [...(index === 0 ? [''] : []), ...hangingLines('  ', text)],
         rank: index === 0 ? RANK.always : index === 1 ? RANK.failure : RANK.high,
       })),
@@ -175,27 +172,35 @@ export function spoiltClauseOf({
   return spoiltText(nextCrash);
 }
 
-/** The paragraphs of a WARN that are not about this run. */
-export function asideTexts(document: RunDocument, context: ReportContext, subject?: string): string[] {
-  const { knownFailures = [], cautions = [] } = context;
-  const verdict = overallVerdictOf(runChecksOf(document, context.tests), context);
-  if (verdict !== 'WARN' || cautions.length > 0 || knownFailures.some(({ source }) => source !== 'check'))
-    return [];
-  return [
-    knownFailureTexts(knownFailures, subject).slice(1).join(' '),
-    ...scopeTexts(verdict, context),
-  ].filter(Boolean);
+/** True for a WARN that is only about the files, and not about this run. */
+function isWarningAside(
+  verdict: Verdict | null,
+  { knownFailures = [], cautions = [] }: VerdictContext,
+): boolean {
+  return (
+    verdict === 'WARN' && cautions.length === 0 && knownFailures.every(({ source }) => source === 'check')
+  );
 }
 
-/** The findings of `check` that the Cause gives as its defect. */
-function textsInCause({ knownFailures = [], shortages = [], advice }: ReportContext): string[] {
-  const { defects = [] } = advice?.() ?? {};
-  return [...knownFailures, ...shortages]
-    .filter(
-      ({ code, at }) =>
-        at && defects.some((each) => each.cause && each.rule === code && isSameLine(each.at!, at)),
-    )
-    .map(({ text }) => text);
+/** The paragraphs of such a WARN that a brief screen has at its end. */
+export function asideTexts(document: RunDocument, context: ReportContext): string[] {
+  const verdict = overallVerdictOf(runChecksOf(document, context.tests), context);
+  if (!isWarningAside(verdict, context)) return [];
+  return [
+    ...knownFailureTexts(context.knownFailures ?? [], 'the WARN').slice(1),
+    ...scopeTexts(verdict, context),
+  ];
+}
+
+/** Leaves out those that the headline, a caution or the Cause has. */
+function exhaustedResourceTexts(context: ReportContext, isVerbose: boolean): string[] {
+  const { exhaustedResources = [], knownFailures: [first] = [], deployment, tests, advice } = context;
+  const defects = isVerbose ? [] : (advice?.().defects ?? []).filter(({ cause }) => cause !== undefined);
+  const told = [...defects, ...cautionsOf(deployment, tests)];
+  const isTold = ({ text, finding }: ExhaustedResource): boolean =>
+    text === first?.text ||
+    told.some(({ rule, at }) => at && rule === finding?.rule && finding && isSameLine(at, finding.at));
+  return exhaustedResources.filter((each) => !isTold(each)).map(({ text }) => text);
 }
 
 /** What the run has cost, and what became of the master. */
@@ -241,7 +246,7 @@ export function runVerdictSection(
   const checks = steps ? [] : runChecksOf(document, tests);
   const verdict = steps ? null : overallVerdictOf(checks, context);
   const outcome = isVerbose ? outcomeOf(document, tests, noFailover) : briefOutcomeOf(document, context);
-  const omitted = isVerbose ? [] : [...asideTexts(document, context), ...textsInCause(context)];
+  const hasAsides = !isVerbose && isWarningAside(verdict, context);
   const podFailure = podFailureText(context);
   const spoilt = spoiltClauseOf({ ...context, verdict });
   const sentences = [
@@ -252,12 +257,10 @@ export function runVerdictSection(
   ];
   const notes = [
     ...separateRunTexts(checks, context),
-    ...(context.exhaustedResources ?? []),
-    ...(steps ? [] : scopeTexts(verdict, context)),
+    ...exhaustedResourceTexts(context, isVerbose),
+    ...(steps || hasAsides ? [] : scopeTexts(verdict, context)),
     ...unexercisedTexts(checks),
-
     ...outcome.details,
-
     ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice(context),
   ];
@@ -271,7 +274,12 @@ export function runVerdictSection(
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   return verdictSection(
-    { verdict, sentences: [...leadingTexts(document, context), ...sentences], details, omitted },
+    {
+      verdict,
+      sentences: [...leadingTexts(document, context), ...sentences],
+      details,
+      omitsFurtherFailures: hasAsides,
+    },
     context,
     paint,
   );

@@ -44,6 +44,11 @@ function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
   return (deployment?.notes ?? []).filter((note) => !isLoadNote(note));
 }
 
+export const cautionsOf = (
+  deployment: Deployment | undefined,
+  tests: readonly MasterVerdict[],
+): Diagnostic[] => lintWarningsOf(deployment).filter((note) => isCaution(note, tests));
+
 /** Begins with the nodes and links that never work, and ends with why reality may differ from the run. */
 export function withCautions(
   details: readonly string[],
@@ -52,8 +57,8 @@ export function withCautions(
   inHeadline?: KnownFailure,
 ): string[] {
   const cautions = (areCauses: boolean) =>
-    lintWarningsOf(deployment)
-      .filter((note) => isCaution(note, tests) && ROOT_CAUSE_RULES.includes(note.rule!) === areCauses)
+    cautionsOf(deployment, tests)
+      .filter((note) => ROOT_CAUSE_RULES.includes(note.rule!) === areCauses)
       .filter((note) => note.at !== inHeadline?.at || note.rule !== inHeadline.code)
       .map((note) => `Caution: ${sentenceOf(note)}`);
   return [...cautions(true), ...details, ...cautions(false)];

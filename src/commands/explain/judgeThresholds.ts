@@ -31,7 +31,7 @@ function reasonsFor(expectation: Expectation, prepared: PreparedRun, seed: numbe
   return rankFindings(findings, durationMs)
     .filter(({ kind, subject }) => kinds.includes(kind) && (client ?? subject) === subject)
     .slice(0, 1)
-    .map(({ title, obstacle }) => `${title}${obstacle && !title.includes(obstacle) ? `: ${obstacle}` : ''}.`);
+    .map(({ title }) => `${title}.`);
 }
 
 /** The thresholds in `texts`, without the other expectations of a scenario. */

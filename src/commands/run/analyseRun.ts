@@ -7,8 +7,7 @@ import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { hasFailover } from '../../analysis/diagnosis/noFailover.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
-import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
+import { exhaustedResourcesOf } from '../../analysis/verdict/exhaustedResources.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import { type Footer, unreadOptionItems } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
@@ -68,10 +67,7 @@ export function analyseRun(
     deployment,
     tests: result.tests,
     ...evidence,
-    shortages: gatherEvidence('test', { prepared }, [EVIDENCE.resources]),
-    exhaustedResources: exhaustedResourceTexts(prepared.scenario, result.document).filter(
-      (text) => text !== knownFailures[0]?.text,
-    ),
+    exhaustedResources: exhaustedResourcesOf(prepared.scenario, result.document),
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
     ...diagnosis,
     replayNotes: request.verbose ? replayNotesOf(prepared, result.document, diagnosis.original) : [],

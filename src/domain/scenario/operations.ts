@@ -1,4 +1,5 @@
 /** The routine operations: timeline actions that stop nodes and start them again, as their platform does. */
+import { capitalize } from '../../util/text/format.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 
 const RESTART_NAMES = ['restart', 'recreate', 'rolling-restart', 'rolling-reboot'] as const;
@@ -39,15 +40,25 @@ export function platformOf({
 export const ROUTINE_NAMES = [...RESTART_NAMES, 'recreate-sentinels', 'recreate-servers'] as const;
 export type RoutineName = (typeof ROUTINE_NAMES)[number] | OperationName;
 
-/** A noun phrase. */
-export function operationText(name: RoutineName, platform: PlatformName): string {
-  if (name === 'rolling-restart') return 'a rolling restart';
-  if (name === 'rolling-reboot') return 'a reboot of each host in turn';
-  if (name === 'deploy') return 'the rollout of the change';
+const COMPOSE_RECREATION = 'docker compose down and up';
+
+/** The article is empty if the name takes none. */
+function operationWordsOf(name: RoutineName, platform: PlatformName): [article: string, noun: string] {
+  if (name === 'rolling-restart') return ['a', 'rolling restart'];
+  if (name === 'rolling-reboot') return ['a', 'reboot of each host in turn'];
+  if (name === 'deploy') return ['the', 'rollout of the change'];
   if (!isOperation(name))
-    return `the re-creation of the ${name === 'recreate-servers' ? 'servers' : 'Sentinels'}`;
-  if (platform === 'hosts') return 'a restart of all nodes';
+    return ['the', `re-creation of the ${name === 'recreate-servers' ? 'servers' : 'Sentinels'}`];
+  if (platform === 'hosts') return ['a', 'restart of all nodes'];
   if (platform === 'pods')
-    return name === 'restart' ? 'scaling to zero and back' : 'the deletion of all pods';
-  return name === 'restart' ? 'a restart of all containers' : 'docker compose down and up';
+    return name === 'restart' ? ['', 'scaling to zero and back'] : ['the', 'deletion of all pods'];
+  return name === 'restart' ? ['a', 'restart of all containers'] : ['', COMPOSE_RECREATION];
+}
+
+export const operationText = (name: RoutineName, platform: PlatformName): string =>
+  operationWordsOf(name, platform).join(' ').trimStart();
+
+export function operationTitle(name: RoutineName, platform: PlatformName): string {
+  const [, noun] = operationWordsOf(name, platform);
+  return noun === COMPOSE_RECREATION ? noun : capitalize(noun);
 }

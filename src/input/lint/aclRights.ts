@@ -163,7 +163,8 @@ function permissionHits(
   return [
     {
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
-      message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}. They ${missing[0]!.consequence}.${version}`,
+      message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}.`,
+      detail: `They ${missing[0]!.consequence}.${version}`,
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
       fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
@@ -256,7 +257,7 @@ export function findMissingPeerPermissions({ monitors }: ReplicationGroup): read
     maxAnsweringSentinels(sentinels.map(({ node }) => node)) < votesNeeded(sentinels.length, quorum);
   return [
     isFatal
-      ? { ...hit, message: `${hit.message} No failover is possible.`, consequence: { breaks } }
+      ? { ...hit, detail: `${hit.detail} No failover is possible.`, consequence: { breaks } }
       : { ...hit, severity: 'warning', consequence: { breaks } },
   ];
 }

@@ -70,7 +70,8 @@ export function findClientsWithDefaults(context: LintContext): readonly Simulate
         setsRecommendedOption(service.build!.context, library)
       )
         return [];
-      const message = `${name} uses ${libraryLabel(library)} (assumed from its dependencies). With its default options, it can keep waiting for minutes after the master's host goes down, long after the failover.`;
+      const message = `${name} uses ${libraryLabel(library)} (assumed from its dependencies).`;
+      const detail = `With its default options, it can keep waiting for minutes after the master's host goes down, long after the failover.`;
       const options = recommendedFirst(adviceFor(library))[0]!;
       const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}. ${howToStateOptions(name)}`;
       const fault: FindingFault = {
@@ -79,7 +80,7 @@ export function findClientsWithDefaults(context: LintContext): readonly Simulate
         application: name,
         library,
       };
-      return [{ at: service.build!.at, message, fix, fault }];
+      return [{ at: service.build!.at, message, detail, fix, fault }];
     },
   );
 }

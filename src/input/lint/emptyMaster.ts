@@ -35,14 +35,18 @@ function findUnsafeStorage(
     ...shared,
     at: directivePosition(master, 'appendonly', 'save'),
     message: isEmpty
-      ? `${name} ${cause}. After a crash, its container is back as an empty master before a failover, and the replicas resync from it.`
-      : `After a crash, the container of ${name} is back as master before a failover, with its last RDB snapshot. The replicas resync from it, which loses up to ${formatExactMs(oldestMs)} of writes.`,
+      ? `${name} ${cause}.`
+      : `After a crash, the container of ${name} is back as master before a failover, with its last RDB snapshot.`,
+    detail: isEmpty
+      ? 'After a crash, its container is back as an empty master before a failover, and the replicas resync from it.'
+      : `The replicas resync from it, which loses up to ${formatExactMs(oldestMs)} of writes.`,
     fault: { outage: 'container-crash', group },
   };
   const afterDeletion: SimulatedHit = {
     ...shared,
     at: folder.mount?.at ?? master.node.at,
-    message: `${name} keeps its data in an emptyDir. If the pod is killed and replaced quickly, the new one starts as an empty master before a failover, and the replicas resync from it.`,
+    message: `${name} keeps its data in an emptyDir.`,
+    detail: `If the pod is killed and replaced quickly, the new one starts as an empty master before a failover, and the replicas resync from it.`,
     fault: { outage: 'quick-replacement', group },
   };
   if (master !== group.master)

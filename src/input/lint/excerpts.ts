@@ -15,6 +15,7 @@ import { findPeerLoginFailures } from './logins.ts';
 import { ACCESS_RESTRICTIONS, findLoopbackFirst } from './reachability.ts';
 import { findRenamedCommands } from './renamedCommands.ts';
 import type { Hit } from './rule.ts';
+import { fullMessageOf } from './rule.ts';
 import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
 import { missingAuthPass } from './rules/missingAuthPass.ts';
 import { passwordsDiffer } from './rules/passwordsDiffer.ts';
@@ -83,7 +84,9 @@ export function checkExcerpts(excerpts: readonly ConfigExcerpt[]): ExcerptHit[] 
       ? passwordsDiffer.find(context)
       : findPeerLoginFailures(context);
   const as = (kind: FactKind, hits: readonly Hit[], cause?: Cause) =>
-    hits.filter((hit) => !cause || hit.cause === cause).map(({ at, message }) => ({ kind, at, message }));
+    hits
+      .filter((hit) => !cause || hit.cause === cause)
+      .map((hit) => ({ kind, at: hit.at, message: fullMessageOf(hit) }));
   // An excerpt does not say whose it is, so all of one kind must agree.
   const listeners = [draft.redis, draft.sentinels].flatMap((nodes) =>
     ACCESS_RESTRICTIONS.flatMap(({ directive, text, applies }): ExcerptHit | [] => {

@@ -64,7 +64,7 @@ function describePortMismatch(text: string, draft: RedisDraft | SentinelDraft): 
   return tlsMismatch === null ? null : `connects to port ${port} ${tlsMismatch}`;
 }
 
-type HealthCheckProblem = Pick<Hit, 'message' | 'severity'>;
+type HealthCheckProblem = Pick<Hit, 'message' | 'detail' | 'severity'>;
 
 function diagnoseHealthCheck(
   text: string,
@@ -77,7 +77,10 @@ function diagnoseHealthCheck(
   const checksReply = /\||PONG|\s-e\b|\btest\b|\[/.test(text);
   const wrongPort = describePortMismatch(text, draft);
   if (wrongPort !== null)
-    return { message: `The health check ${wrongPort}. The container is always reported as unhealthy.` };
+    return {
+      message: `The health check ${wrongPort}.`,
+      detail: `The container is always reported as unhealthy.`,
+    };
   const password = optionValue(text, /-a|--pass/);
   const skipsLoginCheck = needsNoAuth(node.config) || hasAuthVariable || password?.includes('$') === true;
   const login = { kind: 'AUTH', user: optionValue(text, /--user/), password: password ?? '' } as const;
@@ -86,12 +89,12 @@ function diagnoseHealthCheck(
     const effect = checksReply
       ? 'The container is always reported as unhealthy'
       : 'redis-cli still exits with 0, so any node that replies is reported as healthy';
-    return { message: `The health check ${cause} and gets an error. ${effect}.` };
+    return { message: `The health check ${cause} and gets an error.`, detail: `${effect}.` };
   }
   if (checksReply) return null;
-  const message =
-    'The health check ignores the reply, and redis-cli exits with 0 on an error reply. A node that is loading or cannot save is reported as healthy.';
-  return { message, severity: 'note' };
+  const message = 'The health check ignores the reply, and redis-cli exits with 0 on an error reply.';
+  const detail = 'A node that is loading or cannot save is reported as healthy.';
+  return { message, detail, severity: 'note' };
 }
 
 export function findBadHealthChecks(

@@ -67,6 +67,8 @@ export function allServicesOf({ compose }: LintContext): ComposeService[] {
 }
 
 export interface LintContext {
+  /** Set if only one node is known, so that nothing can be said about the others. */
+  readonly isOneFile?: true;
   readonly draft: DeploymentDraft;
   readonly groups: readonly ReplicationGroup[];
   readonly monitorSets: readonly MonitorSet[];

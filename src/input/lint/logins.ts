@@ -132,7 +132,8 @@ function replicaLoginHits(
       at: isOddOneOut(server, fault.group!)
         ? directivePosition(server, 'requirepass')
         : directivePosition(first, 'masterauth', 'requirepass'),
-      message: `${nameOf(first)} ${why}. ${effect}.${othersText}`,
+      message: `${nameOf(first)} ${why}.`,
+      detail: `${effect}.${othersText}`,
       repairs: ['masterauth'],
       consequence: { breaks: isReplicaRefused },
       cause: replicaPassword,
@@ -193,7 +194,8 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
           fix: `Make ${nameOf(rejecting)} accept the login of the Sentinels, which is the same for all servers.`,
         }),
         repairs: ['auth-pass'] as const,
-        message: `${nameOf(monitor.sentinel)} ${why}. ${effect}.`,
+        message: `${nameOf(monitor.sentinel)} ${why}.`,
+        detail: `${effect}.`,
         consequence: { breaks: isSentinelRefused },
         cause: sentinelPassword,
         fault: faultRelyingOnReplicas(
@@ -226,11 +228,13 @@ export function findPeerLoginFailures(context: LintContext): readonly SimulatedH
       (other) => other !== sentinel && loginAsPeer(sentinel.node, other.node) === null,
     );
     if (peer === undefined) continue;
-    const message = `${nameOf(sentinel)} cannot authenticate to ${nameOf(peer)}. It marks that Sentinel as down and cannot get its vote.`;
+    const message = `${nameOf(sentinel)} cannot authenticate to ${nameOf(peer)}.`;
+    const detail = `It marks that Sentinel as down and cannot get its vote.`;
     return [
       {
         at: directivePosition(sentinel, 'sentinel-pass', 'requirepass'),
         message,
+        detail,
         repairs: [],
         cause: peerPassword,
         consequence: {

@@ -24,11 +24,13 @@ export function findUnsafeEviction({ master, monitors }: ReplicationGroup): read
   const names = [nameOf(master), ...monitors.map((monitor) => monitor.master.name)];
   const isDurable = appendonly && !names.some((name) => CACHE_NAME.test(name));
   if (!maxmemoryPolicy.startsWith('allkeys') || maxmemoryBytes === 0 || !isDurable) return [];
-  const message = `At its ${formatMegabytes(maxmemoryBytes)} limit, ${nameOf(master)} can evict any key (${maxmemoryPolicy}). This suits a cache but loses queued or durable data.`;
+  const message = `At its ${formatMegabytes(maxmemoryBytes)} limit, ${nameOf(master)} can evict any key (${maxmemoryPolicy}).`;
+  const detail = `This suits a cache but loses queued or durable data.`;
   return [
     {
       at: directivePosition(master, 'maxmemory-policy'),
       message,
+      detail,
       fix: 'Set maxmemory-policy noeviction on every server.',
       advice: [adviseEviction('noeviction')],
       fault: null,
@@ -50,11 +52,13 @@ export function findMissingMaxmemory(
   const { limit } = first;
   // All servers hold the same data, so those with the same or a lower limit are killed too.
   const nodes = atRisk.filter((each) => each.limit.bytes <= limit.bytes).map(({ name }) => name);
-  const message = `The container is limited to ${formatMegabytes(limit.bytes)}, and maxmemory is not set. As the data grows, the kernel OOM-kills every server with this limit at about the same time.`;
+  const message = `The container is limited to ${formatMegabytes(limit.bytes)}, and maxmemory is not set.`;
+  const detail = `As the data grows, the kernel OOM-kills every server with this limit at about the same time.`;
   return [
     {
       at: limit.at,
       message,
+      detail,
       fix: `Set maxmemory ${Math.round((limit.bytes * 0.6) / 1_048_576)}mb on every server.`,
       fault: { outage: 'crash', group, nodes },
     },
@@ -67,11 +71,13 @@ export function findSmallerReplica({ master, replicas }: ReplicationGroup): read
     ({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < masterBytes,
   );
   if (small === undefined) return [];
-  const message = `${nameOf(small)} has a lower maxmemory than ${nameOf(master)}. If it is promoted, it may refuse writes or evict keys.`;
+  const message = `${nameOf(small)} has a lower maxmemory than ${nameOf(master)}.`;
+  const detail = `If it is promoted, it may refuse writes or evict keys.`;
   return [
     {
       at: directivePosition(small, 'maxmemory'),
       message,
+      detail,
       fix: 'Set the same maxmemory on every server.',
       fault: null,
     },

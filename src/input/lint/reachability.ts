@@ -84,13 +84,15 @@ export function findLocalOnlyServers(context: LintContext, group: ReplicationGro
         all.some((name) => !nodesOnSameMachine(nameOf(server), draft.wiring).includes(name)),
     );
     if (restricted.length === 0) return [];
-    const message = `${formatList(restricted.map(nameOf))} ${restricted.length === 1 ? 'accepts' : 'accept'} ${text}. Replicas and Sentinels at other addresses cannot reach ${restricted.length === 1 ? 'it' : 'them'}.`;
+    const message = `${formatList(restricted.map(nameOf))} ${restricted.length === 1 ? 'accepts' : 'accept'} ${text}.`;
+    const detail = `Replicas and Sentinels at other addresses cannot reach ${restricted.length === 1 ? 'it' : 'them'}.`;
     // Before 7.0, a bind line turns protected mode off.
     const versioned = restricted.filter(({ places }) => directive !== 'bind' && places.has('bind'));
     return [
       {
         at: directivePosition(restricted[0]!, directive),
-        message: message + assumedVersionNote(...versioned.map(({ node }) => node)),
+        message,
+        detail: detail + assumedVersionNote(...versioned.map(({ node }) => node)),
         fix,
         cause: directive === 'bind' ? nodeUnreachable : protectedMode,
         consequence: { breaks: remoteLinksTo(restricted.map(nameOf), draft) },
@@ -137,7 +139,8 @@ export function findLocalOnlySentinels(
         // Clients need one Sentinel that answers.
         consequence:
           names.length === nodes.length ? 'stops-writes' : { breaks: remoteLinksTo(names, context.draft) },
-        message: `${formatList(names)} ${names.length === 1 ? 'accepts' : 'accept'} ${text}. ${effect}.`,
+        message: `${formatList(names)} ${names.length === 1 ? 'accepts' : 'accept'} ${text}.`,
+        detail: `${effect}.`,
         fault: isQuorumImpossible ? { outage: 'no-failover', group } : faultRelyingOnSentinels(group, names),
       },
     ];
@@ -171,7 +174,8 @@ export function findWrongAnnouncements(
     return [
       {
         at: directivePosition(server, isOnlyPortWrong ? 'replica-announce-port' : 'replica-announce-ip'),
-        message: `As a replica, ${name} announces ${address}, where it is not reachable. Sentinel cannot promote it.`,
+        message: `As a replica, ${name} announces ${address}, where it is not reachable.`,
+        detail: `Sentinel cannot promote it.`,
         cause: wrongAnnouncedAddress,
         fix: isOnlyPortWrong
           ? `${instructionFor(context, settingOn([server], 'replica-announce-port', String(listenPort)))}.`
@@ -194,11 +198,13 @@ export function findChainedReplicas(
     const { replicaof } = replica.node.config;
     const upstream = replicaof === null ? master : findRedisDraft(draft, replicaof, replica.node.name);
     if (upstream === master || upstream === undefined) return [];
-    const message = `${nameOf(replica)} replicates from ${nameOf(upstream)}, which is itself a replica. Sentinel does not discover chained replicas, so it never promotes this one.`;
+    const message = `${nameOf(replica)} replicates from ${nameOf(upstream)}, which is itself a replica.`;
+    const detail = `Sentinel does not discover chained replicas, so it never promotes this one.`;
     return [
       {
         at: directivePosition(replica, 'replicaof'),
         message,
+        detail,
         fix: `Point its replicaof at ${nameOf(master)}.`,
         consequence: { breaks: (from, to) => from === replica && to !== upstream },
         fault: faultRelyingOnReplicas(group, [nameOf(replica)]),
@@ -274,11 +280,13 @@ export function findMasterListedAsReplica(
     const known = knownReplicas.find((each) => findKnownReplica(draft, each, nameOf(sentinel)) === master);
     if (known === undefined) return [];
     const address = `${known.host} ${known.port}`;
-    const message = `${nameOf(sentinel)} lists the master ${master} as a replica at ${address}. It makes the master replicate from itself, which blocks all writes.`;
+    const message = `${nameOf(sentinel)} lists the master ${master} as a replica at ${address}.`;
+    const detail = `It makes the master replicate from itself, which blocks all writes.`;
     return [
       {
         at,
         message,
+        detail,
         fix: `Remove this line: sentinel known-replica ${name} ${address}`,
         consequence: 'stops-writes',
         fault: null,
@@ -323,11 +331,13 @@ export function findReplicasBehindNat(
   const routeText = isViaHostFromStart
     ? `${verb} to the master through a published port`
     : `${verb} to the master through a published port once Sentinel has reconfigured ${unreachable.length === 1 ? 'it' : 'them'} (after failover-timeout)`;
-  const message = `${formatList(unreachable.map(nameOf))} ${routeText}. Sentinel then sees ${unreachable.length === 1 ? 'it' : 'them'} at the Docker gateway address, ${describeGatewayAnswer(unreachable, context, master)}.`;
+  const message = `${formatList(unreachable.map(nameOf))} ${routeText}.`;
+  const detail = `Sentinel then sees ${unreachable.length === 1 ? 'it' : 'them'} at the Docker gateway address, ${describeGatewayAnswer(unreachable, context, master)}.`;
   return [
     {
       at: directivePosition(unreachable[0]!, 'replicaof'),
       message,
+      detail,
       cause: wrongAnnouncedAddress,
       fix: 'Set replica-announce-ip and replica-announce-port on every server.',
       consequence: { breaks: sentinelLinksTo(unreachable) },
@@ -340,6 +350,7 @@ export function findReplicasBehindNat(
 export function findLoopbackFirst(sentinel: SentinelDraft): SimulatedHit[] {
   const { config, name } = sentinel.node;
   if (!isLoopback(config.bind[0] ?? '') || listensLocally(config)) return [];
-  const message = `${name} has a loopback address first in bind. ${bindOrder.meaning}`;
-  return [{ at: directivePosition(sentinel, 'bind'), message, cause: bindOrder, fault: null }];
+  const message = `${name} has a loopback address first in bind.`;
+  const detail = bindOrder.meaning;
+  return [{ at: directivePosition(sentinel, 'bind'), message, detail, cause: bindOrder, fault: null }];
 }

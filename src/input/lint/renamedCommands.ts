@@ -49,11 +49,17 @@ function unknownCommandsText(
   commands: readonly string[],
   monitor: Monitor,
   servers: readonly RedisDraft[],
-): string {
+): Pick<Hit, 'message' | 'detail'> {
   const [list, names] = [formatList(commands), formatList(servers.map(nameOf))];
   if (commands.every((command) => servers.every((server) => isDisabled(command, server))))
-    return `A promotion needs ${list}, which rename-command disables on ${names}. As configured, no Sentinel can promote such a server.`;
-  return `${nameOf(monitor.sentinel)} sends ${list} under ${commands.length === 1 ? 'a name' : 'names'} that ${names} ${servers.length === 1 ? 'does' : 'do'} not recognize. It cannot promote a replica.`;
+    return {
+      message: `A promotion needs ${list}, which rename-command disables on ${names}.`,
+      detail: 'As configured, no Sentinel can promote such a server.',
+    };
+  return {
+    message: `${nameOf(monitor.sentinel)} sends ${list} under ${commands.length === 1 ? 'a name' : 'names'} that ${names} ${servers.length === 1 ? 'does' : 'do'} not recognize.`,
+    detail: 'It cannot promote a replica.',
+  };
 }
 
 export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
@@ -74,7 +80,7 @@ export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
             at: keys.some((key) => affectedServers[0]!.places.has(key))
               ? directivePosition(affectedServers[0]!, ...keys)
               : sentinelOptionPosition(monitor, 'rename-command'),
-            message: unknownCommandsText(unknownCommands, monitor, affectedServers),
+            ...unknownCommandsText(unknownCommands, monitor, affectedServers),
             cause: renamedCommand,
             // A Sentinel uses one name for all servers of a master.
             fix:
@@ -101,7 +107,8 @@ export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
         ? [
             {
               at,
-              message: `${nameOf(sentinel)} renames SUBSCRIBE. It crashes on the first hello message from another Sentinel.`,
+              message: `${nameOf(sentinel)} renames SUBSCRIBE.`,
+              detail: `It crashes on the first hello message from another Sentinel.`,
               fix: 'Do not rename SUBSCRIBE.',
             },
           ]

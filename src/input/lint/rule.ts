@@ -33,8 +33,10 @@ export type Consequence =
 /** One violation of a rule. */
 export interface Hit {
   readonly at: Position;
-  /** Describes the problem and its consequence, using the names in this deployment. */
+  /** One sentence that states the problem, using the names in this deployment. Other commands quote it alone. */
   readonly message: string;
+  /** The sentences that follow it, such as its consequence. */
+  readonly detail?: string | undefined;
   /** Overrides the rule's default severity. */
   readonly severity?: Severity;
   readonly consequence?: Consequence;
@@ -128,6 +130,9 @@ export type StaticRule = RuleMetadata &
   };
 
 export type LintRule = SimulatedRule | StaticRule;
+
+export const fullMessageOf = ({ message, detail = '' }: Pick<Hit, 'message' | 'detail'>): string =>
+  `${message} ${detail.trim()}`.trimEnd();
 
 /** The general fix of a rule, or of a hit that has its own cause. */
 export function defaultFixOf(rule: LintRule, cause = rule.cause, names?: CauseNames): string {

@@ -11,6 +11,7 @@ import { type RepairCandidate, repairSentence } from './repairs/repair.ts';
 import { tableRepairs } from './repairs/table.ts';
 import {
   defaultFixOf,
+  fullMessageOf,
   type Hit,
   type LintRule,
   type SettingAdvice,
@@ -46,9 +47,12 @@ export interface LintFinding
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;
+  /** The first sentence of `message`. */
+  readonly statement: string;
   readonly message: string;
   /** Ends with the remark. */
   readonly fix: string;
+  readonly fixWithoutRemark: string;
   /** True if `fix` has the words of `repairs`, and not a general advice. */
   readonly isFixedByRepairs?: boolean;
   readonly repeats: readonly Repeat[];
@@ -68,25 +72,22 @@ export interface LintResult {
 
 type Proof = (fault: FindingFault, hit: Hit) => boolean;
 
-/** The first sentence of a finding without its full stop, as other commands quote it. */
-export function defectOf({ message }: Pick<LintFinding, 'message'>): string {
-  return message
-    .split(/\.(?: |$)|, so no failover/)[0]!
+/** The statement of a finding as a clause, as other commands quote it. */
+export function defectOf({ statement }: Pick<LintFinding, 'statement'>): string {
+  return statement
+    .replace(/\.$/, '')
     .replace(
       /^(?:The|Every|No|As|If|Once|Only|Without|Other|Replicas|Electing|Quorum|After|With|When|All|A) /,
       (word) => word.toLowerCase(),
     );
 }
 
-export const fixWithoutRemark = ({ fix, remark }: LintFinding): string =>
-  remark === undefined ? fix : fix.replace(` ${remark}`, '');
-
 export const losesData = ({ rule, consequence }: LintFinding): boolean =>
   rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
 
 /** The reports of runs say by themselves how to allow a loss of data. */
-export const fixOutsideCheck = (finding: LintFinding): string =>
-  losesData(finding) ? fixWithoutRemark(finding) : finding.fix;
+export const remarkOutsideCheck = (finding: LintFinding): string | undefined =>
+  losesData(finding) ? undefined : finding.remark;
 
 export const breaksLinks = ({ consequence }: LintFinding): boolean =>
   typeof consequence === 'object' && 'breaks' in consequence;
@@ -136,6 +137,10 @@ export function findAll(
       ...(cause && { cause }),
       rule,
       severity,
+      statement: hit.message,
+      message: fullMessageOf(hit),
+      fixWithoutRemark: withCompatibleDirectiveNames(servers, fix),
+      remark: hit.remark && withCompatibleDirectiveNames(servers, hit.remark),
       fault,
       repairs,
       isFixedByRepairs: edit !== undefined,

@@ -35,19 +35,16 @@ function partOf(rule: LintRule, find: (context: LintContext) => readonly Hit[]):
 }
 
 /** The same hits without what they say about the deployment as a whole. */
-function aboutThisNode(rule: LintRule, claim: RegExp, replacement: string): LintRule {
-  return partOf(rule, (context) =>
-    rule.find(context).map((hit) => ({ ...hit, message: hit.message.replace(claim, replacement) })),
-  );
-}
+const aboutThisNode = (rule: LintRule): LintRule =>
+  partOf(rule, (context) => rule.find({ ...context, isOneFile: true }));
 
 /** The rules that each line settles alone. */
 export const LINE_RULES: readonly LintRule[] = [badDirective, invisibleCharacter, deprecatedDirective];
 
 export const WHOLE_FILE_RULES: Readonly<Record<ConfKind, readonly LintRule[]>> = {
   sentinel: [
-    aboutThisNode(hostnameNotResolved, /\. No failover is possible/, ''),
-    aboutThisNode(slowDetection, /a failover after a crash/, 'a failover that needs its opinion'),
+    aboutThisNode(hostnameNotResolved),
+    aboutThisNode(slowDetection),
     downAfterTooShort,
     failoverTimeout,
     openToNetwork,
@@ -75,8 +72,9 @@ function findNoMonitor({ draft, problems }: LintContext): Hit[] {
 function findLocalOnlySentinel(context: LintContext): Hit[] {
   const monitor = monitorsOf(context).find(({ master }) => isRemote(master.host));
   if (monitor === undefined || !listensLocally(monitor.sentinel.node.config)) return [];
-  const message = `This Sentinel accepts only local connections, although it monitors ${monitor.master.host}. Sentinels and clients on other hosts cannot reach it.`;
-  return [{ at: directivePosition(monitor.sentinel, 'bind'), severity: 'warning', message }];
+  const message = `This Sentinel accepts only local connections, although it monitors ${monitor.master.host}.`;
+  const detail = `Sentinels and clients on other hosts cannot reach it.`;
+  return [{ at: directivePosition(monitor.sentinel, 'bind'), severity: 'warning', message, detail }];
 }
 
 function findLocalOnlyReplica({ draft }: LintContext): Hit[] {
@@ -85,8 +83,8 @@ function findLocalOnlyReplica({ draft }: LintContext): Hit[] {
     .map((server) => ({
       at: directivePosition(server, 'bind'),
       severity: 'warning',
-      message:
-        'This replica accepts only local connections. Sentinels on other hosts cannot reach or promote it.',
+      message: 'This replica accepts only local connections.',
+      detail: 'Sentinels on other hosts cannot reach or promote it.',
       fix: 'Add the address of this host to bind.',
     }));
 }
@@ -99,7 +97,8 @@ function findPeerRightsMissing({ draft }: LintContext): Hit[] {
       at: directivePosition(sentinel, `user ${sentinel.node.config.sentinelUser || 'default'}`),
       severity: 'warning',
       message:
-        'The user with which this Sentinel logs in to others may not run SENTINEL is-master-down-by-addr here. If the others have the same users, no failover is possible.',
+        'The user with which this Sentinel logs in to others may not run SENTINEL is-master-down-by-addr here.',
+      detail: 'If the others have the same users, no failover is possible.',
       fix: `Add this ACL rule to that user: ${PEER_QUESTION_RULE}`,
     }));
 }
@@ -109,8 +108,8 @@ function findMissingMasterauth({ draft }: LintContext): Hit[] {
     .filter(({ node }) => node.config.masterauth === '' && loginAsReplica(node, node) === null)
     .map((server) => ({
       at: directivePosition(server, 'requirepass', 'aclfile'),
-      message:
-        'This server requires a password, but has no masterauth. It cannot replicate from a master that requires one too.',
+      message: 'This server requires a password, but has no masterauth.',
+      detail: 'It cannot replicate from a master that requires one too.',
     }));
 }
 
@@ -119,7 +118,8 @@ function findWritableReplica({ draft }: LintContext): Hit[] {
     .filter(({ node }) => !node.config.replicaReadOnly)
     .map((server) => ({
       at: directivePosition(server, 'replica-read-only'),
-      message: 'This server accepts writes while it is a replica. They are lost at its next full resync.',
+      message: 'This server accepts writes while it is a replica.',
+      detail: 'They are lost at its next full resync.',
       fix: 'Set replica-read-only yes.',
     }));
 }

@@ -3,7 +3,7 @@
 import { briefTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
-import { defectOf, fixOutsideCheck, losesData } from '../../../input/lint/runRules.ts';
+import { defectOf, losesData, remarkOutsideCheck } from '../../../input/lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { formatList, joinSentences } from '../../../util/text/format.ts';
@@ -21,6 +21,8 @@ export interface Defect {
   readonly atMs?: number;
   /** The instruction that undoes it, without a full stop. Empty if there is none. */
   readonly fix: string;
+  /** What `check` adds to it, such as an alternative, which no replay has tried. */
+  readonly remark?: string | undefined;
   /** True if `fix` has the result of a trial of its own, and false if a replay changes something else. */
   readonly isFixTried?: boolean;
   /** The instruction that was replayed, if `fix` is more general. */
@@ -70,7 +72,8 @@ export function defectOfFinding(finding: LintFinding): Defect {
   return {
     cause: defectOf(finding),
     at: finding.at,
-    fix: fixOutsideCheck(finding).replace(/\.$/, ''),
+    fix: finding.fixWithoutRemark.replace(/\.$/, ''),
+    remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,
@@ -114,9 +117,10 @@ export function defectsFixText(found: FoundDefects): string {
     .filter(isTried)
     .flatMap(({ fix, testedEdit }) => [fix, testedEdit && `The tested edit: ${testedEdit}`]);
   const fixes = [...tried, untried && notSimulated(untried)];
+  const remarks = own.map(({ remark }) => remark);
   if (evidence === 'insufficient')
-    return joinSentences([...fixes, 'Replays do not show that this alone is enough']);
+    return joinSentences([...fixes, 'Replays do not show that this alone is enough', ...remarks]);
   const moves = defects.flatMap(({ move }) => move ?? []);
   const tradeOff = moves.length === 0 ? undefined : briefTradeOff(...moves).slice(0, -1);
-  return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff]);
+  return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff, ...remarks]);
 }

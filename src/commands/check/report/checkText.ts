@@ -153,8 +153,7 @@ function withBlankLines(sections: readonly (readonly string[])[]): string[] {
 
 /** The heading and the start of the message. All findings in the replies of a snapshot have one position, which is left out. */
 function listedLines(finding: LintFinding, paint: Paint): string[] {
-  const { rule, severity, message } = finding;
-  const [statement] = message.split(/(?<=\.) /);
+  const { rule, severity, statement } = finding;
   if (LIVE_RULES.includes(rule)) return [truncate(`${severity}  ${rule.id}  ${statement}`, PAGE_WIDTH)];
   return [...headingLines(finding, paint), truncate(`  ${statement}`, PAGE_WIDTH)];
 }

@@ -12,7 +12,7 @@ import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../input/lint/repairs/steps.ts';
-import { fixWithoutRemark, type LintFinding } from '../../../input/lint/runRules.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
@@ -85,7 +85,7 @@ export async function offerFixes(
     const place = renderedBy === 'Helm' ? 'values' : 'variables';
     const changes = findings
       .filter(({ repairs, severity }) => repairs.length > 0 && (severity === 'error' || !request.errorsOnly))
-      .flatMap((finding) => listLines('  -', `${lineText(finding.at)}: ${fixWithoutRemark(finding)}`));
+      .flatMap((finding) => listLines('  -', `${lineText(finding.at)}: ${finding.fixWithoutRemark}`));
     print([`--fix edits nothing that ${renderedBy} renders.`]);
     if (changes.length > 0)
       print([`Change these in the templates or their ${place}, and check again:`, ...changes]);

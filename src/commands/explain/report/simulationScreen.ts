@@ -4,8 +4,8 @@ import type { RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
 import { explainWithDefects, resultTexts } from '../../../analysis/diagnosis/explainWithFixes.ts';
 import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
 import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
-import { EVIDENCE, gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
-import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
+import { gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
+import { exhaustedResourcesOf } from '../../../analysis/verdict/exhaustedResources.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
@@ -66,8 +66,7 @@ export function simulationScreen(
     tests,
     datasetKeys,
     knownFailures: gatherEvidence('run', { prepared, run: { document, tests } }, LEADING_ROWS),
-    shortages: gatherEvidence('test', { prepared }, [EVIDENCE.resources]),
-    exhaustedResources: exhaustedResourceTexts(prepared.scenario, document),
+    exhaustedResources: exhaustedResourcesOf(prepared.scenario, document),
     steps: protocolStepsOf(diagnosis.explanation()),
     footer: footerOf(prepared, diagnosis.explanation(), hasClientOption),
   };

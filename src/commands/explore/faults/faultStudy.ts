@@ -61,10 +61,11 @@ function rangeOf({ dimensions, require }: StudyRequest, fault: readonly string[]
   return range;
 }
 
+/** The text of a count names what it counts. */
+const headOf = ({ name }: RequestedSetting): string => (isCountSetting(name) ? '' : standardName(name));
+
 const titleOf = (setting: RequestedSetting): string =>
-  isCountSetting(setting.name)
-    ? settingOf(setting).text
-    : `${standardName(setting.name)} ${settingOf(setting).text}`;
+  `${headOf(setting)} ${settingOf(setting).text}`.trimStart();
 
 /** Marks the configuration that equals the files, or adds it if the faults and thresholds apply to it. */
 function withCurrent(
@@ -121,7 +122,7 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
   const variedOf = (settings: readonly RequestedSetting[]): Configuration['varied'] =>
     settings
       .filter((_, index) => lists[index]!.length > 1)
-      .map((each) => ({ title: titleOf(each), text: settingOf(each).text }));
+      .map((each) => ({ title: titleOf(each), name: headOf(each), text: settingOf(each).text }));
   const grid = sources.flatMap((source, index) =>
     combinations(lists).map((settings) => ({
       ...configurationOf([labels[index] ?? [], ...settings.map(titleOf)].flat().join(', '), source, settings),

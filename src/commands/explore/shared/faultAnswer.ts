@@ -85,8 +85,8 @@ export interface FaultVariant {
   readonly runsWithFailover: number;
   /** Write downtime, then lost writes. */
   readonly figures: readonly VariantFigure[];
-  /** Its value from each list of several, such as `{ title: 'quorum 2', text: '2' }`. */
-  readonly varied?: readonly { readonly title: string; readonly text: string }[];
+  /** Its value from each list of several, such as `{ title: 'quorum 2', name: 'quorum', text: '2' }`. */
+  readonly varied?: readonly { readonly title: string; readonly name?: string; readonly text: string }[];
   /** If no list has the current configuration: its value of each varied setting on which its nodes agree. */
   readonly currentValues?: Readonly<Record<string, string>>;
   /** The number of runs that end clearly otherwise than most, and the worst of them. */

@@ -38,9 +38,15 @@ export const addressNotFixed: SimulatedRule = {
       if (to === undefined || isLoopback(host)) continue;
       const dynamicAddresses = addressesOf(nameOf(to)).filter(({ isFixed }) => !isFixed);
       if (dynamicAddresses.some(({ address }) => address === host) && appearsInFiles(context, host, at)) {
-        const message = `${host} is a dynamic IP of ${nameOf(to)}. Docker may assign it to another container at the next start.`;
+        const message = `${host} is a dynamic IP of ${nameOf(to)}.`;
+        const detail = `Docker may assign it to another container at the next start.`;
         return [
-          { at, message, fault: { outage: 'moved', group: groupOfServer(context, to), nodes: [nameOf(to)] } },
+          {
+            at,
+            message,
+            detail,
+            fault: { outage: 'moved', group: groupOfServer(context, to), nodes: [nameOf(to)] },
+          },
         ];
       }
       if (
@@ -49,8 +55,9 @@ export const addressNotFixed: SimulatedRule = {
         from.node.kind === 'sentinel' &&
         resolvesHostnamesOnce(from.node.server)
       ) {
-        const message = `Before Redis 6.2, Sentinel resolves ${host} only once. If the IP of ${nameOf(to)} changes, Sentinel monitors the wrong address.`;
-        return [{ at, message, fault: null }];
+        const message = `Before Redis 6.2, Sentinel resolves ${host} only once.`;
+        const detail = `If the IP of ${nameOf(to)} changes, Sentinel monitors the wrong address.`;
+        return [{ at, message, detail, fault: null }];
       }
     }
     return [];

@@ -42,7 +42,8 @@ export const announcedHostnameRejected: SimulatedRule = {
       const rejected = linksOf(context, group).filter((link) => isRejected(link, group, context));
       return [...groupBy(rejected, ({ to }) => to)].map(([node, links]) => ({
         at: directivePosition(node, 'replica-announce-ip', 'announce-ip'),
-        message: `${nameOf(node)} announces the hostname ${links[0]!.host}, but resolve-hostnames is off on ${formatList(links.map(({ from }) => nameOf(from)))}. Sentinel then ignores ${nameOf(node)}.${assumedVersionNote(links[0]!.from.node)}`,
+        message: `${nameOf(node)} announces the hostname ${links[0]!.host}, but resolve-hostnames is off on ${formatList(links.map(({ from }) => nameOf(from)))}.`,
+        detail: `Sentinel then ignores ${nameOf(node)}.${assumedVersionNote(links[0]!.from.node)}`,
         ...outcomeOf(links, group),
       }));
     }),

@@ -20,8 +20,9 @@ export const backlogSmall: StaticRule = {
       const { replBacklogSizeBytes: bytes } = master.node.config;
       if (bytes >= DEFAULT_BACKLOG_BYTES) return [];
       const lastsMs = Math.round(bytes / RATE_BYTES_PER_SEC) * 1000;
-      const message = `The replication backlog of ${nameOf(master)} covers ${formatExactMs(lastsMs)} of writes at 100 kB/s. A replica that is disconnected for longer needs a full resync.`;
+      const message = `The replication backlog of ${nameOf(master)} covers ${formatExactMs(lastsMs)} of writes at 100 kB/s.`;
+      const detail = `A replica that is disconnected for longer needs a full resync.`;
       const advice = adviseValue('repl-backlog-size', bytes, DEFAULT_BACKLOG_BYTES);
-      return [{ at: directivePosition(master, 'repl-backlog-size'), message, advice }];
+      return [{ at: directivePosition(master, 'repl-backlog-size'), message, detail, advice }];
     }),
 };

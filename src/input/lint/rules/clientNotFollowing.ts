@@ -29,15 +29,15 @@ export const clientNotFollowing: SimulatedRule = {
         const sameAddress = pinned.filter(({ address }) => address === pinnedEndpoint.address);
         if (sameAddress[0] !== pinnedEndpoint) return [];
         const names = formatList(sameAddress.map((each) => each.service.name));
-        const message =
-          sameAddress.length === 1
-            ? `${names} connects directly to ${pinnedEndpoint.address}. After a failover, it keeps using that server instead of the new master.`
-            : `${names} connect directly to ${pinnedEndpoint.address}. After a failover, they keep using that server instead of the new master.`;
+        const isOne = sameAddress.length === 1;
+        const message = `${names} ${isOne ? 'connects' : 'connect'} directly to ${pinnedEndpoint.address}.`;
+        const detail = `After a failover, ${isOne ? 'it keeps' : 'they keep'} using that server instead of the new master.`;
         const group = context.groups.find((each) => pinnedEndpoint.nodes.includes(nameOf(each.master)));
         return [
           {
             at: pinnedEndpoint.at,
             message,
+            detail,
             // An application that connects to a replica may only read.
             ...(group && { consequence: 'stops-writes' }),
             fault: { outage: 'pinned', group, application: service.name },
@@ -52,11 +52,13 @@ export const clientNotFollowing: SimulatedRule = {
         );
       };
       if (servers.size > 0 && service.networks.length > 0 && [...servers].every(isOnOtherNetwork)) {
-        const message = `${service.name} uses Sentinel, but shares no network with the Redis servers. It cannot reach the master.`;
+        const message = `${service.name} uses Sentinel, but shares no network with the Redis servers.`;
+        const detail = `It cannot reach the master.`;
         return [
           {
             at: serviceEndpoints[0]!.at,
             message,
+            detail,
             consequence: 'stops-writes',
             fix: `Attach ${service.name} to the network of the Redis servers.`,
             fault: null,
@@ -66,7 +68,8 @@ export const clientNotFollowing: SimulatedRule = {
       const known = context.draft.sentinels.filter((each) => sentinels.has(nameOf(each)));
       const peers = known.length === 1 ? peersOf(context, known[0]!) : [];
       if (peers.length < 2) return [];
-      const message = `${service.name} knows only one Sentinel, ${sentinelEndpoint!.address}. While that Sentinel is down, it cannot find the master.`;
+      const message = `${service.name} knows only one Sentinel, ${sentinelEndpoint!.address}.`;
+      const detail = `While that Sentinel is down, it cannot find the master.`;
       const nodes = [...sentinels];
       const monitoredGroups = context.groups.filter(({ monitors }) =>
         monitors.some(({ sentinel }) => nodes.includes(nameOf(sentinel))),
@@ -80,6 +83,7 @@ export const clientNotFollowing: SimulatedRule = {
         {
           at: sentinelEndpoint!.at,
           message,
+          detail,
           outcome: 'writes-stop',
           fix: `Give ${service.name} the addresses of all ${peers.length} Sentinels.`,
           fault,

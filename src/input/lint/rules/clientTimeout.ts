@@ -24,11 +24,13 @@ export const clientTimeout: SimulatedRule = {
       );
       const downAfterMs = Math.max(...(group?.monitors ?? []).map(({ master }) => master.downAfterMs));
       if (timeout === null || downAfterMs <= 0 || timeout.ms <= downAfterMs) return [];
-      const message = `${service.name} waits up to ${formatExactMs(timeout.ms)} for a Redis reply, but Sentinel marks an unresponsive master as down after ${formatExactMs(downAfterMs)}. The application can still be waiting for the old master after a failover.`;
+      const message = `${service.name} waits up to ${formatExactMs(timeout.ms)} for a Redis reply, but Sentinel marks an unresponsive master as down after ${formatExactMs(downAfterMs)}.`;
+      const detail = `The application can still be waiting for the old master after a failover.`;
       return [
         {
           at: timeout.at,
           message,
+          detail,
           fault: { outage: 'long-client-timeout', group, application: service.name, timeoutMs: timeout.ms },
         },
       ];

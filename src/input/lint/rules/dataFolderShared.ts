@@ -31,7 +31,8 @@ export const dataFolderShared: SimulatedRule = {
     return [
       {
         at: shared[0]!.at,
-        message: `${serverNames} share a data directory and overwrite each other's files. A crash can then lose writes.`,
+        message: `${serverNames} share a data directory and overwrite each other's files.`,
+        detail: `A crash can then lose writes.`,
         consequence: 'loses-data',
         fault,
       },

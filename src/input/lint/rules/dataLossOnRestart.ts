@@ -53,7 +53,8 @@ function findServersWithoutAof(context: LintContext, group: ReplicationGroup): r
   return [
     {
       at: isAutomatic ? restartPolicyPosition(service) : directivePosition(first, 'save', 'appendonly'),
-      message: `If ${name} ${first === group.master ? '' : 'is promoted, '}${event}, ${loss}. It ${state}, and the replicas resync from it.${also}`,
+      message: `If ${name} ${first === group.master ? '' : 'is promoted, '}${event}, ${loss}.`,
+      detail: `It ${state}, and the replicas resync from it.${also}`,
       advice: [ENABLE_AOF],
       keepsSnapshot: servers.every(hasPersistence),
       fault,

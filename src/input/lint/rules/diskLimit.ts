@@ -13,7 +13,8 @@ function findTmpfs(context: LintContext, group: ReplicationGroup): Hit[] {
   return [
     {
       at: serverDataFolder(context, server).at ?? server.node.at,
-      message: `${nameOf(server)} saves its data to a tmpfs, which every restart empties. If it returns as the master, the replicas copy its empty data set.`,
+      message: `${nameOf(server)} saves its data to a tmpfs, which every restart empties.`,
+      detail: `If it returns as the master, the replicas copy its empty data set.`,
       fix: 'Mount a volume at the data folder instead.',
       consequence: 'loses-data',
       // Earlier releases reported a tmpfs under this id, which users' files still allow.

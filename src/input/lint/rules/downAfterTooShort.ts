@@ -20,12 +20,13 @@ export const downAfterTooShort: SimulatedRule = {
       const { downAfterMs } = offender.master;
       const rawValue = offender.sentinel.places.get(`down-after-milliseconds ${name}`)?.words[3]?.text ?? '';
       const unitNote = /^\d+\D/.test(rawValue)
-        ? `Sentinel reads ${rawValue} as ${formatExactMs(downAfterMs)}. `
+        ? `reads ${rawValue} as ${formatExactMs(downAfterMs)}, and `
         : '';
       return [
         {
           at: sentinelOptionPosition(offender, 'down-after-milliseconds'),
-          message: `${unitNote}Sentinel marks ${name} as down after only ${formatExactMs(downAfterMs)} without a reply. A slow command or a busy host can cause a false failover.`,
+          message: `Sentinel ${unitNote}marks ${name} as down after only ${formatExactMs(downAfterMs)} without a reply.`,
+          detail: `A slow command or a busy host can cause a false failover.`,
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           fault: { outage: 'stall', group: groupOfMonitor(context, offender) },
         },

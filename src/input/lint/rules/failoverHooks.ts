@@ -40,7 +40,8 @@ export const hookLosesWrites: SimulatedRule = {
       .filter(({ pauses }) => !pauses)
       .map(({ group, at, name }) => ({
         at,
-        message: `When the pod is deleted, the hook of ${name} has a replica promoted without pausing writes. The writes that ${name} still accepts are lost.`,
+        message: `When the pod is deleted, the hook of ${name} has a replica promoted without pausing writes.`,
+        detail: `The writes that ${name} still accepts are lost.`,
         fault: { outage: 'hand-over-loses-writes', group },
         needsProof: true,
       })),

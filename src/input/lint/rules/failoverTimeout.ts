@@ -31,10 +31,14 @@ export const failoverTimeout: SimulatedRule = {
       return [
         {
           at: sentinelOptionPosition(offender, 'failover-timeout'),
-          message:
-            failoverTimeoutMs < MIN_TIMEOUT_MS
-              ? `failover-timeout of ${name} is only ${formatExactMs(failoverTimeoutMs)}. The leader often aborts the failover before it has confirmed the promotion.`
-              : `If a failover of ${name} fails, Sentinel retries only after ${formatExactMs(2 * failoverTimeoutMs)} (twice failover-timeout).`,
+          ...(failoverTimeoutMs < MIN_TIMEOUT_MS
+            ? {
+                message: `failover-timeout of ${name} is only ${formatExactMs(failoverTimeoutMs)}.`,
+                detail: 'The leader often aborts the failover before it has confirmed the promotion.',
+              }
+            : {
+                message: `If a failover of ${name} fails, Sentinel retries only after ${formatExactMs(2 * failoverTimeoutMs)} (twice failover-timeout).`,
+              }),
           isUnusual: failoverTimeoutMs < MIN_TIMEOUT_MS || failoverTimeoutMs > DEFAULT_TIMEOUT_MS,
           advice: adviseValue('failover-timeout', failoverTimeoutMs, FAILOVER_TIMEOUT_MS),
           ...(failoverTimeoutMs < MIN_PROMOTION_MS && { consequence: 'stops-writes' as const }),

@@ -71,13 +71,15 @@ export const folderNotWritable: SimulatedRule = {
         : first.isMissing
           ? `On Linux, Docker creates the missing host directory for ${first.mount.target} as root, but redis-server runs as another user`
           : `On Linux, the directory mounted at ${first.mount.target} does not belong to the user that runs redis-server`;
-      const message = `${cause}. ${formatList(names)} ${failures.length === 1 ? singular : plural}.`;
+      const message = `${cause}.`;
+      const detail = `${formatList(names)} ${failures.length === 1 ? singular : plural}.`;
       const fault = faultForMissingNodes(context, names);
       const isBitnami = !first.mount.isRootOwned && first.mount.target.startsWith('/bitnami/');
       return [
         {
           at: first.mount.at,
           message,
+          detail,
           // Who owns a directory of the host depends on that host.
           ...(first.mount.isRootOwned && { consequence: { breaks: allLinksOf(names) } }),
           ...(isBitnami && { fix: BITNAMI_FIX }),

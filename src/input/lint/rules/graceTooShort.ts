@@ -54,7 +54,8 @@ function hitsOf(context: LintContext, server: RedisDraft): Hit[] {
   return [
     {
       at,
-      message: `The final save of ${nameOf(server)} takes about ${formatMs(saveMs)}, but SIGKILL follows after a grace period of ${formatExactMs(stopGraceMs)}${hook}. ${effect}`,
+      message: `The final save of ${nameOf(server)} takes about ${formatMs(saveMs)}, but SIGKILL follows after a grace period of ${formatExactMs(stopGraceMs)}${hook}.`,
+      detail: effect,
       severity: config.appendonly ? 'note' : 'warning',
       ...(!config.appendonly && { outcome: 'data-lost' as const }),
       fix: `Set ${line}.`,

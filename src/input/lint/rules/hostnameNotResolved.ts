@@ -48,13 +48,15 @@ export const hostnameNotResolved: SimulatedRule = {
     const why = isPlaceholder(host)
       ? `${host} is neither an IP address nor a hostname`
       : `${host} is a hostname and resolve-hostnames is off`;
-    const message = `${formatList(sentinelNames)} ${sentinelNames.length === 1 ? 'exits' : 'exit'} at startup, because ${why}${isAll ? '. No failover is possible' : ''}.`;
+    const message = `${formatList(sentinelNames)} ${sentinelNames.length === 1 ? 'exits' : 'exit'} at startup, because ${why}.`;
+    const version = isPlaceholder(host) ? '' : assumedVersionNote(first.sentinel.node);
     const fix = isPlaceholder(host) ? { fix: PLACEHOLDER_HINT } : context.compose && { fix: CONTAINER_FIX };
     const fault = faultRelyingOnSentinels(groupOfSentinels(context, sentinelNames), sentinelNames);
     return [
       {
         at: first.at,
-        message: isPlaceholder(host) ? message : message + assumedVersionNote(first.sentinel.node),
+        message,
+        detail: isAll && !context.isOneFile ? `No failover is possible.${version}` : version,
         ...fix,
         fault,
       },

@@ -38,7 +38,8 @@ export const livenessBeatsFailover: SimulatedRule = {
       const canLower = SUGGESTED_DOWN_AFTER_MS + FAILOVER_MS <= earliestMs;
       return {
         at: probe.at,
-        message: `If ${nameOf(master)} hangs, its liveness probe can fail after ${formatExactMs(earliestMs)}, and the kubelet stops the container. Sentinel waits ${formatExactMs(downAfterMs)} before a failover.`,
+        message: `If ${nameOf(master)} hangs, its liveness probe can fail after ${formatExactMs(earliestMs)}, and the kubelet stops the container.`,
+        detail: `Sentinel waits ${formatExactMs(downAfterMs)} before a failover.`,
         fix: `Set ${setting}${canLower ? `, or down-after-milliseconds to ${SUGGESTED_DOWN_AFTER_MS}` : ''}.`,
         advice: canLower ? adviseValue('down-after-milliseconds', downAfterMs, SUGGESTED_DOWN_AFTER_MS) : [],
         // With containerd, a probe does not end at its timeout while a child of its shell hangs.

@@ -25,11 +25,13 @@ export const loadTooHigh: StaticRule = {
     // No replica need use the slowest link, and a running cluster may have faster links than assumed.
     const isUncertain = overrides.length > 0 || (isAssumed && snapshot !== undefined);
     const link = overrides.length > 0 ? 'the slowest link' : 'the link to a replica';
-    const message = `The load is ${formatBytes(load)}/s, but ${link} ${isAssumed ? 'is assumed to carry' : 'carries'} only ${formatBytes(bandwidth)}/s. A replica on that link never catches up.`;
+    const message = `The load is ${formatBytes(load)}/s, but ${link} ${isAssumed ? 'is assumed to carry' : 'carries'} only ${formatBytes(bandwidth)}/s.`;
+    const detail = `A replica on that link never catches up.`;
     return [
       {
         at: workloadPlaces?.get('load') ?? group.master.node.at,
         message,
+        detail,
         severity: isUncertain ? 'warning' : 'error',
         remark: isAssumed ? 'If your link is faster, state it with --change bandwidth=1gb/s.' : undefined,
       },

@@ -18,11 +18,13 @@ export const masterWithoutMasterauth: SimulatedRule = {
       const replicasHaveMasterauth = replicas.some(({ node }) => node.config.masterauth !== '');
       if (master.node.config.masterauth !== '' || rejecting === undefined || !replicasHaveMasterauth)
         return [];
-      const message = `${nameOf(master)} has no masterauth. After a failover, it cannot authenticate to the new master and never syncs.`;
+      const message = `${nameOf(master)} has no masterauth.`;
+      const detail = `After a failover, it cannot authenticate to the new master and never syncs.`;
       return [
         {
           at: directivePosition(master, 'requirepass', 'aclfile'),
           message,
+          detail,
           consequence: { breaks: (from, to) => from === master && isReplicaRefused(from, to) },
           fault: { outage: 'old-master-rejected', group },
         },

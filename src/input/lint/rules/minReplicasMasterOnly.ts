@@ -17,11 +17,13 @@ export const minReplicasMasterOnly: SimulatedRule = {
       const { master, replicas } = group;
       const unfenced = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
       if (master.node.config.minReplicasToWrite === 0 || unfenced.length === 0) return [];
-      const message = `min-replicas-to-write is missing on ${formatList(unfenced.map(nameOf))}. Once promoted, ${unfenced.length === 1 ? 'it' : 'each'} loses writes in a partition.`;
+      const message = `min-replicas-to-write is missing on ${formatList(unfenced.map(nameOf))}.`;
+      const detail = `Once promoted, ${unfenced.length === 1 ? 'it' : 'each'} loses writes in a partition.`;
       return [
         {
           at: directivePosition(master, 'min-replicas-to-write'),
           message,
+          detail,
           remark: writeFenceConditions(context, group),
           advice: adviseWriteFence(unfenced[0]!),
           fault: { outage: 'new-master-partitioned', group, nextMasterCandidates: unfenced.map(nameOf) },

@@ -40,10 +40,11 @@ export const minReplicasTooHigh: SimulatedRule = {
                 remark: 'Or set min-replicas-to-write 0 on every server.',
               }
             : { remark: `Or add ${pluralize(required - length + 1, 'replica')}.` }),
-          message:
+          message: `${cause}.`,
+          detail:
             required > length
-              ? `${cause}. It refuses every write.`
-              : `${cause}. Writes are refused while ${length === 1 ? 'that' : 'any'} replica is down${isSetOnAllReplicas ? ', and after a failover until the old master is back' : ''}.`,
+              ? 'It refuses every write.'
+              : `Writes are refused while ${length === 1 ? 'that' : 'any'} replica is down${isSetOnAllReplicas ? ', and after a failover until the old master is back' : ''}.`,
           advice: adviseValue('min-replicas-to-write', required, length - 1),
           fault:
             server === master ? { outage: 'crash', group, nodes: replicas.slice(0, 1).map(nameOf) } : null,

@@ -25,12 +25,14 @@ export const missingAuthPass: SimulatedRule = {
       const isAll = lockedOut.length === monitors.length;
       const isOne = lockedOut.length === 1;
       const effect = `${isOne ? 'It marks' : 'They mark'} the master as down${isAll ? ', and no failover is possible' : ''}`;
-      const message = `${nameOf(master)} requires a password, but ${sentinelNames} ${isOne ? 'has' : 'have'} no auth-pass. ${effect}.`;
+      const message = `${nameOf(master)} requires a password, but ${sentinelNames} ${isOne ? 'has' : 'have'} no auth-pass.`;
+      const detail = `${effect}.`;
       return [
         {
           at: lockedOut[0]!.at,
           consequence: { breaks: allLinksOf(lockedOut.map(({ sentinel }) => nameOf(sentinel))) },
           message,
+          detail,
           fault: faultRelyingOnSentinels(
             group,
             lockedOut.map(({ sentinel }) => nameOf(sentinel)),

@@ -39,7 +39,8 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   return [
     {
       ...common,
-      message: `${source} --loadmodule, which a failover saves in the config file${dependsOnHost ? ' if that is writable, as on Docker Desktop' : ''}. No module can be loaded twice, so ${names} cannot start again.`,
+      message: `${source} --loadmodule, which a failover saves in the config file${dependsOnHost ? ' if that is writable, as on Docker Desktop' : ''}.`,
+      detail: `No module can be loaded twice, so ${names} cannot start again.`,
       fault: {
         outage: 'restart-after-rewrite',
         group,

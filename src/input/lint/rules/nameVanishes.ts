@@ -33,7 +33,8 @@ export const nameVanishes: SimulatedRule = {
             monitorsListingMasterTwice(context, group).length === 0
               ? 'If DNS lookups fail slowly, they block Sentinel and no failover happens'
               : 'Slow DNS then prevents a failover. After one, Sentinel lists that server twice and may not restart';
-          const message = `The hostname ${host} does not resolve while ${host === nameOf(master) ? 'its container' : nameOf(master)} is stopped. ${effect}.`;
-          return [{ at: firstByHostname.at, message, fault: { outage: 'slow-dns', group } }];
+          const message = `The hostname ${host} does not resolve while ${host === nameOf(master) ? 'its container' : nameOf(master)} is stopped.`;
+          const detail = `${effect}.`;
+          return [{ at: firstByHostname.at, message, detail, fault: { outage: 'slow-dns', group } }];
         }),
 };

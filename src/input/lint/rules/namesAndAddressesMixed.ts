@@ -23,7 +23,8 @@ function findMasterListedTwice(context: LintContext, group: ReplicationGroup): H
   const name = nameOf(group.master);
   return {
     at: monitor.at,
-    message: `After a failover, Sentinel lists ${name} twice, by hostname and by IP. The next failover can make it a replica of itself, and min-replicas-to-write then blocks writes.`,
+    message: `After a failover, Sentinel lists ${name} twice, by hostname and by IP.`,
+    detail: `The next failover can make it a replica of itself, and min-replicas-to-write then blocks writes.`,
     consequence: 'stops-writes',
     remark: `Better: ${CONTAINER_ADDRESS_ADVICE}`,
     repairs: ['announce-names'],
@@ -52,7 +53,8 @@ export const namesAndAddressesMixed: StaticRule = {
           (isNumeric(master.host) || resolvesHostnamesOnce(sentinel.node.server)),
       );
       if (replicaByHostname === undefined || monitorByIp === undefined) return [];
-      const message = `${nameOf(replicaByHostname)} replicates from a hostname, but Sentinel knows the master by IP. At the first INFO poll (every 10 s) after ${formatExactMs(monitorByIp.master.failoverTimeoutMs)}, Sentinel reconfigures the replica, which disconnects its clients once.`;
-      return [{ at: directivePosition(replicaByHostname, 'replicaof'), message }];
+      const message = `${nameOf(replicaByHostname)} replicates from a hostname, but Sentinel knows the master by IP.`;
+      const detail = `At the first INFO poll (every 10 s) after ${formatExactMs(monitorByIp.master.failoverTimeoutMs)}, Sentinel reconfigures the replica, which disconnects its clients once.`;
+      return [{ at: directivePosition(replicaByHostname, 'replicaof'), message, detail }];
     }),
 };

@@ -30,7 +30,8 @@ function hitsIn(
     );
     return {
       at,
-      message: `The NetworkPolicy ${policy} does not let ${podOf(link.from)} reach ${target}, so ${effectOf(link)}.${stopsClients ? ' No application can reach that port either.' : ''}`,
+      message: `The NetworkPolicy ${policy} does not let ${podOf(link.from)} reach ${target}, so ${effectOf(link)}.`,
+      detail: stopsClients ? 'No application can reach that port either.' : undefined,
       ...outcomeOf(broken, group),
     };
   });

@@ -20,7 +20,8 @@ export const noAntiAffinity: StaticRule = {
         at,
         ...(context.draft.chart && { fix: 'Set replica.podAntiAffinityPreset: hard.' }),
         severity: antiAffinity === 'none' ? 'warning' : 'note',
-        message: `${antiAffinity === 'none' ? `Nothing keeps the ${pods.length} pods of ${name} apart` : `The ${pods.length} pods of ${name} only prefer to be apart`}, so they may share a Kubernetes node and fail together. The simulations assume one node for each.`,
+        message: `${antiAffinity === 'none' ? `Nothing keeps the ${pods.length} pods of ${name} apart` : `The ${pods.length} pods of ${name} only prefer to be apart`}, so they may share a Kubernetes node and fail together.`,
+        detail: `The simulations assume one node for each.`,
       }));
   },
 };

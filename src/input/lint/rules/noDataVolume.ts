@@ -24,12 +24,13 @@ function findEmptyDirs(context: LintContext, group: ReplicationGroup): readonly 
   );
   if (!folders.every((folder) => folder?.kind === 'emptyDir')) return [];
   const { mount } = folders[0]!;
-  const message =
-    'Every server keeps its data in an emptyDir. All data is lost if all pods are replaced at once.';
+  const message = 'Every server keeps its data in an emptyDir.';
+  const detail = 'All data is lost if all pods are replaced at once.';
   return [
     {
       at: mount!.at,
       message,
+      detail,
       fault: null,
     },
   ];
@@ -68,12 +69,16 @@ export const noDataVolume: SimulatedRule = {
           ? ''
           : ' So does an update with up -d, because the image declares no volume there.';
       const message = isAll
-        ? `${nameOf(group.master)} ${group.replicas.length === 0 ? 'has' : 'and its replicas have'} no data volume. docker compose down loses all data.`
-        : `${formatList(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no data volume. docker compose down loses the writes made while ${withoutVolume.length === 1 ? 'it' : 'one of them'} was the master.`;
+        ? `${nameOf(group.master)} ${group.replicas.length === 0 ? 'has' : 'and its replicas have'} no data volume.`
+        : `${formatList(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no data volume.`;
+      const lost = isAll
+        ? 'all data'
+        : `the writes made while ${withoutVolume.length === 1 ? 'it' : 'one of them'} was the master`;
       return [
         {
           at: first.node.at,
-          message: message + update,
+          message,
+          detail: `docker compose down loses ${lost}.${update}`,
           severity: isAll ? ('warning' as const) : ('note' as const),
           fault: recreateFault(group, withoutVolume),
         },

@@ -24,7 +24,8 @@ export const noReplica: SimulatedRule = {
       .filter(({ replicas }) => replicas.length === 0 && areAllNodesKnown(context, 'redis'))
       .map((group) => ({
         at: group.master.node.at,
-        message: `${nameOf(group.master)} has no replica to promote, so no failover is possible.`,
+        message: `${nameOf(group.master)} has no replica to promote.`,
+        detail: 'No failover is possible.',
         remark: standaloneRemark(context),
         fault: { outage: 'no-failover', group },
       })),

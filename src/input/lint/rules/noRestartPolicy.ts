@@ -21,7 +21,8 @@ export const noRestartPolicy: StaticRule = {
       .slice(0, 1)
       .map(({ service, master }) => ({
         at: service.at,
-        message: `${service.name} has no restart policy. After a crash or a host reboot, it stays down until you start it.`,
+        message: `${service.name} has no restart policy.`,
+        detail: `After a crash or a host reboot, it stays down until you start it.`,
         ...(master.node.config.appendonly
           ? { fix: 'Set restart: unless-stopped on every server.' }
           : { advice: [ENABLE_AOF] }),

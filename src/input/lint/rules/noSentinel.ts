@@ -34,8 +34,8 @@ function findUnreachedSentinel({ draft: { containerSetup }, compose }: LintConte
   if (script === undefined) return {};
   return {
     at: script.at,
-    message:
-      'The script never starts its Sentinel, because the server before it stays in the foreground. No failover is possible.',
+    message: 'The script never starts its Sentinel, because the server before it stays in the foreground.',
+    detail: 'No failover is possible.',
     fix: `Run each Sentinel in its own container, as in examples/${compose === null ? 'kubernetes' : 'recommended'}.`,
   };
 }

@@ -34,7 +34,8 @@ export const noWriteFence: SimulatedRule = {
           : [
               {
                 at: directivePosition(writable, 'replica-read-only'),
-                message: `${nameOf(writable)} is a writable replica. Writes to it are lost at its next full resync.`,
+                message: `${nameOf(writable)} is a writable replica.`,
+                detail: `Writes to it are lost at its next full resync.`,
                 fix: 'Set replica-read-only yes on every server.',
                 repairs: [],
                 fault: { outage: 'writes-to-replica', group, nodes: [nameOf(writable)] } as const,
@@ -46,11 +47,13 @@ export const noWriteFence: SimulatedRule = {
       const fault: FindingFault = { outage: 'master-partitioned', group };
       if (minReplicasToWrite === 0 || minReplicasMaxLagSec === 0) {
         const directive = minReplicasToWrite === 0 ? 'min-replicas-to-write' : 'min-replicas-max-lag';
-        const message = `${withCompatibleDirectiveNames([master.node.server], directive)} is 0, so ${nameOf(master)} keeps accepting writes while it is partitioned. They are lost when it is demoted.`;
+        const message = `${withCompatibleDirectiveNames([master.node.server], directive)} is 0, so ${nameOf(master)} keeps accepting writes while it is partitioned.`;
+        const detail = `They are lost when it is demoted.`;
         return [
           {
             at: directivePosition(master, directive),
             message,
+            detail,
             remark: writeFenceConditions(context, group),
             advice: adviseWriteFence(master),
             fault,
@@ -63,11 +66,13 @@ export const noWriteFence: SimulatedRule = {
       const fenceMs = minReplicasMaxLagSec * 1000 + FENCE_DELAY_MS;
       if (monitors.length === 0 || minReplicasMaxLagSec <= MAX_LAG_SEC || fenceMs <= failoverMs)
         return writableReplicaHits;
-      const message = `A partitioned ${nameOf(master)} accepts writes for up to ${formatExactMs(fenceMs)}, which can outlast the failover. They are lost when it is demoted.`;
+      const message = `A partitioned ${nameOf(master)} accepts writes for up to ${formatExactMs(fenceMs)}, which can outlast the failover.`;
+      const detail = `They are lost when it is demoted.`;
       return [
         {
           at: directivePosition(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
+          detail,
           repairs: ['max-lag'] as const,
           advice: adviseWriteFence(master),
           fault,

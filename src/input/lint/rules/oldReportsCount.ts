@@ -20,6 +20,7 @@ export const oldReportsCount: StaticRule = {
       .slice(0, 1)
       .map(({ node }) => ({
         at: node.at,
-        message: `On Valkey 9.1.0, reports from an earlier outage still count towards the quorum. One Sentinel that cannot reach a healthy master can then replace it, which loses writes. The first release with the fix is not known.${assumedVersionNote(node)}`,
+        message: `On Valkey 9.1.0, reports from an earlier outage still count towards the quorum.`,
+        detail: `One Sentinel that cannot reach a healthy master can then replace it, which loses writes. The first release with the fix is not known.${assumedVersionNote(node)}`,
       })),
 };

@@ -24,7 +24,8 @@ function pinnedPods(context: LintContext): readonly SimulatedHit[] {
     if (crowded === undefined) return [];
     return {
       at: crowded.at,
-      message: `${crowded.text} No failover is possible while it is down.`,
+      message: crowded.text,
+      detail: 'No failover is possible while it is down.',
       severity: 'error',
       fault: null,
     };
@@ -59,10 +60,11 @@ export const oneMachine: SimulatedRule = {
       const message =
         'Compose runs all nodes on one host, so no failover can survive a failure of that host.';
       const { length } = placementOf(deploymentOf(context)).hosts;
-      const assumption = ` The simulations assume ${length} hosts, unless x-sentinelsim.hosts says otherwise.`;
-      return [{ at, fault, message: length < 2 ? message : message + assumption }];
+      const assumption = `The simulations assume ${length} hosts, unless x-sentinelsim.hosts says otherwise.`;
+      return [{ at, fault, message, detail: length < 2 ? undefined : assumption }];
     }
-    const message = `All servers and Sentinels run in one container, ${container}. If it stops, no node is left to fail over to.`;
-    return [{ at, fault, message, severity: 'warning' }];
+    const message = `All servers and Sentinels run in one container, ${container}.`;
+    const detail = `If it stops, no node is left to fail over to.`;
+    return [{ at, fault, message, detail, severity: 'warning' }];
   },
 };

@@ -34,13 +34,14 @@ export const openToNetwork: SimulatedRule = {
     const threat =
       first.node.kind === 'sentinel' ? 'disable failover with SENTINEL REMOVE' : 'delete all data';
     const isPublished = compose !== null && !usesHostNetwork(compose, first);
-    const message = `${formatList(exposed.map(nameOf))} ${exposed.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to the network'} without a password. Anyone on the network can ${threat}.`;
+    const message = `${formatList(exposed.map(nameOf))} ${exposed.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to the network'} without a password.`;
+    const detail = `Anyone on the network can ${threat}.`;
     const names = exposed.map(nameOf);
     const fault: FindingFault =
       first.node.kind === 'sentinel'
         ? { outage: 'sentinel-remove', group: groups[0], nodes: names }
         : { outage: 'emptied', group: groups.find(({ master }) => names.includes(nameOf(master))) };
-    if (isPublished) return [{ at: publishedPortPosition(compose, first), message, fault }];
+    if (isPublished) return [{ at: publishedPortPosition(compose, first), message, detail, fault }];
     return [
       {
         at:
@@ -48,6 +49,7 @@ export const openToNetwork: SimulatedRule = {
             ? directivePosition(first, 'protected-mode')
             : publishedPortPosition(compose, first),
         message,
+        detail,
         fix: 'Set requirepass, masterauth and sentinel auth-pass.',
         fault,
       },

@@ -23,7 +23,8 @@ export const priorityZero: SimulatedRule = {
       return [
         {
           at: directivePosition(replicas[0]!, 'replica-priority'),
-          message: `Every replica of ${nameOf(master)} has replica-priority 0 and cannot be promoted, so no failover is possible.`,
+          message: `Every replica of ${nameOf(master)} has replica-priority 0 and cannot be promoted.`,
+          detail: 'No failover is possible.',
           fault: { outage: 'no-failover', group },
         },
       ];

@@ -103,14 +103,16 @@ function findHostPortUsedInternally(context: LintContext): readonly SimulatedHit
   const [wrong] = all;
   if (wrong === undefined) return [];
   const { caller, host, port, at, node } = wrong;
-  const message = `${caller} connects to ${host} on port ${port}, which is the published host port. Inside the Docker network, ${host} listens on ${node!.node.config.port}.`;
+  const message = `${caller} connects to ${host} on port ${port}, which is the published host port.`;
+  const detail = `Inside the Docker network, ${host} listens on ${node!.node.config.port}.`;
   const isNode = [...context.draft.redis, ...context.draft.sentinels].some((each) => nameOf(each) === caller);
-  if (!isNode) return [{ at, message, outcome: 'writes-stop', fault: null }];
+  if (!isNode) return [{ at, message, detail, outcome: 'writes-stop', fault: null }];
   const breaks = allLinksOf(all.map((each) => each.caller));
   return [
     {
       at,
       message,
+      detail,
       consequence: { breaks },
       entails: ['master-not-found', 'replica-unusable', 'no-replica'],
       fault: faultForMissingNodes(context, [caller]),

@@ -18,9 +18,9 @@ function findPairOfUnknown(context: LintContext): readonly SimulatedHit[] {
   const failed = failedServices(context, 'sentinel');
   const count = failed.reduce((sum, service) => sum + service.count, 0);
   if (count !== 2 || context.monitorSets.length > 0) return [];
-  const message =
-    'Electing a leader requires the votes of both Sentinels. No failover happens while one of them is down.';
-  return [{ at: failed[0]!.at, message, fault: null }];
+  const message = 'Electing a leader requires the votes of both Sentinels.';
+  const detail = 'No failover happens while one of them is down.';
+  return [{ at: failed[0]!.at, message, detail, fault: null }];
 }
 
 export const quorumNeedsAll: SimulatedRule = {
@@ -63,7 +63,8 @@ export const quorumNeedsAll: SimulatedRule = {
           return [
             {
               at: sentinelOptionPosition(first, 'quorum'),
-              message: `${why} of ${name}. No failover happens while ${tolerant.length === 0 ? 'one of them' : needed} is down.`,
+              message: `${why} of ${name}.`,
+              detail: `No failover happens while ${tolerant.length === 0 ? 'one of them' : needed} is down.`,
               ...quorumFix(context, first, monitors),
               consequence: { explains: lacksVotes },
               fault: {

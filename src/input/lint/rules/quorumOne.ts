@@ -31,11 +31,13 @@ export const quorumOne: SimulatedRule = {
       const all = monitors.filter(({ master }) => master.quorum === 1);
       const offender = all.find((monitor) => isOnOtherMachine(context, monitor)) ?? all[0];
       if (offender === undefined || monitors.length < 2) return [];
-      const message = `With quorum 1, a single Sentinel that cannot reach ${name} starts a failover, even if the master is healthy. It still needs the votes of a majority.`;
+      const message = `With quorum 1, a single Sentinel that cannot reach ${name} starts a failover, even if the master is healthy.`;
+      const detail = `It still needs the votes of a majority.`;
       return [
         {
           at: sentinelOptionPosition(offender, 'quorum'),
           message,
+          detail,
           ...quorumFix(context, offender, monitors),
           fault: {
             outage: 'one-sentinel-partitioned',

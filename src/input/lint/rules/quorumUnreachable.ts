@@ -26,7 +26,8 @@ function hitOf(context: LintContext, { name, monitors: peers }: MonitorSet): Sim
   return {
     at: sentinelOptionPosition(offender, 'quorum'),
     consequence: isAll ? 'stops-writes' : { explains: lacksVotes },
-    message: `The quorum is ${offender.master.quorum}, but ${countText}${mismatchNote}. ${effect}.`,
+    message: `The quorum is ${offender.master.quorum}, but ${countText}${mismatchNote}.`,
+    detail: `${effect}.`,
     ...quorumFix(context, offender, peers),
     fault: { outage: 'no-failover', group },
   };

@@ -32,7 +32,8 @@ export const rdbFormatTooNew: SimulatedRule = {
       if (first === undefined) return [];
       return {
         at: first.to.node.at,
-        message: `${versionOf(first.from.node)} rejects the RDB format of ${versionOf(first.to.node)}, so ${effectOf(first)}.${assumedVersionNote(first.to.node, first.from.node)}`,
+        message: `${versionOf(first.from.node)} rejects the RDB format of ${versionOf(first.to.node)}, so ${effectOf(first)}.`,
+        detail: assumedVersionNote(first.to.node, first.from.node),
         ...outcomeOf(broken, group),
       };
     }),

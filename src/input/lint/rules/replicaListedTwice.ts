@@ -60,7 +60,8 @@ export const replicaListedTwice: StaticRule = {
       if (server === undefined) return [];
       return {
         at: directivePosition(server, 'dual-channel-replication-enabled'),
-        message: `On ${formatVersion(server.node.server!)}, a dual-channel resync can make Sentinel list ${nameOf(server)} twice, and a failover can then stop writes. The second connection omits replica-announce-ip, so Sentinel tells the promoted replica to follow itself.`,
+        message: `On ${formatVersion(server.node.server!)}, a dual-channel resync can make Sentinel list ${nameOf(server)} twice, and a failover can then stop writes.`,
+        detail: `The second connection omits replica-announce-ip, so Sentinel tells the promoted replica to follow itself.`,
       };
     }),
 };

@@ -53,7 +53,8 @@ export const replicaMonitored: StaticRule = {
     oncePerLine(
       replicaMonitorsOf(context).map(({ at, master: { name }, replica, root, rightName, lacksQuorum }) => ({
         at,
-        message: `${replica} is monitored as the master ${name}, but it is a replica of ${root}. Sentinel marks a master that reports the role of a replica as down.`,
+        message: `${replica} is monitored as the master ${name}, but it is a replica of ${root}.`,
+        detail: `Sentinel marks a master that reports the role of a replica as down.`,
         fix:
           rightName === undefined
             ? `Use the address of ${root} in every sentinel monitor line of ${name}.`

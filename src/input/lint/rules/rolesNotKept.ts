@@ -49,6 +49,6 @@ export const rolesNotKept: SimulatedRule = {
         entryPointOf(first.server.node.server).modules.length > 0 ? ` ${ENTRY_POINT_CAVEAT}` : '';
       const fix = { fix: `${isBitnami ? 'Switch to the official image. ' : ''}${FIX}${caveat}` };
       const fault = { outage: 'new-master-restarts', group } as const;
-      return [{ at: first.at, message: `${why}. ${effect}.`, ...fix, fault }];
+      return [{ at: first.at, message: `${why}.`, detail: `${effect}.`, ...fix, fault }];
     }),
 };

@@ -30,7 +30,8 @@ export const rollingUpdateTooFast: SimulatedRule = {
       if (isParallel && minReadyMs > 0)
         return {
           at,
-          message: `Kubernetes before 1.34 ignores minReadySeconds of ${name}, because of podManagementPolicy: Parallel. There, a rolling update can replace ${nameOf(group.master)} too early. All other runs assume 1.34 or newer.`,
+          message: `Kubernetes before 1.34 ignores minReadySeconds of ${name}, because of podManagementPolicy: Parallel.`,
+          detail: `There, a rolling update can replace ${nameOf(group.master)} too early. All other runs assume 1.34 or newer.`,
           fix: `Use Kubernetes 1.34 or newer, with minReadySeconds of at least ${ADVISED_MIN_READY_MS / 1000}.`,
           ...(minReadyMs >= ADVISED_MIN_READY_MS && { severity: 'note' as const }),
           fault,
@@ -40,7 +41,8 @@ export const rollingUpdateTooFast: SimulatedRule = {
       const when = minReadyMs === 0 ? 'as soon as' : `${formatExactMs(minReadyMs)} after`;
       return {
         at,
-        message: `A rolling update of ${name} goes on ${when} a new pod is ready. It can replace ${nameOf(group.master)} before the Sentinels have reconnected to the other pods, which delays the failover.`,
+        message: `A rolling update of ${name} goes on ${when} a new pod is ready.`,
+        detail: `It can replace ${nameOf(group.master)} before the Sentinels have reconnected to the other pods, which delays the failover.`,
         ...(context.draft.chart && { fix: `${settingText('replica.')}.` }),
         ...(isParallel && {
           remark: 'With podManagementPolicy: Parallel, this needs Kubernetes 1.34 or newer.',

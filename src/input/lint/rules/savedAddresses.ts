@@ -32,7 +32,8 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   return [
     {
       at: monitor.at,
-      message: `${saver} saves the dynamic IP address of ${server} in its config file. After docker compose restart, that address can belong to another container.`,
+      message: `${saver} saves the dynamic IP address of ${server} in its config file.`,
+      detail: `After docker compose restart, that address can belong to another container.`,
       fault: {
         outage: 'project-restart',
         group,

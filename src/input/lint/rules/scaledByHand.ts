@@ -19,7 +19,8 @@ function hitOf({ compose }: LintContext, { monitors }: MonitorSet): Hit | null {
   const options = scaled.map(({ name, count }) => `--scale ${name}=${count}`).join(' ');
   return {
     at: first.scale!.at,
-    message: `A plain docker compose up starts ${started}, but the quorum is ${quorum}. Without ${options}, no failover is possible.`,
+    message: `A plain docker compose up starts ${started}, but the quorum is ${quorum}.`,
+    detail: `Without ${options}, no failover is possible.`,
   };
 }
 

@@ -37,7 +37,8 @@ export const sentinelConfigNotWritable: SimulatedRule = {
           severity,
           preventsSimulation: loss === 'read-only',
           ...(context.draft.kubernetes && { fix: POD_FIX }),
-          message: `${why}. Sentinel must be able to write it, so ${formatList(names)} ${exits}.`,
+          message: `${why}.`,
+          detail: `Sentinel must be able to write it, so ${formatList(names)} ${exits}.`,
           fault: {
             ...faultRelyingOnSentinels(groupOfSentinels(context, names), names),
             ...(loss === 'not-owned' ? { unusableNodes: names } : {}),

@@ -48,7 +48,8 @@ export const sentinelConfigShared: SimulatedRule = {
         : [
             {
               at: configPersistenceOf(context, sameFile[0]!).at,
-              message: `${formatList(sameFile.map(nameOf))} share one config file. ${effect}`,
+              message: `${formatList(sameFile.map(nameOf))} share one config file.`,
+              detail: effect,
               consequence: { breaks },
               fault: faultRelyingOnSentinels(
                 groupOfSentinels(context, sameFile.map(nameOf)),
@@ -61,7 +62,8 @@ export const sentinelConfigShared: SimulatedRule = {
         : [
             {
               at: directivePosition(sameId[0]!, 'myid'),
-              message: `${formatList(sameId.map(nameOf))} have the same myid. They do not discover each other, so they cannot agree on a failover.`,
+              message: `${formatList(sameId.map(nameOf))} have the same myid.`,
+              detail: `They do not discover each other, so they cannot agree on a failover.`,
               consequence: { breaks },
               fault: faultRelyingOnSentinels(
                 groupOfSentinels(context, sameId.map(nameOf)),

@@ -38,7 +38,8 @@ export const sentinelStateLost: SimulatedRule = {
           nodes: lossy.map(({ sentinel }) => nameOf(sentinel)),
           nextMasterCandidates: group?.replicas.map(nameOf) ?? [],
         },
-        message: `${why}. After a restart, ${subject} has no record of earlier failovers and monitors the initial master again.`,
+        message: `${why}.`,
+        detail: `After a restart, ${subject} has no record of earlier failovers and monitors the initial master again.`,
       },
     ];
   },

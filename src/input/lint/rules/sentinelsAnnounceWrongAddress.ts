@@ -40,16 +40,22 @@ export const sentinelsAnnounceWrongAddress: SimulatedRule = {
     const address = announcedAddress(sentinels[0]!);
     const isShared = address !== '' && sentinels.every((sentinel) => announcedAddress(sentinel) === address);
     const soleReachable = isShared && reachable.length === 1 ? reachable[0] : undefined;
-    const message =
-      loopback !== undefined
-        ? `${names} ${unreachable.length === 1 ? 'announces' : 'announce'} ${loopback.node.config.announceIp}. A Sentinel that connects to this address reaches itself and counts its own reply as another vote, so it may fail over alone.`
-        : soleReachable !== undefined
-          ? `${formatList(sentinels.map(nameOf))} announce the same address, which reaches only ${soleReachable.name}. No failover happens while that Sentinel is down.`
-          : `${names} ${unreachable.length === 1 ? 'is not reachable at its announced address' : 'are not reachable at their announced addresses'}. Other Sentinels cannot ask ${unreachable.length === 1 ? 'it' : 'them'} whether a master is down.`;
+    const isOne = unreachable.length === 1;
+    let message = `${names} ${isOne ? 'is not reachable at its announced address' : 'are not reachable at their announced addresses'}.`;
+    let detail = `Other Sentinels cannot ask ${isOne ? 'it' : 'them'} whether a master is down.`;
+    if (loopback !== undefined) {
+      message = `${names} ${isOne ? 'announces' : 'announce'} ${loopback.node.config.announceIp}.`;
+      detail =
+        'A Sentinel that connects to this address reaches itself and counts its own reply as another vote, so it may fail over alone.';
+    } else if (soleReachable !== undefined) {
+      message = `${formatList(sentinels.map(nameOf))} announce the same address, which reaches only ${soleReachable.name}.`;
+      detail = 'No failover happens while that Sentinel is down.';
+    }
     return [
       {
         at: directivePosition(unreachable[0]!, 'announce-ip', 'announce-port'),
         message,
+        detail,
         ...(loopback === undefined && { consequence: { breaks: sentinelLinksTo(unreachable) } }),
         fault: faultRelyingOnSentinels(
           groupOfSentinels(context, unreachable.map(nameOf)),

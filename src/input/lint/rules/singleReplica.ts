@@ -19,7 +19,8 @@ export const singleReplica: SimulatedRule = {
         } = group;
         return {
           at: replica!.node.at,
-          message: `${nameOf(replica!)} is the only replica. After a failover, the data has no second copy until ${nameOf(master)} is back.`,
+          message: `${nameOf(replica!)} is the only replica.`,
+          detail: `After a failover, the data has no second copy until ${nameOf(master)} is back.`,
           fault: { outage: 'new-master-crashes', group, nextMasterCandidates: [nameOf(replica!)] },
         };
       }),

@@ -25,8 +25,9 @@ function findScaledOnly({ compose }: LintContext, { monitors }: MonitorSet): rea
     monitors[0].master.quorum > 1
   )
     return [];
-  const message = `Without --scale ${service.name}=${service.count}, ${service.name} is the only Sentinel. No failover happens while it is down.`;
-  return [{ at: service.at, message, fault: null }];
+  const message = `Without --scale ${service.name}=${service.count}, ${service.name} is the only Sentinel.`;
+  const detail = `No failover happens while it is down.`;
+  return [{ at: service.at, message, detail, fault: null }];
 }
 
 export const singleSentinel: SimulatedRule = {
@@ -47,8 +48,9 @@ export const singleSentinel: SimulatedRule = {
       const isMissing = hitsFromDiagnostics(context, 'no-sentinel').length > 0;
       const isAlone =
         !isMissing && context.monitorSets.length === 0 && failed.length === 1 && only.count === 1;
-      const message = `${only.name} is the only Sentinel. No failover happens while it is down.`;
-      return isAlone ? [{ at: only.at, message, fault: null }] : [];
+      const message = `${only.name} is the only Sentinel.`;
+      const detail = `No failover happens while it is down.`;
+      return isAlone ? [{ at: only.at, message, detail, fault: null }] : [];
     }
     const scaled = context.monitorSets.flatMap((monitorSet) => findScaledOnly(context, monitorSet));
     const single = context.monitorSets
@@ -60,7 +62,8 @@ export const singleSentinel: SimulatedRule = {
         const master = isOneOfSeveral && group !== undefined ? nameOf(group.master) : name;
         return {
           at: monitor.at,
-          message: `Only ${only} monitors ${master}. No failover happens while it is down.`,
+          message: `Only ${only} monitors ${master}.`,
+          detail: `No failover happens while it is down.`,
           ...quorumFix(context, monitor, [monitor]),
           consequence: { explains: lacksVotes },
           fault: {

@@ -41,7 +41,7 @@ export const slowDetection: SimulatedRule = {
           message:
             idle.length > 0
               ? `${offender.sentinel.node.name} waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, and until then does not count for the quorum.`
-              : `Sentinel waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, so a failover after a crash takes at least that long.`,
+              : `Sentinel waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, so a failover ${context.isOneFile ? 'that needs its opinion' : 'after a crash'} takes at least that long.`,
           isUnusual: downAfterMs > LONGEST_DEFAULT_MS,
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           ...(idle.length > 0 && { consequence: { breaks } }),

@@ -26,7 +26,8 @@ function findStaleReplicas(context: LintContext, { replicas, monitors }: Replica
   return [
     {
       at: directivePosition(first, 'replica-announce-ip', 'replicaof'),
-      message: `The Sentinels know ${nameOf(first)} by its pod's IP address. Each replaced pod leaves a dead replica in their lists. If all servers are replaced at once, they may know no live one.`,
+      message: `The Sentinels know ${nameOf(first)} by its pod's IP address.`,
+      detail: `Each replaced pod leaves a dead replica in their lists. If all servers are replaced at once, they may know no live one.`,
       fix:
         context.draft.chart !== undefined
           ? `${POD_ADDRESS_ADVICE} Or set useHostnames: true, ${HOSTNAME_CAVEAT}.`
@@ -50,7 +51,8 @@ function findStaleSentinels(context: LintContext, { monitors }: ReplicationGroup
   return [
     {
       at: directivePosition(first, 'announce-ip'),
-      message: `A replaced pod of ${workload.name} has a Sentinel with a new address and a new ID. The others keep counting the old one, so a majority gets harder to reach with each replacement.`,
+      message: `A replaced pod of ${workload.name} has a Sentinel with a new address and a new ID.`,
+      detail: `The others keep counting the old one, so a majority gets harder to reach with each replacement.`,
       fix: `${fixOpening(workload)} sentinel myid to the SHA-1 of the pod's name.`,
     },
   ];

@@ -19,7 +19,8 @@ export const versionNotPinned: StaticRule = {
     return [
       {
         at: first.at,
-        message: `The image ${first.image.name} has no pinned version. The next pull can move some nodes to another major version.`,
+        message: `The image ${first.image.name} has no pinned version.`,
+        detail: `The next pull can move some nodes to another major version.`,
       },
     ];
   },

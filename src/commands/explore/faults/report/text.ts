@@ -72,7 +72,7 @@ function withSettingColumns(table: string[][], variants: readonly FaultVariant[]
   const isNamedByValues = ({ name, varied }: FaultVariant): boolean =>
     name === 'current' || name === varied?.map(({ title }) => title).join(', ');
   if (!hasTypicalRuns(variants) || first === undefined || !variants.every(isNamedByValues)) return table;
-  const heads = first.map(({ title, text }) => title.slice(0, title.length - text.length).trim());
+  const heads = first.map(({ name = '' }) => name);
   const rows = variants.map(({ varied, isCurrent, currentValues }) => {
     const texts = varied?.map(({ text }) => text) ?? heads.flatMap((head) => currentValues?.[head] ?? []);
     if (texts.length < heads.length) return heads.map(() => 'current');
