@@ -169,7 +169,7 @@ function addressesOf(
   if (first !== undefined) {
     const network = [...first.instance.addresses.keys()][0];
     const which = formatList(orderDependent.map(({ node, address }) => `${address} is ${node}`));
-    const text = `${which} only if the containers start in the expected order. Docker assigns IP addresses in start order`;
+    const text = `${which} only if the containers start in the expected order, since Docker assigns IP addresses in start order`;
     addWarning(problems, first.instance.service.at, text, {
       hint: `pin the address with networks: { ${network}: { ipv4_address: ${first.address} } }${orderDependent.length === 1 ? '' : ', and do the same for the others'}`,
       rule: 'address-not-fixed',

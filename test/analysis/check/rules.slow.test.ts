@@ -45,6 +45,8 @@ describe.each(Object.entries(RULE_TABLE.rules))('%s', (id, { yes, no, played }) 
     const { findings } = checkDeployment(loadLintContext(writeFiles(withChanges(yes)), {}));
     const matching = findings.filter(({ rule }) => rule.id === id);
     expect(matching).not.toEqual([]);
+    // Other commands quote it alone.
+    for (const { statement } of findings) expect(statement).not.toMatch(/\. /);
     const costTexts = matching.flatMap((finding) => finding.played?.text ?? []);
     expect(costTexts[0]).toEqual(
       played === undefined ? undefined : expect.stringMatching(startsWithThenNumber(played)),

@@ -81,7 +81,7 @@ export function withOriginalMasters<Draft extends DeploymentDraft>(draft: Draft)
   addWarning(
     draft.problems,
     line?.at ?? sentinel.node.at,
-    `the Sentinel config files were saved after a failover. They list ${monitored.node.name} as master, but it starts as a replica of ${original.node.name}. Clients find no master for the first ${downtime}, until the Sentinels fail over`,
+    `the Sentinel config files were saved after a failover and list ${monitored.node.name} as master, but it starts as a replica of ${original.node.name}, so clients find no master for the first ${downtime}, until the Sentinels fail over`,
     {
       found: line?.text ?? '',
       hint: `point sentinel monitor at ${original.node.name}, and remove the lines that Sentinel added`,

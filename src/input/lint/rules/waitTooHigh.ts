@@ -15,15 +15,16 @@ export const waitTooHigh: SimulatedRule = {
       const { waitReplicas: awaited = 0, library } = context.draft.conditions ?? {};
       const left = group.replicas.length - 1;
       if (left < 0 || awaited <= left) return [];
-      const shortage =
-        awaited > group.replicas.length
-          ? `${nameOf(group.master)} has ${group.replicas.length}. No write is ever confirmed`
-          : `the loss of a server leaves ${left}. No write is confirmed while it is down`;
+      const isNeverMet = awaited > group.replicas.length;
+      const shortage = isNeverMet
+        ? `${nameOf(group.master)} has ${group.replicas.length}`
+        : `the loss of a server leaves ${left}`;
       return {
         at: context.workloadPlaces?.get('wait') ?? group.master.node.at,
         // A simulated library sends no WAIT, so this cannot be why its writes stop.
         ...(library === undefined && areAllNodesKnown(context, 'redis') && { consequence: 'stops-writes' }),
         message: `WAIT ${awaited} needs ${pluralize(awaited, 'replica')}, but ${shortage}.`,
+        detail: isNeverMet ? 'No write is ever confirmed.' : 'No write is confirmed while it is down.',
         fix: `Add ${pluralize(awaited - left, 'replica')}, or lower wait to ${left}, which can lose more writes.`,
         fault: { outage: 'crash', group, nodes: group.replicas.slice(0, 1).map(nameOf) },
       };
