@@ -12,7 +12,7 @@ import { LINE_RULES, PARTLY_JUDGED, WHOLE_FILE_RULES } from '../../input/lint/si
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { asPlaceholderLimit } from '../../input/load/setupFiles.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
-import { capitalize } from '../../util/text/format.ts';
+import { capitalizeWord } from '../../util/text/format.ts';
 import { withChangesApplied } from './changedContext.ts';
 import { LINT_RULES } from './checkRules.ts';
 import { bySeverity } from './findings.ts';
@@ -62,7 +62,8 @@ export function checkSingleFile(path: string, kind: ConfKind, options: LoadOptio
   const findings = bySeverity(result.findings).map((finding) => ({
     ...finding,
     rule: withId(LINT_RULES, finding.rule.id)[0]!,
-    message: finding.message.startsWith('this ') ? capitalize(finding.message) : finding.message,
+    statement: capitalizeWord(finding.statement),
+    message: capitalizeWord(finding.message),
     fault: null,
   }));
   const settled = new Set([...judged, ...findings.map(({ rule }) => rule)].map(({ id }) => id));

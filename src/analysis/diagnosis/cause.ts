@@ -45,7 +45,7 @@ function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[]
     ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm.figure),
   );
   const spoilt = others.find(({ figure }) => figure === 'spoiltFailover');
-  return [loss ?? others.find(isNew) ?? [], spoilt ?? []].flat();
+  return [loss ?? others.find(isNew), spoilt].filter((each) => each !== undefined);
 }
 
 /** What the run itself shows: everything but the defects. */

@@ -37,8 +37,13 @@ function observedTexts(
   return texts;
 }
 
+/** Undefined if no line of the files has the setting. */
+const lineOf = ({ node, at }: Shortage): Position | undefined =>
+  typeof at === 'string' ? node.lines?.get(at) : at;
+
 export function shortageText(shortage: Shortage): string {
-  return `${shortage.message.slice(0, -1)}${placeSuffix(shortagePosition(shortage))}.`;
+  const at = lineOf(shortage);
+  return at === undefined ? shortage.message : `${shortage.message.slice(0, -1)}${placeSuffix(at)}.`;
 }
 
 function isAllowed({ deployment }: Scenario, shortage: Shortage): boolean {
@@ -73,7 +78,7 @@ export interface ExhaustedResource {
   /** One sentence. */
   readonly text: string;
   /** Set if `check` reports it too. */
-  readonly finding?: { readonly rule: string; readonly at: Position };
+  readonly finding?: { readonly rule: string; readonly at: Position | undefined };
 }
 
 /** One for each effect. */
@@ -83,7 +88,7 @@ export function exhaustedResourcesOf(scenario: Scenario, document: RunDocument):
     .map((each) => ({
       effect: each.effect,
       text: shortageText(each),
-      finding: { rule: each.rule, at: shortagePosition(each) },
+      finding: { rule: each.rule, at: lineOf(each) },
     }));
   const observed = observedTexts(scenario, document).map(([effect, text]) => ({ effect, text }));
   return firstOfEach<ExhaustedResource>([...forecast, ...observed], ({ effect }) => effect);

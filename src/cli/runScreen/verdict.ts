@@ -197,9 +197,13 @@ function exhaustedResourceTexts(context: ReportContext, isVerbose: boolean): str
   const { exhaustedResources = [], knownFailures: [first] = [], deployment, tests, advice } = context;
   const defects = isVerbose ? [] : (advice?.().defects ?? []).filter(({ cause }) => cause !== undefined);
   const told = [...defects, ...cautionsOf(deployment, tests)];
-  const isTold = ({ text, finding }: ExhaustedResource): boolean =>
-    text === first?.text ||
-    told.some(({ rule, at }) => at && rule === finding?.rule && finding && isSameLine(at, finding.at));
+  const isTold = ({ text, finding }: ExhaustedResource): boolean => {
+    if (text === first?.text) return true;
+    if (finding === undefined) return false;
+    return told.some(
+      ({ rule, at }) => rule === finding.rule && (!at || !finding.at || isSameLine(at, finding.at)),
+    );
+  };
   return exhaustedResources.filter((each) => !isTold(each)).map(({ text }) => text);
 }
 

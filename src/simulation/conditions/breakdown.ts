@@ -67,10 +67,9 @@ function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: Breakd
   const { name, text, settings: [first = ''] = [], timers = [] } = condition;
   const facts = { ...state, supposedCrashMs, citedMs: [] as number[] };
   // A condition of the failover matters only because of the master's problem, so that comes first.
+  const isSupposed = supposedCrashMs !== undefined && state.server === null;
   const problem =
-    FAILOVER_CONDITIONS.includes(condition) && supposedCrashMs === undefined
-      ? masterProblemText(facts)
-      : undefined;
+    FAILOVER_CONDITIONS.includes(condition) && !isSupposed ? masterProblemText(facts) : undefined;
   const [masterFaultAtMs] = facts.citedMs;
   const timer = timers.find(({ applies }) => applies(facts));
   const own = governingSettingOf(first, facts);

@@ -286,7 +286,7 @@ test('new writes do not make up for lost keys', () => {
 test.each([
   [
     ['command: [redis-1, FLUSHALL]', 'rolling-restart @sentinels at 1s'],
-    /^at 0.0 s, redis-1 receives FLUSHALL\./,
+    /^at 0.0 s, redis-1 receives FLUSHALL$/,
   ],
   [
     ['command: [redis-1, CONFIG, SET, min-replicas-to-write, 3]', 'command: [redis-1, PING]'],

@@ -68,12 +68,16 @@ export const NO_DEFECTS: FoundDefects = { defects: [] };
 export const cureOf = ({ evidence }: FoundDefects): Cure | undefined =>
   typeof evidence === 'object' ? evidence : undefined;
 
+export const adviceOfFinding = (finding: LintFinding): Pick<Defect, 'fix' | 'remark'> => ({
+  fix: finding.fixWithoutRemark.replace(/\.$/, ''),
+  remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
+});
+
 export function defectOfFinding(finding: LintFinding): Defect {
   return {
     cause: defectOf(finding),
     at: finding.at,
-    fix: finding.fixWithoutRemark.replace(/\.$/, ''),
-    remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
+    ...adviceOfFinding(finding),
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,

@@ -139,10 +139,12 @@ function firstCureOf(
     return known.get(key)!;
   };
   const confirm = memoize((prepared: PreparedRun) => trials.confirm(prepared));
+  const cures = (set: readonly Suspect[]): boolean | null =>
+    preparedOf(set) && trials.cures(preparedOf(set)!);
   const { found } = searchChangesSync<Suspect, boolean>(
     {
       candidates: () => sets,
-      judge: (set) => preparedOf(set) && trials.cures(preparedOf(set)!),
+      judge: cures,
       isGoal: (isCured) => isCured,
       confirm: (set) =>
         set.filter(({ defect }) => defect.ideal).length <= MAX_IDEAL_PARTS &&
@@ -152,10 +154,13 @@ function firstCureOf(
     { changes: [], outcome: false },
   );
   if (found === null) return null;
-  return {
-    defects: found.changes.map(({ defect }) => defect),
-    evidence: confirm(preparedOf(found.changes)!)!,
-  };
+  let needed = found.changes;
+  // The search gives the whole set if other seeds refute the few that cure this run.
+  for (const suspect of needed.length > 2 ? needed : []) {
+    const rest = needed.filter((each) => each !== suspect);
+    if (rest.length > 0 && cures(rest) && confirm(preparedOf(rest)!) !== null) needed = rest;
+  }
+  return { defects: needed.map(({ defect }) => defect), evidence: confirm(preparedOf(needed)!)! };
 }
 
 function replayedDefectsOf(

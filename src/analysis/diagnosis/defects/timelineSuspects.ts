@@ -79,11 +79,13 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Timel
 /** Each costs a replay. */
 const MAX_TIMES = 4;
 
-/** Actions of one kind: those of each time, the latest first, and then all together. */
+/** Actions of one kind: those of each time, the latest first, and then more and more from the start, since a later one may be the repair. */
 function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<TimelineEntry[]> {
   for (const entries of groupBy(timeline.filter(mistakeOf), (each) => mistakeOf(each)![0]).values()) {
     const byTime = [...groupBy(entries, ({ atUs }) => atUs).values()];
     if (byTime.length > 1) yield* byTime.toReversed().slice(0, MAX_TIMES);
+    for (let count = 2; count < Math.min(byTime.length, MAX_TIMES); count++)
+      yield byTime.slice(0, count).flat();
     yield entries;
   }
 }

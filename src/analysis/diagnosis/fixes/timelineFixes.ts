@@ -228,7 +228,7 @@ function writeWithoutReplicasFix(document: RunDocument, deployment: Deployment, 
   return {
     ...fixOf('repair', atMs, [command(master, 'CONFIG SET min-replicas-to-write 0')]),
     ...lowering('min-replicas-to-write'),
-    tradeOff: `only ${master} has the new writes, so undo it once a replica is in sync`,
+    tradeOff: `${master} then accepts writes that no replica has, so require one again once it is in sync`,
   };
 }
 

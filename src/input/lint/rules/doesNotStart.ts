@@ -1,3 +1,4 @@
+import { decapitalizeWord } from '../../../util/text/format.ts';
 import { attachFault, hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import { failedServices, type LintContext } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
@@ -5,10 +6,9 @@ import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailure
 
 /** The errors of a file that was rejected as a whole name no node. */
 function asFileError(hit: SimulatedHit): SimulatedHit {
-  const message = hit.message.replace(/^(?:The|This|There|No|A) /, (word) => word.toLowerCase());
   return {
     ...hit,
-    message: `The deployment does not start: ${message}`,
+    message: `The deployment does not start: ${decapitalizeWord(hit.message)}`,
     fix: hit.fix ?? 'Correct the file.',
   };
 }
