@@ -97,3 +97,28 @@ test('a serious harm has a Fix row, also if nothing helps', () => {
   const { fixes } = causeAndFixOfRun(diagnose(['crash @master,@replicas,@sentinels']).advice(), false);
   expect(fixes).toEqual([{ text: expect.stringMatching(/^None was found/) }]);
 });
+
+test('a later command that ends the outage is not left out with those that began it', () => {
+  const set = (value, at) => `command @master CONFIG SET min-replicas-to-write ${value} at ${at}`;
+  const [fix] = defectFixesOf(diagnose([set(3, '0s'), set(4, '5s'), set(1, '40s')]).cause());
+  expect(fix).toMatch(/^Leave out CONFIG SET min-replicas-to-write at 0.0 s and 5.0 s, /);
+});
+
+test('of many findings whose repairs cure a run together, only the one that it needs is named', () => {
+  const cause = diagnosisOf(['test/deployments/image-built-by-other-compose-files']).cause();
+  expect(cause.defects.map((each) => each.cause)).toEqual([expect.stringContaining('lists r1 twice')]);
+  expect(causeText(cause)).toContain('r1 runs as a replica of itself');
+});
+
+test('a run that happens to end in one of many equal outages is not cured by another version', () => {
+  const changes = ['load=20mb/s', 'bandwidth=10mb/s', 'data=100mb'].flatMap((each) => ['--change', each]);
+  const advice = diagnosisOf(['example:basic', ...changes, '--fault', 'restart redis-2 at 0s']).advice();
+  expect(advice).toMatchObject({ harm: { figure: 'downtimeMs' }, version: undefined });
+});
+
+test('a short pause is named as the reason for a failover whose sequel costs more than it', () => {
+  const args = ['--change', 'down-after-milliseconds=1s', '--fault', 'pause @master for 3s'];
+  expect(causeText(diagnosisOf(['example:basic', ...args]).cause())).toMatch(
+    /^redis-1 was only paused \(at 0.0 s\), but for longer than down-after-milliseconds 1000 .* stays on redis-1/,
+  );
+});
