@@ -35,6 +35,16 @@ export interface SentinelDraft {
   readonly places: SentinelDirectiveLines;
 }
 
+/** A task of Ansible on the files, package or service of a node, with its arguments rendered for one host. */
+export interface RenderedTask {
+  readonly host: string;
+  readonly at: Position;
+  readonly subject: string;
+  readonly digest: string;
+  /** Covers only what no run shows. */
+  readonly effectDigest: string;
+}
+
 export interface DeploymentDraft
   extends Pick<Deployment, 'containerSetup' | 'kubernetes' | 'sites' | 'siteLatencyUs'> {
   readonly file: string;
@@ -62,6 +72,7 @@ export interface DeploymentDraft
   readonly hasChartTls?: true;
   /** Set if the positions are those of templates, which no fix edits. */
   readonly renderedBy?: 'Helm' | 'Ansible';
+  readonly renderedTasks?: readonly RenderedTask[];
   /** For each source of a password that has a stand-in, the first line that uses it. */
   readonly unknownPasswords?: ReadonlyMap<string, Position>;
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */

@@ -163,7 +163,7 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
         item: 'ansible-task',
         text: 'the commands that this task pipes to a node are not read',
       });
-    if (FIREWALL_COMMAND.test(line.text.replace(PACKAGE_LIST, ''))) omitFirewall(walk, line.at);
+    if (FIREWALL_COMMAND.test(line.text.replace(PACKAGE_LIST, ''))) omitFirewall(walk, machine, line.at);
     readServiceCommands(machine, line);
     readFileChange(machine, line);
   }

@@ -60,7 +60,7 @@ export function refuseIncomplete(rendering: Rendering): void {
   const { walk, playbooks, configs } = rendering;
   const missing = missingPartOf(rendering);
   const causes = ['ansible-file', 'ansible-task'].flatMap((kind) =>
-    walk.omissions.filter(({ item }) => item === kind),
+    walk.omissions.filter(({ item, isAside }) => item === kind && !isAside),
   );
   const omission = causes.find(({ wayOut }) => configs.length === 0 && wayOut !== undefined) ?? causes[0];
   if (missing !== null && omission !== undefined)
@@ -95,7 +95,7 @@ export function refuseIncomplete(rendering: Rendering): void {
     if (first !== config)
       refuse(
         config.at,
-        `${config.machine.label} gets two config files for port ${config.port}, and it is unknown which is used`,
+        `${config.machine.label} gets two config files for ${/^\d{1,5}$/.test(config.port) ? `port ${config.port}` : 'one port'}, and it is unknown which is used`,
         COPY_HINT,
       );
   }
@@ -121,6 +121,9 @@ function reportUnstartedNodes(configs: readonly ConfigFile[], problems: Problems
 export function reportOmissions({ walk, configs }: Rendering, problems: Problems): void {
   for (const { at, item, text, wayOut } of walk.omissions)
     addNotChecked(problems, at, item, wayOut === undefined ? text : `${text}. To check that, ${wayOut}`);
+  for (const { at, text, host } of walk.doubts)
+    if (host === undefined || configs.some(({ machine }) => machine.names.has(host)))
+      addNotChecked(problems, at, 'ansible-task', text);
   for (const { at, unknown } of configs.flatMap(({ condition }) => condition ?? []))
     addNotChecked(
       problems,

@@ -11,6 +11,8 @@ import { unquote } from './variables.ts';
 export interface ConfigFile extends HostFile {
   readonly machine: Machine;
   readonly path: string;
+  /** Its own, and those of the files that it includes. */
+  readonly paths: readonly string[];
   readonly kind: 'redis' | 'sentinel';
   readonly port: string;
   /** With those of the files that it includes. */
@@ -80,7 +82,7 @@ export function configFilesOn(machine: Machine): ConfigFile[] {
       .flatMap((name) => linesNamed(allLines, name).slice(-1))
       .map((line) => wordsOf(line)[1]);
     const port = ports.findLast((each) => each !== '0') ?? (kind === 'redis' ? '6379' : '26379');
-    return { ...file, machine, path, kind, port, allLines };
+    return { ...file, machine, path, paths: [...seen], kind, port, allLines };
   });
   return configs.filter(({ path }) => !parts.has(path));
 }

@@ -13,8 +13,15 @@ export interface EditArguments {
 
 type Edit = (lines: readonly Line[], args: EditArguments) => readonly Line[];
 
+/** Ansible matches a line with its newline, which the last one may lack. */
+function withNewline(line: Line, lines: readonly Line[]): string {
+  return line === lines.at(-1) && !line.isAssumed ? line.text : `${line.text}\n`;
+}
+
 function matching(lines: readonly Line[], pattern: string): Line[] {
-  return withRegex(pattern, '', (regex) => lines.filter(({ text }) => regex.test(text)));
+  return withRegex(pattern, '', (regex) =>
+    lines.filter((line) => withNewline(line, lines) !== '' && regex.test(withNewline(line, lines))),
+  );
 }
 
 function insert(lines: readonly Line[], added: readonly Line[], args: EditArguments): Line[] {
@@ -23,7 +30,8 @@ function insert(lines: readonly Line[], added: readonly Line[], args: EditArgume
   if (pattern === 'BOF') return [...added, ...lines];
   const anchor =
     pattern === 'EOF' ? undefined : matching(lines, pattern).at(isYes(args.text('firstmatch')) ? 0 : -1);
-  if (anchor === undefined) return [...lines, ...added];
+  if (anchor === undefined)
+    return [...(lines.at(-1)?.text === '' ? lines.slice(0, -1) : lines), ...added, { text: '', at: args.at }];
   return lines.toSpliced(lines.indexOf(anchor) + Number(before === ''), 0, ...added);
 }
 
@@ -37,7 +45,9 @@ const lineinfile: Edit = (lines, args) => {
   const usesGroups = isYes(args.text('backrefs'));
   if (old === undefined) return usesGroups || equal.length > 0 ? lines : insert(lines, added, args);
   for (const line of usesGroups ? added : [])
-    line.text = withRegex(pattern, '', (regex) => expandMatch(line.text, regex.exec(old.text)!));
+    line.text = withRegex(pattern, '', (regex) =>
+      expandMatch(line.text, regex.exec(withNewline(old, lines))!),
+    ).replace(/\n$/, '');
   return lines.toSpliced(lines.indexOf(old), 1, ...added);
 };
 

@@ -2,8 +2,11 @@
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
+import type { RenderedTask } from '../../domain/deployment/deploymentDraft.ts';
+import type { InputError, Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { ModuleKind } from './coverage.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
 import type { Line } from './jinja/render.ts';
 import {
@@ -11,6 +14,7 @@ import {
   dictOf,
   LazyDict,
   type Lookup,
+  OMITTED,
   storedValue,
   Undefined,
   Unknown,
@@ -18,6 +22,7 @@ import {
 } from './jinja/values.ts';
 import type { Project } from './project.ts';
 import { wayToGive, withYamlEndings } from './projectFiles.ts';
+import type { Task } from './taskSyntax.ts';
 import { dictFromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
 
 export interface HostFile {
@@ -67,6 +72,32 @@ export interface Host {
   /** From `set_fact` and `register`. */
   readonly setFacts: Dict;
   readonly notified: Set<string>;
+  hasFacts?: true;
+}
+
+/** One run of a task that may concern Redis. */
+export interface TaskRun {
+  readonly task: Task;
+  readonly kind: ModuleKind;
+  readonly machine: Machine;
+  /** Rendered. */
+  readonly args: Dict;
+  /** The arguments that say what it acts on. */
+  readonly target: string;
+  /** Empty if it names no file. */
+  readonly path: string;
+  readonly owners: readonly YamlNode[];
+  readonly condition: string;
+  readonly isHandler: boolean;
+}
+
+/** Something that is not checked. Unlike an omission, it explains no missing node. */
+export interface Doubt {
+  readonly at: Position;
+  readonly text: string;
+  /** If set, it only matters if this host has a node. */
+  readonly host?: string;
+  readonly stopsAnsible?: true;
 }
 
 /** Something that is not checked, and that may change the nodes. */
@@ -77,6 +108,11 @@ export interface Omission {
   readonly wayOut?: string;
   /** Set if it can refute any finding. */
   readonly isDecisive?: boolean;
+  /** The hosts that it can affect, if they are known. */
+  readonly hosts?: readonly string[] | undefined;
+  /** Set if its play does not mention Redis. */
+  readonly isAside?: boolean;
+  readonly error?: InputError;
 }
 
 /** The facts of a Linux distribution. */
@@ -90,9 +126,12 @@ export interface Walk {
   readonly extraVariables: Layer[];
   readonly hosts: Map<string, Host>;
   readonly omissions: Omission[];
+  readonly doubts: Doubt[];
+  readonly runs: TaskRun[];
+  readonly summaries: RenderedTask[];
   readonly usedFiles: Set<string>;
   /** The contents of `group_vars` and `host_vars`, by path. */
-  readonly layers: Map<string, readonly Layer[]>;
+  readonly layers: Map<string, readonly [readonly Layer[], readonly Omission[]]>;
   /** Valid until the playbook's folder or the host's groups change. */
   readonly layersByHost: Map<string, readonly Layer[]>;
   playbookFolder: string;
@@ -118,9 +157,9 @@ export function omitUnknownFile(walk: Walk, at: Position, unknown: Unknown): voi
   });
 }
 
-export function omitFirewall({ omissions }: Walk, at: Position): void {
-  if (omissions.some(({ item }) => item === 'firewall')) return;
-  omissions.push({ at, item: 'firewall', text: 'the firewall is assumed to let the nodes reach each other' });
+export function omitFirewall({ omissions }: Walk, { names }: Machine, at: Position): void {
+  const text = 'the firewall is assumed to let the nodes reach each other';
+  omissions.push({ at, item: 'firewall', text, hosts: [...names] });
 }
 
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
@@ -149,10 +188,11 @@ export function variablesIn(walk: Walk, file: string): Layer {
   return dictFromYaml(files.yamlOf(file));
 }
 
-/** Reads the folder `path`, or else the file of that name with any ending. */
-export function variablesAt(walk: Walk, path: string): readonly Layer[] {
+/** Reads the folder `path`, or else the file of that name with any ending. In a role, the file comes first. */
+export function variablesAt(walk: Walk, path: string, isInRole = false): readonly Layer[] {
   if (!walk.layers.has(path)) {
     const { files } = walk.project;
+    const start = walk.omissions.length;
     const link = withYamlEndings(path).find((each) => files.leadsOutside(each));
     if (link !== undefined)
       walk.omissions.push({
@@ -160,13 +200,16 @@ export function variablesAt(walk: Walk, path: string): readonly Layer[] {
         item: 'ansible-variables',
         text: `${link} leads out of the project, and is not read`,
       });
-    const found = [path, ...withYamlEndings(path)].find((each) => files.kindOf(each) !== 'missing');
-    walk.layers.set(
-      path,
-      files.filesAt(found ?? path).map((file) => variablesIn(walk, file)),
+    const found = [...(isInRole ? [] : [path]), ...withYamlEndings(path)].find(
+      (each) => files.kindOf(each) !== 'missing',
     );
+    const layers = files.filesAt(found ?? path).map((file) => variablesIn(walk, file));
+    walk.layers.set(path, [layers, walk.omissions.splice(start)]);
   }
-  return walk.layers.get(path)!;
+  // Each play that reads them has their omissions.
+  const [layers, omissions] = walk.layers.get(path)!;
+  walk.omissions.push(...omissions);
+  return layers;
 }
 
 function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost): Layer[] {
@@ -239,12 +282,10 @@ export function hostNamed(walk: Walk, name: string): Host {
   return walk.hosts.get(name)!;
 }
 
-function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
+function gatheredFact(walk: Walk, { entry, machine }: Host, name: string): Value {
   const unknown = new Unknown(`the fact ansible_${name}`, `ansible_${name}`);
   const partly = (key: string, value: Value): Value =>
     new LazyDict((each) => (each === key ? value : unknown));
-  const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
-  if (given !== undefined) return given;
   const isInterface = /^(?:eth|en[a-z]|bond)\d/.test(name);
   if (isInterface || name === 'default_ipv4') machine.interfaces.add(name);
   if (name === 'default_ipv4') return partly('address', machine.address);
@@ -264,6 +305,16 @@ function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
   return hostname;
 }
 
+function factOf(walk: Walk, host: Host, name: string): Value {
+  const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
+  if (given !== undefined) return given;
+  const fact = gatheredFact(walk, host, name);
+  const text = `facts of ${host.machine.label} are used before a play has gathered them, as can happen under serial. They are assumed to be cached`;
+  if (!host.hasFacts && !(fact instanceof Unknown))
+    walk.doubts.push({ at: host.entry.at, text, host: host.entry.name });
+  return fact;
+}
+
 function builtInVariable(walk: Walk, host: Host, name: string): Value | undefined {
   if (name === 'hostvars')
     return new LazyDict((other) => {
@@ -273,7 +324,7 @@ function builtInVariable(walk: Walk, host: Host, name: string): Value | undefine
   if (name === 'ansible_facts') return new LazyDict((fact) => factOf(walk, host, fact));
   if (name === 'ansible_managed') return 'Ansible managed';
   if (name === 'ansible_check_mode') return false;
-  if (name === 'omit') return null;
+  if (name === 'omit') return OMITTED;
   if (
     /^(?:inventory_file|role_names|environment|template_(?:host|uid|path|fullpath|destpath|run_date))$/.test(
       name,
@@ -287,6 +338,8 @@ function builtInVariable(walk: Walk, host: Host, name: string): Value | undefine
 export interface PlayVariables {
   readonly defaults: readonly Layer[];
   readonly variables: readonly Layer[];
+  /** Those of blocks and tasks. */
+  readonly taskVariables: readonly Layer[];
   readonly parameters: readonly Layer[];
 }
 
@@ -305,6 +358,7 @@ export function variablesOf(walk: Walk, host: Host, play?: PlayVariables): Looku
     ...own,
     new Map(hostNames),
     ...(play?.variables ?? []),
+    ...(play?.taskVariables ?? []),
     ...host.includedVariables,
     host.setFacts,
     ...(play?.parameters ?? []),

@@ -3,9 +3,10 @@
 import { basename, join, posix } from 'node:path';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
-import { child, childText, toPlain } from '../../util/parsing/yamlTree.ts';
+import { child, itemsOf, toPlain } from '../../util/parsing/yamlTree.ts';
 import { copyFile, readCommands } from './commands.ts';
 import { configFilesOn } from './configFiles.ts';
+import { kindOfModule } from './coverage.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
 import {
   type Host,
@@ -17,12 +18,13 @@ import {
   variablesIn,
 } from './hosts.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
-import { type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
+import { decideCondition, type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
 import {
   areEqual,
   attempt,
   type Dict,
   dictOf,
+  isOmitted,
   isYes,
   LazyDict,
   placeholderFor,
@@ -34,8 +36,9 @@ import {
 } from './jinja/values.ts';
 import { existingFile } from './packagedConfigs.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
-import { argumentOf, findFile, lookupFor, mayConcernRedis, openFile, type Scope, type Task } from './task.ts';
-import { resolve, withoutPasswordPart } from './variables.ts';
+import { argumentOf, findFile, keywordOf, lookupFor, mayConcernRedis, openFile, type Scope } from './task.ts';
+import type { Task } from './taskSyntax.ts';
+import { fromYaml, resolve, withoutPasswordPart } from './variables.ts';
 
 const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
 const CONFIG_TEXT =
@@ -84,22 +87,28 @@ function contentOf(task: Task, scope: Scope, path: string): HostFile | undefined
   if ([...task.args.keys()].some((name) => name.endsWith('_start_string')))
     throw new Unknown('other delimiters than those of Jinja');
   const options = {
-    trimsBlocks: isYes(task.args.get('trim_blocks') ?? true),
-    stripsBlocks: isYes(task.args.get('lstrip_blocks')),
+    trimsBlocks: isYes(argumentOf(task, scope, 'trim_blocks') || true),
+    stripsBlocks: isYes(argumentOf(task, scope, 'lstrip_blocks')),
   };
   const open = (name: string): SourceFile => openFile(scope, at, 'templates', name);
   return { lines: renderLines(source.text, at, lookupFor(scope, task.at), open, options), at };
 }
 
-function writeFile(task: Task, scope: Scope, machine: Machine): void {
-  const { at } = task;
+function destinationOf(task: Task, scope: Scope): string {
   const source = pathOf(task, scope, 'src');
   const dest = pathOf(task, scope, 'dest');
   const isFolder = dest.endsWith('/') || (source.endsWith('.conf') && posix.extname(dest) === '');
-  const path = isFolder ? posix.join(dest, basename(source)) : dest;
+  return isFolder ? posix.join(dest, basename(source)) : dest;
+}
+
+function writeFile(task: Task, scope: Scope, machine: Machine): void {
+  const { at } = task;
+  const path = destinationOf(task, scope);
   if (machine.files.has(path) && !isYes(attempt(() => argumentOf(task, scope, 'force')) || true)) return;
-  if (isYes(task.args.get('remote_src'))) {
-    copyFile(machine, source, path);
+  if (isYes(argumentOf(task, scope, 'remote_src'))) {
+    const source = pathOf(task, scope, 'src');
+    if (machine.files.has(source)) copyFile(machine, source, path);
+    else overwriteFile(task, scope, machine);
     return;
   }
   const file = attempt(() => contentOf(task, scope, path));
@@ -240,7 +249,10 @@ function changeService(task: Task, scope: Scope, { services }: Machine): void {
   const isMasked = task.args.has('masked') && isYes(argumentOf(task, scope, 'masked'));
   if (!isMasked && !task.args.has('state')) return;
   const isStarted = !isMasked && pathOf(task, scope, 'state') !== 'stopped';
-  services.set(pathOf(task, scope, 'name').replace(/\.service$/, ''), { isStarted, at: task.at });
+  services.set(pathOf(task, scope, 'name', 'unit', 'service').replace(/\.service$/, ''), {
+    isStarted,
+    at: task.at,
+  });
 }
 
 /** For modules such as `get_url` and `unarchive`, whose content is not read. */
@@ -254,22 +266,82 @@ function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
   scope.walk.omissions.push({ at: task.at, item: 'ansible-task', text });
 }
 
+/** A check whose result is unknown is assumed to pass. */
+function noteFailure({ module, body, args, at }: Task, scope: Scope): void {
+  if (scope.condition !== undefined || attempt(() => isYes(keywordOf(scope, 'ignore_errors'))) === true)
+    return;
+  const conditions =
+    body.kind === 'mapping' ? itemsOf(child(body, 'that')).map(fromYaml) : [args.get('that')];
+  const isFalse = (each: Value | undefined): boolean =>
+    attempt(() => decideCondition(toText(each), lookupFor(scope, at))) === false;
+  if (module === 'assert' && !conditions.some(isFalse)) return;
+  const text =
+    'this task fails, which ends the play on its host. The later tasks are simulated as if it passed';
+  scope.walk.doubts.push({ at, text, host: scope.host.entry.name, stopsAnsible: true });
+}
+
+const TARGET_ARGUMENT =
+  /^(?:|argv|chdir|cmd|deb|dest|destfile|name|package|path|pkg|repo|service|src|unit|url)$/;
+
+export function recordRun(task: Task, scope: Scope, machine: Machine): void {
+  const { module, at } = task;
+  const kind = kindOfModule(module);
+  if (kind === 'query') return;
+  // Except for a command, one text only repeats the pairs in it.
+  const names = [...task.args.keys()].filter((name) => name !== '' || /^(?:command|meta|other)$/.test(kind));
+  const target = names
+    .filter((name) => TARGET_ARGUMENT.test(name) && !(name === 'src' && /^(?:template|copy)$/.test(module)))
+    .flatMap((name) => [task.args.get(name)!].flat())
+    .map((each) =>
+      attempt(() => textOfLines(argumentLines({ ...task, args: dictOf({ each }) }, scope, 'each'))),
+    )
+    .filter((text) => typeof text === 'string')
+    .join(' ');
+  let path = '';
+  if (module === 'template' || module === 'copy') path = destinationOf(task, scope);
+  else if (kind === 'file' || task.args.has('path'))
+    path = pathOf(task, scope, 'path', 'dest', 'name', 'destfile').replace(/(?<=.)\/$/, '');
+  if (
+    !ABOUT_REDIS.test(target + path) &&
+    !machine.files.has(path) &&
+    !/^(?:file|meta|include.*|import.*)$/.test(module)
+  )
+    return;
+  const lookup = lookupFor(scope, at);
+  const rendered = names.map((name) => [name, resolve(task.args.get(name)!, lookup)] as const);
+  const args = new Map(rendered.filter(([, value]) => !isOmitted(value)));
+  const { owners, condition, isHandler = false } = scope;
+  scope.walk.runs.push({
+    task,
+    kind,
+    machine,
+    args,
+    target: target || path,
+    path,
+    owners,
+    condition: condition?.text ?? '',
+    isHandler,
+  });
+}
+
 function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
-  const { module, at, node } = task;
+  const { module, at } = task;
   const { walk, condition } = scope;
-  const delegate = childText(node, 'delegate_to');
-  const target =
-    delegate === undefined ? scope.host : hostNamed(walk, toText(resolve(delegate, lookupFor(scope, at))));
+  const delegate = keywordOf(scope, 'delegate_to');
+  const target = delegate ? hostNamed(walk, toText(delegate)) : scope.host;
   const { machine } = target;
+  const factHosts = isYes(keywordOf(scope, 'delegate_facts')) ? [target] : hosts;
   if (module === 'template' || module === 'copy') writeFile(task, scope, machine);
   else if (EDITS.has(module) || /^(?:ini_file|patch|assemble)$/.test(module)) editFile(task, scope, machine);
-  else if (module === 'set_fact')
-    setFacts(task, scope, isYes(childText(node, 'delegate_facts')) ? [target] : hosts);
+  else if (module === 'set_fact') setFacts(task, scope, factHosts);
+  else if (module === 'setup' || module === 'gather_facts')
+    for (const host of factHosts) host.hasFacts = true;
+  else if (module === 'assert' || module === 'fail') noteFailure(task, scope);
   else if (module === 'include_vars') includeVariables(task, scope, hosts);
   else if (module === 'add_host' || module === 'group_by') addToGroups(task, scope);
   else if (module === 'file' && task.args.get('state') === 'absent' && condition === undefined)
     machine.files.delete(pathOf(task, scope, 'path', 'dest', 'name'));
-  else if (/^(?:service|systemd|systemd_service)$/.test(module)) changeService(task, scope, machine);
+  else if (kindOfModule(module) === 'service') changeService(task, scope, machine);
   else if (/^(?:command|shell|raw|script|redis|\w+_container)$/.test(module))
     readCommands(
       walk,
@@ -290,7 +362,8 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
       item: 'ansible-task',
       text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
     });
-  if (FIREWALL_MODULE.test(module)) omitFirewall(walk, at);
+  if (FIREWALL_MODULE.test(module)) omitFirewall(walk, machine, at);
+  recordRun(task, scope, machine);
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));
@@ -299,7 +372,11 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
 
 /** False of most tasks of a large project, whose conditions then need no evaluation. */
 export function mayMatter({ module, node }: Task): (host: Host) => boolean {
-  if (/^(?:template|copy|set_fact|include_vars|add_host|group_by|meta|script|redis)$/.test(module))
+  if (
+    /^(?:template|copy|set_fact|include_vars|add_host|group_by|meta|script|redis|file|assert|fail|setup|gather_facts)$/.test(
+      module,
+    )
+  )
     return () => true;
   if (FIREWALL_MODULE.test(module)) return () => true;
   const mayNameRedis = /\{\{|redis|valkey|sentinel/i.test(JSON.stringify(toPlain(node)));
@@ -308,7 +385,12 @@ export function mayMatter({ module, node }: Task): (host: Host) => boolean {
 
 /** `hosts` get the variables that the task sets. Returns what is known of its result. */
 export function applyModule(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
-  const result = attempt(() => apply(task, scope, hosts));
+  const isGiven = (value: Value): boolean =>
+    typeof value !== 'string' ||
+    !value.includes('omit') ||
+    !isOmitted(resolve(value, lookupFor(scope, task.at)));
+  const args = new Map([...task.args].filter(([, value]) => isGiven(value)));
+  const result = attempt(() => apply({ ...task, args }, scope, hosts));
   if (!(result instanceof Unknown)) return result;
   if (mayConcernRedis(scope))
     scope.walk.omissions.push({

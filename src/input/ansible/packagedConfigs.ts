@@ -14,10 +14,12 @@ const SERVER_LINES = [
 ];
 const SENTINEL_LINES = ['port 26379', 'sentinel monitor mymaster 127.0.0.1 6379 2'];
 
+export const isPackagedPath = (path: string): boolean =>
+  /^\/etc\/(?:(?:redis|valkey)\/)?(?:redis|valkey|(?:redis-)?sentinel)\.conf$/.test(path);
+
 /** The file at a path that no task has written. */
 export function existingFile(path: string, at: Position): HostFile {
-  if (!/^\/etc\/(?:(?:redis|valkey)\/)?(?:redis|valkey|(?:redis-)?sentinel)\.conf$/.test(path))
-    return { lines: [], at, isPartial: true };
+  if (!isPackagedPath(path)) return { lines: [], at, isPartial: true };
   const lines = path.includes('sentinel') ? SENTINEL_LINES : SERVER_LINES;
   return { lines: lines.map((text) => ({ text, at, isAssumed: true })), at, isPackaged: true };
 }

@@ -65,10 +65,15 @@ function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<s
         `no task that was followed writes a server's config on the master ${host}, or it is empty`,
         COPY_HINT,
       );
+    // Another word may be a password in the wrong place.
+    const shown =
+      isIP(host) || /^[a-z\d-]+(?:\.[a-z\d-]+)+$|^[a-z-]*(?:master|primary|redis)[a-z-]*\d?$/.test(host)
+        ? host
+        : null;
     refuse(
       line.at,
-      `the master ${host} is no host of the inventory`,
-      `say which host has that address, such as --hosts ${master.machine.label}=${host}`,
+      `the master ${shown ?? 'in this line'} is no host of the inventory`,
+      `say which host has that address, such as --hosts ${master.machine.label}=${shown ?? 'ADDRESS'}`,
     );
   }
 }
@@ -100,7 +105,7 @@ export function placeNodes(
         problems,
         machine.at,
         'nat',
-        `${machine.label} announces ${announced[0]}, which is assumed to reach it`,
+        `${machine.label} announces ${announced[0]!.includes('.') ? announced[0] : 'another name'}, which is assumed to reach it`,
       );
     if (machine.interfaces.size > 1)
       addNotChecked(
@@ -114,7 +119,7 @@ export function placeNodes(
       if (name !== address) aliases.set(name, nodes[0]!);
       if (own[0]!.kind === 'redis') ofServers.add(name);
     }
-    if (nodes.length > 1) shared.set(labelOf(machine), nodes);
+    shared.set(labelOf(machine), nodes);
   }
   refuseUnknownMasters(rendering, ofServers);
   const unaddressed = machines.find(

@@ -1,11 +1,14 @@
 /** Walks through plays, roles and included tasks in Ansible's order: each task on all hosts, then the next. */
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
-import type { Position } from '../../util/parsing/diagnostic.ts';
+import { InputError, type Position } from '../../util/parsing/diagnostic.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
-import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { kindOfModule } from './coverage.ts';
 import {
   type Host,
   hostNamed,
+  type Omission,
   omitUnknownFile,
   unreadVariables,
   variablesAt,
@@ -23,9 +26,10 @@ import {
   storedValue,
   toText,
   Unknown,
+  unsupported,
   type Value,
 } from './jinja/values.ts';
-import { applyModule, mayMatter } from './modules.ts';
+import { applyModule, mayMatter, recordRun } from './modules.ts';
 import { findRole, hostsHint } from './project.ts';
 import { ABOUT_REDIS, wayToGive, withYamlEndings } from './projectFiles.ts';
 import {
@@ -33,19 +37,22 @@ import {
   enter,
   findFile,
   iterationsOf,
+  keywordOf,
   lookupFor,
   mayConcernRedis,
-  parseTask,
   type Scope,
-  type Task,
 } from './task.ts';
+import { parseTask, type Task } from './taskSyntax.ts';
 import { dictFromYaml, fromYaml, type Layer, lookupOf, resolve, TaskResult } from './variables.ts';
 
 interface Play {
   readonly walk: Walk;
   readonly handlers: Map<YamlNode, readonly Scope[]>;
   readonly endedHosts: Set<Host>;
-  readonly finishedRoles: Set<string>;
+  /** For each role with its parameters, the hosts on which it has run a task. */
+  readonly roleHosts: Map<string, Set<Host>>;
+  readonly exportedImports: Set<YamlNode>;
+  hasEnded?: 'end_play' | 'end_batch';
   /** The defaults and variables of the play's roles, which all its tasks see. */
   readonly defaults: Layer[];
   readonly variables: Layer[];
@@ -56,6 +63,10 @@ const merged = (layers: readonly Layer[]): Layer => ({
 });
 const textsAt = (node: YamlNode, key: string): string[] =>
   itemsOf(child(node, key)).flatMap((each) => (each.kind === 'scalar' ? each.text : []));
+const isNeverRun = (node: YamlNode): boolean => {
+  const tags = textsAt(node, 'tags').flatMap((each) => each.split(/\s*,\s*/));
+  return tags.includes('never') && !tags.includes('always');
+};
 const roleNameOf = (entry: YamlNode): string =>
   entry.kind === 'scalar' ? entry.text : (childText(entry, 'role') ?? childText(entry, 'name') ?? '');
 
@@ -97,7 +108,7 @@ function roleLayers(scope: Scope, role: string, part: string): Layer[] {
   );
   return [
     ...nested(() => dependencies.flatMap((each) => roleLayers(scope, each, part))),
-    ...variablesAt(scope.walk, join(role, part, 'main')),
+    ...variablesAt(scope.walk, join(role, part, 'main'), true),
   ];
 }
 
@@ -106,56 +117,87 @@ function exportRole(play: Play, scope: Scope, role: string): void {
   play.variables.push(...roleLayers(scope, role, 'vars'));
 }
 
-function runRole(play: Play, role: string, scopes: readonly Scope[], task?: Task): void {
+/** The tasks that Ansible reads before the play starts, from blocks and imports with a fixed name. */
+function staticTasksIn(list: YamlNode | undefined, scope: Scope): Task[] {
+  return itemsOf(list).flatMap((node) => {
+    countSteps(5);
+    const task = parseTask(node);
+    if (task?.module === 'block')
+      return [task.body, child(node, 'always')].flatMap((each) => staticTasksIn(each, scope));
+    if (task?.module !== 'import_tasks') return task ?? [];
+    const file = attempt(() => findFile(scope, task.at, 'tasks', argumentOf(task, scope, 'file', '')));
+    return typeof file === 'string'
+      ? nested(() => staticTasksIn(scope.walk.project.files.yamlOf(file), scope))
+      : task;
+  });
+}
+
+/** Earlier tasks see the variables of an imported role too. */
+function exportImports(play: Play, list: YamlNode | undefined, scope: Scope): void {
+  for (const task of staticTasksIn(list, scope)) {
+    const name = task.args.get('name');
+    if (task.module !== 'import_role' || typeof name !== 'string' || name.includes('{{')) continue;
+    const role = includedPathOf(task, scope);
+    if (role === undefined || play.exportedImports.has(task.node)) continue;
+    play.exportedImports.add(task.node);
+    if (isYes(task.args.get('public') ?? true)) exportRole(play, scope, role);
+    exportImports(play, roleFile(play.walk, role, 'tasks'), { ...scope, roles: [role] });
+  }
+}
+
+function addHandlers(play: Play, list: YamlNode | undefined, scopes: readonly Scope[]): void {
+  const inner = scopes.map((scope): Scope => ({ ...scope, isHandler: true }));
+  for (const node of [...itemsOf(list), ...staticTasksIn(list, scopes[0]!).map((task) => task.node)])
+    play.handlers.set(node, inner);
+}
+
+/** `source` is the entry or the task that names the role. */
+function runRole(play: Play, role: string, scopes: readonly Scope[], source?: Task | YamlNode): void {
+  const task = source !== undefined && 'module' in source ? source : undefined;
+  const entry = source !== undefined && 'kind' in source ? source : undefined;
   const { walk } = play;
   const nameIn = (part: string): string => (task && argumentOf(task, scopes[0]!, `${part}_from`)) || 'main';
   const layersIn = (part: string): Layer[] => [
     ...roleLayers(scopes[0]!, role, part),
-    ...variablesAt(walk, join(role, part, nameIn(part))),
+    ...variablesAt(walk, join(role, part, nameIn(part)), true),
   ];
   const defaults = [
     dictOf({ role_path: resolvePath(role), role_name: basename(role) }),
     ...layersIn('defaults'),
   ];
-  const variables = layersIn('vars');
+  const variables = [...layersIn('vars'), dictFromYaml(child(entry, 'vars'))];
   const inner = scopes.map((scope) => ({
     ...scope,
     roles: [role, ...scope.roles],
     defaults: [...scope.defaults, ...defaults],
-    // The last layer has the `vars` of the entry that names the role.
-    variables: scope.variables.toSpliced(-1, 0, ...variables),
+    variables: [...scope.variables, ...variables],
   }));
-  for (const handler of itemsOf(roleFile(walk, role, 'handlers'))) play.handlers.set(handler, inner);
+  addHandlers(play, roleFile(walk, role, 'handlers'), inner);
   nested(() => runRoleEntries(play, dependenciesOf(walk, role), inner));
   runTasks(play, roleFile(walk, role, 'tasks', nameIn('tasks')), inner);
 }
 
 function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readonly Scope[]): void {
-  for (const entry of entries.filter((each) => !textsAt(each, 'tags').includes('never'))) {
+  for (const entry of entries.filter((each) => !isNeverRun(each))) {
     const role = locateRole(scopes[0]!, roleNameOf(entry), entry.at);
     if (role === undefined) continue;
     const parameters = dictFromYaml(entry);
     for (const keyword of ['role', 'name']) parameters.delete(keyword);
-    // A play runs a role once for each set of parameters.
-    const key = JSON.stringify([
-      role,
-      parameters.size > 0 ? entry.at : null,
-      scopes[0]!.when.map(({ at }) => at),
-      scopes[0]!.parameters.length,
-    ]);
-    if (
-      play.finishedRoles.has(key) &&
-      !isYes(fromYaml(child(roleFile(play.walk, role, 'meta'), 'allow_duplicates')))
-    )
-      continue;
-    play.finishedRoles.add(key);
-    for (const keyword of ['vars', 'when', 'tags']) parameters.delete(keyword);
-    const added = parameters.size > 0 ? [parameters] : [];
-    runRole(
-      play,
-      role,
-      scopes.map((scope) => ({ ...enter(scope, entry), parameters: [...scope.parameters, ...added] })),
-    );
+    // A host runs a role once for each set of parameters, whatever those of its parents are.
+    const key = stringifyWithMaps([role, [...parameters].sort()]);
+    const roleHosts = play.roleHosts.get(key) ?? new Set();
+    play.roleHosts.set(key, roleHosts);
+    const mayRepeat = isYes(fromYaml(child(roleFile(play.walk, role, 'meta'), 'allow_duplicates')));
+    for (const keyword of ['vars', 'when', 'tags', 'port', 'timeout']) parameters.delete(keyword);
+    const inner = scopes
+      .filter(({ host }) => mayRepeat || !roleHosts.has(host))
+      .map((scope) => ({
+        ...enter(scope, entry),
+        taskVariables: scope.taskVariables,
+        parameters: [...scope.parameters, parameters],
+        roleHosts,
+      }));
+    if (inner.length > 0) runRole(play, role, inner, entry);
   }
 }
 
@@ -176,6 +218,17 @@ function includedPathOf(task: Task, scope: Scope): string | undefined {
   return undefined;
 }
 
+function runsOnce([first]: readonly Scope[]): boolean {
+  const isOnce = first && attempt(() => isYes(keywordOf(first, 'run_once')));
+  if (isOnce instanceof Unknown)
+    first!.walk.doubts.push({
+      at: first!.owners.at(-1)!.at,
+      text: `run_once depends on ${isOnce.subject}`,
+      host: first!.host.entry.name,
+    });
+  return isOnce === true;
+}
+
 function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
   const { module, node, args } = task;
   const isStatic = module.startsWith('import');
@@ -183,34 +236,69 @@ function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
     ? []
     : [dictFromYaml(child(node, 'vars')), ...(module === 'include' ? [args] : [])];
   const batches = new Map<string, { path: string; scopes: Scope[] }>();
-  for (const outer of scopes)
+  for (const outer of !isStatic && runsOnce(scopes) ? scopes.slice(0, 1) : scopes)
     for (const [index, scope] of (isStatic ? [outer] : iterationsOf(task, outer)).entries()) {
       const path = includedPathOf(task, scope);
       if (path === undefined) continue;
       const batch = batches.get(`${index} ${path}`) ?? { path, scopes: [] };
-      batch.scopes.push({ ...scope, parameters: [...scope.parameters, ...parameters] });
+      attempt(() => recordRun(task, scope, scope.host.machine));
+      // The tasks of an include inherit its `apply`, and not its keywords.
+      const outside = isStatic ? scope : { ...scope, owners: scope.owners.slice(0, -1) };
+      const applied = child(task.body, 'apply') ?? child(child(node, 'args'), 'apply');
+      batch.scopes.push({
+        ...(applied ? enter(outside, applied) : outside),
+        parameters: [...scope.parameters, ...parameters],
+      });
       batches.set(`${index} ${path}`, batch);
     }
   for (const { path, scopes: inner } of batches.values()) {
-    if (module === 'import_role' || isYes(args.get('public'))) exportRole(play, inner[0]!, path);
+    if (!play.exportedImports.has(node) && isYes(args.get('public') ?? module === 'import_role'))
+      exportRole(play, inner[0]!, path);
     if (module.endsWith('_role')) runRole(play, path, inner, task);
     else runTasks(play, play.walk.project.files.yamlOf(path), inner);
   }
 }
 
-function runModule(play: Play, task: Task, scopes: readonly Scope[]): void {
-  const { node, module, args } = task;
-  const runsOnce = isYes(fromYaml(child(node, 'run_once')));
+function renderedTextsAt(node: YamlNode, key: string, scope: Scope): string[] {
+  const values = itemsOf(child(node, key)).map((each) => resolve(fromYaml(each), lookupFor(scope, each.at)));
+  return flatten(values).filter((each) => typeof each === 'string');
+}
+
+function runMeta(play: Play, task: Task, scopes: readonly Scope[]): void {
+  const action = task.args.get('');
+  const isForAll = action === 'end_play' || action === 'end_batch';
+  const chosen = (isForAll ? scopes.slice(0, 1) : scopes).flatMap((scope) => iterationsOf(task, scope));
+  if (action === 'flush_handlers') nested(() => runHandlers(play, chosen));
+  for (const scope of chosen) {
+    const { host, condition } = scope;
+    recordRun(task, scope, host.machine);
+    if (!isForAll && action !== 'end_host') continue;
+    if (condition !== undefined) {
+      const text = `whether the play ends here depends on ${condition.unknown.subject}. It is assumed to go on`;
+      play.walk.doubts.push({ at: task.at, text, host: host.entry.name });
+      continue;
+    }
+    if (isForAll) play.hasEnded = action;
+    else play.endedHosts.add(host);
+  }
+}
+
+function runModule(task: Task, scopes: readonly Scope[]): void {
+  const { node } = task;
+  const isOnce = runsOnce(scopes);
   const matters = mayMatter(task);
   const register = childText(node, 'register');
-  for (const outer of runsOnce ? scopes.slice(0, 1) : scopes) {
-    const hosts = (runsOnce ? scopes : [outer]).map(({ host }) => host);
+  const mayNotify = fromYaml(child(node, 'changed_when')) !== false;
+  for (const outer of isOnce ? scopes.slice(0, 1) : scopes) {
+    const hosts = (isOnce ? scopes : [outer]).map(({ host }) => host);
     let result: Value | undefined;
-    for (const scope of matters(outer.host) ? iterationsOf(task, outer) : []) {
+    const isFirstOfRole = outer.roleHosts?.has(outer.host) === false;
+    for (const scope of matters(outer.host) || isFirstOfRole ? iterationsOf(task, outer) : []) {
       result = applyModule(task, scope, hosts);
-      for (const name of textsAt(node, 'notify')) scope.host.notified.add(name);
-      const ends = module === 'meta' && /^end_(?:host|play)/.test(toText(args.get('') ?? ''));
-      if (ends && scope.condition === undefined) play.endedHosts.add(scope.host);
+      if (scope.condition === undefined) scope.roleHosts?.add(scope.host);
+      const notifier = mayNotify ? scope.owners.findLast((each) => child(each, 'notify')) : undefined;
+      for (const name of notifier ? renderedTextsAt(notifier, 'notify', scope) : [])
+        for (const host of hosts) host.notified.add(name.replace(/^\S+ : /, ''));
     }
     if (register !== undefined)
       for (const host of hosts)
@@ -223,14 +311,14 @@ function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[
     setPosition(node.at);
     countSteps(10 + outer.length);
     const task = parseTask(node);
-    if (task === undefined || textsAt(node, 'tags').includes('never')) continue;
+    if (task === undefined || isNeverRun(node) || play.hasEnded) continue;
     const scopes = outer.filter(({ host }) => !play.endedHosts.has(host)).map((scope) => enter(scope, node));
     if (task.module === 'block') {
       runTasks(play, task.body, scopes);
       runTasks(play, child(node, 'always'), scopes);
-    } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(task.module))
-      nested(() => runInclude(play, task, scopes));
-    else runModule(play, task, scopes);
+    } else if (kindOfModule(task.module) === 'include') nested(() => runInclude(play, task, scopes));
+    else if (task.module === 'meta') runMeta(play, task, scopes);
+    else runModule(task, scopes);
   }
 }
 
@@ -267,20 +355,21 @@ function withVariableFiles(scope: Scope, node: YamlNode): Scope {
   return { ...scope, variables };
 }
 
-function startPlay(walk: Walk, names: string[]): [Play, Scope[]] {
+function startPlay(walk: Walk, names: string[], batch = names, node?: YamlNode): [Play, Scope[]] {
   const play: Play = {
     walk,
     handlers: new Map(),
     endedHosts: new Set(),
-    finishedRoles: new Set(),
+    roleHosts: new Map(),
+    exportedImports: new Set(),
     defaults: [],
     variables: [],
   };
   const members = dictOf({
     ansible_play_hosts: names,
     ansible_play_hosts_all: names,
-    ansible_play_batch: names,
-    play_hosts: names,
+    ansible_play_batch: batch,
+    play_hosts: batch,
   });
   const shared = {
     walk,
@@ -288,35 +377,78 @@ function startPlay(walk: Walk, names: string[]): [Play, Scope[]] {
     when: [],
     defaults: [merged(play.defaults)],
     variables: [members],
+    taskVariables: [],
     parameters: [],
+    owners: node === undefined ? [] : [node],
   };
-  return [play, names.map((name) => ({ ...shared, host: hostNamed(walk, name) }))];
+  const scopes = batch.map((name) => ({ ...shared, host: hostNamed(walk, name) }));
+  const gathers =
+    attempt(() => isYes(fromYaml(child(node, 'gather_facts')) ?? true)) === true ||
+    /\{\{/.test(childText(node, 'gather_facts') ?? '');
+  for (const { host } of gathers ? scopes : []) host.hasFacts = true;
+  return [play, scopes];
 }
 
-function runHandlers(play: Play): void {
+function runHandlers(play: Play, on: readonly Scope[]): void {
+  const hosts = new Set(on.map(({ host }) => host));
   for (const [handler, scopes] of play.handlers) {
-    const names = [...textsAt(handler, 'name'), ...textsAt(handler, 'listen')];
-    runTasks(
-      play,
-      handler,
-      scopes.filter(({ host }) => names.some((name) => host.notified.has(name))),
-    );
+    const isNotified = (scope: Scope): boolean =>
+      hosts.has(scope.host) &&
+      scope.host.notified.size > 0 &&
+      ['name', 'listen'].some((key) =>
+        renderedTextsAt(handler, key, scope).some((name) => scope.host.notified.has(name)),
+      );
+    runTasks(play, handler, scopes.filter(isNotified));
   }
-  for (const { notified } of play.walk.hosts.values()) notified.clear();
+  for (const { notified } of hosts) notified.clear();
 }
 
-function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void {
+/** `serial` is a number or a percentage of the hosts, or a list of them whose last one repeats. */
+function batchesOf(names: readonly string[], serial: Value): string[][] {
+  const sizes = flatten([serial ?? 0]).map((each) => {
+    const [, number, percent] = /^(-?\d+)(%?)$/.exec(toText(each)) ?? unsupported('a serial');
+    return percent ? Math.max(1, Math.trunc((Number(number) / 100) * names.length)) : Number(number);
+  });
+  const rest = [...names];
+  const batches: string[][] = [];
+  while (rest.length > 0) {
+    const size = sizes[batches.length] ?? sizes.at(-1) ?? 0;
+    batches.push(rest.splice(0, size > 0 ? size : rest.length));
+  }
+  return batches;
+}
+
+function runBatch(play: Play, node: YamlNode, started: readonly Scope[]): void {
+  const scopes = started
+    .map((scope) => withVariableFiles(scope, node))
+    .map((scope) => ({ ...scope, variables: [...scope.variables, merged(play.variables)] }));
+  const first = scopes[0]!;
+  const entries = itemsOf(child(node, 'roles')).filter(roleNameOf);
+  const roles = entries.flatMap((entry) => locateRole(first, roleNameOf(entry), entry.at) ?? []);
+  for (const role of roles) exportRole(play, first, role);
+  for (const role of roles)
+    exportImports(play, roleFile(play.walk, role, 'tasks'), { ...first, roles: [role] });
+  for (const key of ['pre_tasks', 'tasks', 'post_tasks']) exportImports(play, child(node, key), first);
+  addHandlers(play, child(node, 'handlers'), scopes);
+  for (const key of ['pre_tasks', 'tasks', 'post_tasks']) {
+    if (key === 'tasks') runRoleEntries(play, entries, scopes);
+    runTasks(play, child(node, key), scopes);
+    runHandlers(play, scopes);
+  }
+}
+
+/** `selected` gets the hosts of the play, before any task can stop the walk. */
+function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[], selected: string[]): void {
   const prompted: Dict = new Map(
     itemsOf(child(node, 'vars_prompt')).map((each) => [
       childText(each, 'name') ?? '',
       childText(each, 'default') ?? storedValue('a prompt', childText(each, 'name') ?? ''),
     ]),
   );
-  const variables = [prompted, ...[node, ...imports].map((each) => dictFromYaml(child(each, 'vars')))];
+  const variables = [...[node, ...imports].map((each) => dictFromYaml(child(each, 'vars'))), prompted];
   const groups = dictOf({ groups: new LazyDict((group) => walk.inventory.membersOf(group)) });
-  const pattern = flatten([
-    resolve(fromYaml(child(node, 'hosts')), lookupOf([groups, ...variables, ...walk.extraVariables])),
-  ])
+  const lookup = lookupOf([groups, ...variables, ...walk.extraVariables]);
+  const pattern = flatten([resolve(fromYaml(child(node, 'hosts')), lookup)])
     .map(toText)
     .join(',');
   const names = pattern === 'localhost' ? [pattern] : walk.inventory.select(pattern);
@@ -330,30 +462,72 @@ function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void
       });
     return;
   }
-  const [play, started] = startPlay(walk, names);
+  selected.push(...names);
+  let batches = attempt(() => batchesOf(names, resolve(fromYaml(child(node, 'serial')), lookup)));
+  if (batches instanceof Unknown) {
+    const text = `serial depends on ${batches.subject}. All hosts are taken as one batch`;
+    walk.doubts.push(...names.map((host) => ({ at: node.at, text, host })));
+    batches = [names];
+  }
   const when = imports.flatMap((each) => itemsOf(child(each, 'when')));
-  const scopes = started
-    .map((scope) =>
-      withVariableFiles({ ...scope, when, variables: [...scope.variables, ...variables] }, node),
-    )
-    .map((scope) => ({ ...scope, variables: [...scope.variables, merged(play.variables)] }));
-  const entries = itemsOf(child(node, 'roles')).filter(roleNameOf);
-  for (const role of entries.flatMap((entry) => locateRole(scopes[0]!, roleNameOf(entry), entry.at) ?? []))
-    exportRole(play, scopes[0]!, role);
-  for (const handler of itemsOf(child(node, 'handlers'))) play.handlers.set(handler, scopes);
-  runTasks(play, child(node, 'pre_tasks'), scopes);
-  runRoleEntries(play, entries, scopes);
-  runTasks(play, child(node, 'tasks'), scopes);
-  runHandlers(play);
-  runTasks(play, child(node, 'post_tasks'), scopes);
-  runHandlers(play);
+  for (const batch of batches) {
+    const [play, scopes] = startPlay(walk, names, batch, node);
+    runBatch(
+      play,
+      node,
+      scopes.map((scope) => ({ ...scope, when, variables: [...scope.variables, ...variables] })),
+    );
+    if (play.hasEnded === 'end_play') return;
+  }
+}
+
+export function omissionFor(error: InputError): Omission {
+  return {
+    at: error.diagnostics[0]!.at,
+    item: 'ansible-file',
+    text: 'this file cannot be read, so the rest of its play was not followed',
+    error,
+  };
+}
+
+/** Marks the omissions of a play with its hosts, and with whether it leaves Redis alone. */
+function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void {
+  const { project, omissions, usedFiles, playbookFolder } = walk;
+  const [omissionCount, fileCount] = [omissions.length, usedFiles.size];
+  const selected: string[] = [];
+  try {
+    runPlay(walk, node, imports, selected);
+  } catch (error) {
+    if (error instanceof InputError) omissions.push(omissionFor(error));
+    else if (error instanceof Unknown)
+      omissions.push({
+        at: node.at,
+        item: 'ansible-task',
+        text: `the play depends on ${error.subject}`,
+        wayOut: wayToGive(error),
+      });
+    else throw error;
+  }
+  const own = omissions.splice(omissionCount);
+  if (own.length === 0) return;
+  const roles = itemsOf(child(node, 'roles')).flatMap(
+    (entry) => findRole(project, roleNameOf(entry), [playbookFolder]) ?? [],
+  );
+  const files = [...usedFiles].slice(fileCount).filter((file) => !/(?:group|host)_vars/.test(file));
+  const texts = [JSON.stringify(toPlain(node)), ...files.map((file) => project.files.textOf(file))];
+  const isAside =
+    !/master|replica|slave/i.test(childText(node, 'hosts') ?? '') &&
+    !texts.some((text) => ABOUT_REDIS.test(text)) &&
+    !roles.some((role) => mayConcernRedis({ walk, roles: [role] }));
+  const hosts = selected.length > 0 ? selected : undefined;
+  for (const omission of own) omissions.push({ hosts, ...omission, isAside });
 }
 
 /** `imports` are the entries that lead to this playbook. */
 export function runPlaybook(walk: Walk, file: string, imports: readonly YamlNode[] = []): void {
   const { files } = walk.project;
   walk.usedFiles.add(file);
-  for (const node of itemsOf(files.yamlOf(file)).filter((each) => !textsAt(each, 'tags').includes('never'))) {
+  for (const node of itemsOf(files.yamlOf(file)).filter((each) => !isNeverRun(each))) {
     const { at } = node;
     setPosition(at);
     countSteps(100);
@@ -361,14 +535,7 @@ export function runPlaybook(walk: Walk, file: string, imports: readonly YamlNode
     walk.layersByHost.clear();
     const [key] = entriesOf(node).find(([name]) => /import_playbook$|^include$/.test(name)) ?? [];
     if (key === undefined) {
-      const unknown = attempt(() => runPlay(walk, node, imports));
-      if (unknown instanceof Unknown)
-        walk.omissions.push({
-          at,
-          item: 'ansible-task',
-          text: `the play depends on ${unknown.subject}`,
-          wayOut: wayToGive(unknown),
-        });
+      followPlay(walk, node, imports);
       continue;
     }
     const imported = files.firstFile([pathFrom(dirname(file), childText(node, key) ?? '')]);
@@ -383,5 +550,5 @@ export function runRolesOnAllHosts(walk: Walk, roles: readonly string[]): void {
   const [play, scopes] = startPlay(walk, walk.inventory.membersOf('all'));
   for (const role of roles) exportRole(play, scopes[0]!, role);
   for (const role of roles) runRole(play, role, scopes);
-  runHandlers(play);
+  runHandlers(play, scopes);
 }

@@ -2,12 +2,19 @@
 
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Hosts, LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathFrom, pathKind, requireText } from '../../util/parsing/readFiles.ts';
 import { isWithin } from '../../util/paths.ts';
 import { type Inventory, inventoryFormatOf, isGroupVariables, readInventory } from './inventory.ts';
 import { dictOf } from './jinja/values.ts';
 import { ABOUT_REDIS, ProjectFiles, refuse } from './projectFiles.ts';
+
+interface Setting {
+  readonly name: string;
+  readonly value: string;
+  readonly at: Position;
+}
 
 export interface Project {
   readonly root: string;
@@ -25,7 +32,8 @@ export interface Project {
   /** An inventory of several hosts among the tests. */
   readonly testInventory: string | undefined;
   readonly variableFiles: readonly string[];
-  readonly mergesMappings: boolean;
+  /** The options of `ansible.cfg`, each named with its section. */
+  readonly settings: readonly Setting[];
   /** All YAML files and templates, without their comments. */
   readonly text: string;
 }
@@ -47,6 +55,20 @@ function rootOfFile(file: string): string {
       return folder;
   }
   return dirname(file);
+}
+
+function settingsIn(file: string, text: string): Setting[] {
+  let section = 'defaults';
+  return text.split('\n').flatMap((line, index) => {
+    section = /^\[(.*)\]/.exec(line)?.[1] ?? section;
+    const [, key, value] = /^\s*(\w+)\s*[=:](.*?)(?:\s;.*)?\s*$/.exec(line) ?? [];
+    if (key === undefined) return [];
+    return {
+      name: `${section}.${key.toLowerCase()}`,
+      value: value!.trim(),
+      at: { file, line: index + 1, column: 1 },
+    };
+  });
 }
 
 /** Null if the target is no Ansible project that mentions Sentinel. */
@@ -109,11 +131,13 @@ export function findProject(
   const configs = outer.filter(
     (file) => basename(file) === 'ansible.cfg' && playbooks.some((each) => isWithin(each, dirname(file))),
   );
-  const configuredPaths = (key: string): string[] =>
-    configs.flatMap((file) => {
-      const [, value = ''] = new RegExp(`^(?:${key}) *[=:](.*)`, 'm').exec(files.textOf(file)) ?? [];
-      return (value.match(/[^\s,:]+/g) ?? []).map((each) => pathFrom(dirname(file), each));
-    });
+  const settings = configs.flatMap((file) => settingsIn(file, files.textOf(file)));
+  const configuredPaths = (...keys: string[]): string[] =>
+    settings
+      .filter(({ name }) => keys.some((key) => name === `defaults.${key}`))
+      .flatMap(({ value, at }) =>
+        (value.match(/[^\s,:]+/g) ?? []).map((each) => pathFrom(dirname(at.file), each)),
+      );
   const inventoriesAt = (each: string): string[] => {
     if (files.kindOf(each) !== 'folder') return [each].filter(isInventory);
     return listFolder(each)
@@ -125,7 +149,7 @@ export function findProject(
   const real = found.filter((file) => !/example|sample|template|\.(?:dist|bak)/i.test(relative(root, file)));
   const isPart = (file: string): boolean => isGroupVariables(files.textOf(file));
   const hasInventory = (each: string): boolean => inventoriesAt(each).length > 0;
-  const stated = [named, configuredPaths('inventory|hostfile')].find((paths) => paths.some(hasInventory));
+  const stated = [named, configuredPaths('inventory', 'hostfile')].find((paths) => paths.some(hasInventory));
   const withParts = (each: string): string[] => {
     const isInOwnFolder = /inventor/i.test(relative(root, dirname(each)));
     const around = stated ?? (isInOwnFolder ? inventoriesAt(dirname(each)) : []);
@@ -151,7 +175,7 @@ export function findProject(
         isInventory(file) &&
         files.textOf(file).trim().split('\n').length > 3,
     ),
-    mergesMappings: configs.some((file) => /^hash_behaviour *= *merge/m.test(files.textOf(file))),
+    settings,
   };
 }
 

@@ -71,13 +71,17 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   const knownLines = knownLinesFor(configs, problems);
   refuseIncomplete(rendering);
   reportOmissions(rendering, problems);
-  if (walk.project.playbooks.some((file) => !walk.usedFiles.has(file)))
-    addNote(
-      problems,
-      fileStart(playbooks[0]!),
-      `the configs are rendered from ${formatList([...playbooks, ...inventoryFiles])}`,
-      { hint: 'to follow other playbooks, pass each with --file, in their order', rule: CHOICE_RULE },
-    );
+  const hasOthers = walk.project.playbooks.some((file) => !walk.usedFiles.has(file));
+  const sources = hasOthers ? ` from ${formatList([...playbooks, ...inventoryFiles])},` : '';
+  addNote(
+    problems,
+    fileStart(playbooks[0] ?? root),
+    `the configs are rendered${sources} as by ansible-core 2.20`,
+    {
+      ...(hasOthers && { hint: 'to follow other playbooks, pass each with --file, in their order' }),
+      rule: CHOICE_RULE,
+    },
+  );
   const server =
     changedServerOf(options.change) ??
     parseServerName(configs.find(({ machine }) => machine.version)?.machine.version ?? '') ??
@@ -104,6 +108,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   return {
     file: root,
     renderedBy: 'Ansible',
+    renderedTasks: walk.summaries,
     unknownPasswords: unknownPasswordsIn(configs),
     redis: nodesOf('redis', readRedis),
     sentinels: nodesOf('sentinel', readSentinel),

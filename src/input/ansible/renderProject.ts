@@ -8,12 +8,13 @@ import { COPY_HINT } from '../waysOut.ts';
 import { readStartArguments } from './commands.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
-import { type System, variablesIn, type Walk } from './hosts.ts';
+import { type Omission, type System, variablesIn, type Walk } from './hosts.ts';
 import { isGroupVariables } from './inventory.ts';
 import { Unknown, unknownIn, type Value } from './jinja/values.ts';
-import { runPlaybook, runRolesOnAllHosts } from './plays.ts';
+import { omissionFor, runPlaybook, runRolesOnAllHosts } from './plays.ts';
 import { hostsHint, inventoryOf, type Project } from './project.ts';
 import { ABOUT_REDIS, refuse } from './projectFiles.ts';
+import { judgeRuns } from './taskRuns.ts';
 import { fromLiteral, lookupOf } from './variables.ts';
 
 export interface Rendering {
@@ -50,7 +51,10 @@ function renderOn(
     extraVariables: [],
     hosts: new Map(),
     omissions: [],
-    usedFiles: new Set(inventoryFiles),
+    doubts: [],
+    runs: [],
+    summaries: [],
+    usedFiles: new Set([...inventoryFiles, ...project.settings.map(({ at }) => at.file)]),
     layers: new Map(),
     layersByHost: new Map(),
   };
@@ -66,7 +70,33 @@ function renderOn(
   const machines = machinesOf(walk);
   for (const machine of machines)
     for (const { lines } of [...machine.files.values()]) readStartArguments(machine, lines);
-  return { walk, playbooks, inventoryFiles, configs: machines.flatMap(configFilesOn) };
+  const rendering = { walk, playbooks, inventoryFiles, configs: machines.flatMap(configFilesOn) };
+  const unread = walk.omissions.find((each) => each.error !== undefined && isOnCluster(each, rendering));
+  if (unread !== undefined) throw unread.error;
+  judgeRuns(walk, rendering.configs);
+  return rendering;
+}
+
+/** A play on the control node may set variables for all hosts. */
+function mayReachNodes({ hosts, item }: Omission, { configs }: Rendering): boolean {
+  if (hosts === undefined || (hosts.includes('localhost') && item !== 'firewall')) return true;
+  return configs.some(({ machine }) => hosts.some((name) => machine.names.has(name)));
+}
+
+/** Whether its play is about Redis, and has hosts with nodes or may set up those that are missing. */
+const isOnCluster = (omission: Omission, rendering: Rendering): boolean =>
+  !omission.isAside && (mayReachNodes(omission, rendering) || !hasBothKinds(rendering));
+
+/** A play on other hosts stops nothing, and is dropped unless it mentions Redis. */
+function withOwnOmissions(rendering: Rendering): Rendering {
+  const kept = rendering.walk.omissions
+    .filter((each) => mayReachNodes(each, rendering) || (!each.isAside && each.item !== 'firewall'))
+    .filter(
+      (each, index, all) =>
+        each.item !== 'firewall' || index === all.findIndex(({ item }) => item === 'firewall'),
+    )
+    .map((each) => ({ ...each, isDecisive: each.isDecisive === true && isOnCluster(each, rendering) }));
+  return { ...rendering, walk: { ...rendering.walk, omissions: kept } };
 }
 
 /** If the project asks for the Linux distribution, it is rendered for each one that it supports. What differs is unknown. */
@@ -82,7 +112,8 @@ function render(
     Object.entries(system).every(([name, value]) => (given(`ansible_${name}`) ?? value) === value),
   );
   const missingIn = ({ walk }: Rendering): number =>
-    walk.omissions.filter(({ item }) => item === 'ansible-file').length;
+    walk.omissions.filter(({ item }) => item === 'ansible-file').length +
+    walk.doubts.filter(({ stopsAnsible }) => stopsAnsible).length;
   const bySupport = (a: Rendering, b: Rendering): number =>
     missingIn(a) - missingIn(b) || wholeCount(b) - wholeCount(a);
   const [best, ...others] = (systems.length > 0 ? systems : [{}])
@@ -92,6 +123,8 @@ function render(
     const fact =
       walk.system.os_family === best.walk.system.os_family ? 'ansible_distribution' : 'ansible_os_family';
     best.walk.omissions.push(...walk.omissions);
+    best.walk.doubts.push(...walk.doubts);
+    best.walk.summaries.push(...walk.summaries);
     for (const [index, { machine, path, allLines }] of best.configs.entries()) {
       const file = machine.files.get(path)!;
       const differing = eitherOf(
@@ -124,15 +157,16 @@ function refuseChoice(kind: string, files: readonly string[], suggested = files[
   );
 }
 
-/** Another playbook is not checked if it gives one of these config files a line that it lacks. */
+/** Another playbook is not checked if it sets up a firewall, or gives one of these config files a line that it lacks. */
 function withOthersNamed(chosen: Rendering, all: readonly Rendering[]): Rendering {
   const changesFile = ({ machine, path, allLines }: ConfigFile): boolean => {
     const own = chosen.configs.find((each) => each.machine.label === machine.label && each.path === path);
     const texts = new Set(own?.allLines.map(({ text }) => text));
     return own !== undefined && allLines.some(({ text, isAssumed }) => !isAssumed && !texts.has(text));
   };
-  for (const { playbooks, configs } of all) {
+  for (const { playbooks, configs, walk } of all) {
     const playbook = playbooks[0]!;
+    chosen.walk.omissions.push(...walk.omissions.filter(({ item }) => item === 'firewall'));
     if (chosen.playbooks.includes(playbook) || !configs.some(changesFile)) continue;
     chosen.walk.omissions.push({
       at: fileStart(playbook),
@@ -168,9 +202,10 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
   const overlaps = new Set(nodes).size < nodes.length;
   const whole = writing.filter(hasBothKinds);
   const site = whole.filter(({ playbooks }) => /^(?:site|main)\./.test(basename(playbooks[0]!)));
-  if (site.length === 1) return withOthersNamed(site[0]!, writing);
-  if (whole.length === 0 && errors.length > 0) throw errors[0];
-  if (overlaps && new Set(whole.map(contentOf)).size === 1) return withOthersNamed(whole[0]!, writing);
+  if (site.length === 1) return withOthersNamed(site[0]!, outermost);
+  const kinds = new Set(writing.flatMap(({ configs }) => configs.map(({ kind }) => kind)));
+  if (whole.length === 0 && errors.length > 0 && (overlaps || kinds.size < 2)) throw errors[0];
+  if (overlaps && new Set(whole.map(contentOf)).size === 1) return withOthersNamed(whole[0]!, outermost);
   if (overlaps)
     refuseChoice(
       'playbooks for these nodes',
@@ -179,7 +214,9 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
   const parts =
     nodes.length > 0 ? writing.filter((each) => nodesOf(each).length > 0 || whole.length === 0) : outermost;
   const chosen = parts.flatMap(({ playbooks }) => playbooks);
-  return withOthersNamed(parts.length === 1 ? parts[0]! : render(project, inventoryFiles, chosen), writing);
+  const together = parts.length === 1 ? parts[0]! : render(project, inventoryFiles, chosen);
+  if (whole.length === 0) together.walk.omissions.push(...errors.map(omissionFor));
+  return withOthersNamed(together, outermost);
 }
 
 /** Of several inventories that may have nodes, the refusal suggests one with Sentinels. */
@@ -209,8 +246,9 @@ function renderOnlyInventory(project: Project): Rendering {
 
 export function renderProject(project: Project): Rendering {
   const { root, playbooks } = project;
-  if (project.mergesMappings) refuse(fileStart(root), 'ansible.cfg sets hash_behaviour = merge', COPY_HINT);
-  const rendering = renderOnlyInventory(project);
+  if (project.settings.some(({ name, value }) => name === 'defaults.hash_behaviour' && value === 'merge'))
+    refuse(fileStart(root), 'ansible.cfg sets hash_behaviour = merge', COPY_HINT);
+  const rendering = withOwnOmissions(renderOnlyInventory(project));
   if (rendering.configs.length === 0 && rendering.walk.inventory.hosts.size === 0)
     refuse(fileStart(playbooks[0] ?? root), 'no inventory lists its hosts', hostsHint(project));
   return rendering;

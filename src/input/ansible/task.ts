@@ -12,6 +12,7 @@ import {
   type Callable,
   type Dict,
   dictOf,
+  isOmitted,
   isTrue,
   known,
   LazyDict,
@@ -25,6 +26,7 @@ import {
   type Value,
 } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
+import type { Task } from './taskSyntax.ts';
 import { dictFromYaml, fromYaml, isEncrypted, pairsIn, resolve, splitWords } from './variables.ts';
 
 export interface Scope extends PlayVariables {
@@ -34,44 +36,17 @@ export interface Scope extends PlayVariables {
   readonly roles: readonly string[];
   /** The `when` of enclosing blocks and imports, which each task evaluates anew. */
   readonly when: readonly YamlNode[];
+  /** The task, and the play, roles, imports and blocks whose keywords it inherits. Outermost first. */
+  readonly owners: readonly YamlNode[];
+  /** The hosts on which the innermost role has run a task. */
+  readonly roleHosts?: Set<Host>;
+  readonly isHandler?: true;
   /** Set if it is unknown whether the tasks run. */
   readonly condition?: Condition | undefined;
 }
 
-export interface Task {
-  readonly node: YamlNode;
-  readonly at: Position;
-  /** Without its collection. */
-  readonly module: string;
-  readonly body: YamlNode;
-  /** Not yet rendered. The key `''` has the arguments that are one text. */
-  readonly args: Dict;
-}
-
-const KEYWORD =
-  /^(?:name|when|tags|vars|args|register|notify|listen|loop|loop_control|with_.*|become.*|sudo.*|delegate_.*|ignore_.*|(?:changed|failed)_when|until|retries|delay|run_once|no_log|environment|check_mode|always_run|diff|async|poll|throttle|timeout|connection|remote_user|any_errors_fatal|collections|module_defaults|debugger|static|rescue|always)$/;
-
 /** Lookups that may give each host another value. */
 const DRAWS_ANEW = /^\S*\b(?:pipe|lines|url|random\w*|password \/dev\/null)\b/;
-
-export function parseTask(node: YamlNode): Task | undefined {
-  const [key, entry] = entriesOf(node).find(([name]) => !KEYWORD.test(name)) ?? [];
-  if (entry === undefined) return undefined;
-  const body = entry.value;
-  const words = body.kind === 'scalar' ? splitWords(body.text) : [];
-  const module = key === 'action' ? (words.shift() ?? childText(body, 'module') ?? '') : key!;
-  const pairs = pairsIn(words).map(
-    ([name, value]) =>
-      [name, value.replace(/\\([n"\\])/g, (_, each) => (each === 'n' ? '\n' : each))] as const,
-  );
-  const args = new Map([
-    ...dictFromYaml(child(node, 'args')),
-    ...pairs,
-    ...(body.kind === 'mapping' ? dictFromYaml(body) : []),
-  ]);
-  if (body.kind === 'scalar') args.set('', /include|import/.test(module) ? (words[0] ?? '') : body.text);
-  return { node, at: node.at, module: module.split('.').at(-1)!, body, args };
-}
 
 /** Searches as Ansible does. `part` is the usual subfolder, such as `templates`. */
 export function findFile(
@@ -94,9 +69,11 @@ export function findFile(
 
 export function openFile(scope: Scope, from: Position, part: string, name: string): SourceFile {
   const file = findFile(scope, from, part, name);
+  // A lookup may be given a password in place of its file.
+  const subject = /^[\w./~-]+\.[a-z]\w{0,5}$/.test(name) ? `the file ${name}` : 'a file';
   if (file === undefined)
     throw storedValue(
-      `the file ${name}, which is not in the project`,
+      `${subject}, which is not in the project`,
       name.replace(resolvePath(scope.walk.project.root), ''),
     );
   const opened = readText(file);
@@ -201,9 +178,17 @@ export function lookupFor(scope: Scope, at: Position): Lookup {
 export function enter(scope: Scope, node: YamlNode): Scope {
   return {
     ...scope,
-    variables: [...scope.variables, dictFromYaml(child(node, 'vars'))],
+    owners: [...scope.owners, node],
+    taskVariables: [...scope.taskVariables, dictFromYaml(child(node, 'vars'))],
     when: [...scope.when, ...itemsOf(child(node, 'when'))],
   };
+}
+
+/** The rendered value of a keyword that tasks inherit. */
+export function keywordOf(scope: Scope, name: string): Value | undefined {
+  const node = scope.owners.map((owner) => child(owner, name)).findLast(Boolean);
+  const value = node && resolve(fromYaml(node), lookupFor(scope, node.at));
+  return isOmitted(value) ? undefined : value;
 }
 
 /** Empty if a condition is false. */
@@ -245,11 +230,12 @@ export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
 /** The rendered argument with one of the names. Empty if there is none. */
 export function argumentOf({ args, at }: Task, scope: Scope, ...names: string[]): string {
   const name = names.find((each) => args.has(each));
-  return name === undefined ? '' : toText(resolve(args.get(name)!, lookupFor(scope, at)) ?? '');
+  const value = name === undefined ? null : resolve(args.get(name)!, lookupFor(scope, at));
+  return isOmitted(value) ? '' : toText(value ?? '');
 }
 
 /** False within a role for something else. */
-export function mayConcernRedis({ walk, roles: [role] }: Scope): boolean {
+export function mayConcernRedis({ walk, roles: [role] }: Pick<Scope, 'walk' | 'roles'>): boolean {
   if (role === undefined) return true;
   const texts = ['tasks', 'defaults']
     .flatMap((part) => walk.project.files.filesAt(join(role, part)))

@@ -5,12 +5,15 @@ import { countSteps, nested } from './jinja/limits.ts';
 import { renderValue } from './jinja/render.ts';
 import {
   attempt,
+  Blank,
   type Dict,
   Float,
+  isOmitted,
   type Lookup,
   placeholderFor,
   RECURSIVE_SOURCE,
   storedValue,
+  toText,
   Undefined,
   Unknown,
   unknownIn,
@@ -24,12 +27,18 @@ export interface Layer {
 export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 
+function booleanOf(text: string): boolean | undefined {
+  if (/^(?:[Yy]es|YES|[Oo]n|ON|[Tt]rue|TRUE)$/.test(text)) return true;
+  return /^(?:[Nn]o|NO|[Oo]ff|OFF|[Ff]alse|FALSE)$/.test(text) ? false : undefined;
+}
+
 /** Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
-function scalarValue({ value, text, at, textColumn, folded }: YamlScalar): Value {
+function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): Value {
   if (isEncrypted(text)) return storedValue('an encrypted value', text);
+  if (tag === '!unsafe') return `{% raw %}${text}{% endraw %}`;
+  if (tag !== undefined) return tag.endsWith(':str') ? text : new Unknown('a YAML tag');
   if (textColumn !== at.column || folded) return text;
-  if (/^(?:[Yy]es|YES|[Oo]n|ON)$/.test(text)) return true;
-  if (/^(?:[Nn]o|NO|[Oo]ff|OFF)$/.test(text)) return false;
+  if (booleanOf(text) !== undefined) return booleanOf(text)!;
   if (/^[-+]?0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
   if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
   if (/^(?:[-+]?\d+\.\d*|\.\d+)(?:e[-+]\d+)?$/i.test(text)) return new Float(Number(text));
@@ -51,10 +60,10 @@ export function dictFromYaml(node: YamlNode | undefined): Dict {
   return new Map(
     itemsOf(node)
       .flatMap(entriesOf)
-      .map(([key, { value, tag }]) => {
-        const isVerbatim = tag === '!unsafe' && value.kind === 'scalar';
-        return [key, isVerbatim ? `{% raw %}${value.text}{% endraw %}` : fromYaml(value)];
-      }),
+      .map(([key, { value, isKeyQuoted }]) => [
+        isKeyQuoted ? key : toText(booleanOf(key) ?? key),
+        fromYaml(value),
+      ]),
   );
 }
 
@@ -86,16 +95,18 @@ export function pairsIn(words: readonly string[]): [string, string][] {
 
 /** Braces within a password make a part of it look like a variable. */
 export function withoutPasswordPart(name: string, value: Value, written: Value): Value {
-  if (!SECRET_NAME.test(name) || !(value instanceof Undefined)) return value;
-  const hasOwnText = typeof written === 'string' && !/^\{[{%].*[%}]\}$/s.test(written.trim());
-  return hasOwnText ? new Undefined(`an undefined variable in ${name}`, name) : value;
+  if (!SECRET_NAME.test(name) || !(value instanceof Unknown)) return value;
+  if (typeof written !== 'string' || /^\{[{%].*[%}]\}$/s.test(written.trim())) return value;
+  if (value instanceof Undefined) return new Undefined(`an undefined variable in ${name}`, name);
+  return new Unknown(`a template in ${name}`, name, value.sourceId);
 }
 
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
 function withSecretHandled(name: string, value: Value, written: Value): Value {
-  if (!SECRET_NAME.test(name)) return value;
+  if (!SECRET_NAME.test(name) || isOmitted(value)) return value;
   if (value instanceof Undefined) return withoutPasswordPart(name, value, written);
-  if (value instanceof Unknown) return placeholderFor(value.assignedTo(name));
+  if (value instanceof Unknown)
+    return placeholderFor((withoutPasswordPart(name, value, written) as Unknown).assignedTo(name));
   if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
     rememberPasswords([value]);
   return value;
@@ -122,6 +133,7 @@ export function lookupOf(layers: readonly Layer[]): Lookup {
     if (
       value instanceof Unknown &&
       value.variable === undefined &&
+      !(value instanceof Blank) &&
       !(value instanceof TaskResult && value === written)
     ) {
       value = value instanceof Undefined ? new Undefined(value.subject, name) : value.assignedTo(name);

@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { isOnSharedMachine } from '../../domain/deployment/addressResolution.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
@@ -248,7 +249,15 @@ export function readConfFolder(
       folder: file.folder || name,
     };
   });
-  const draft = draftFromNodes(root, nodes, new Map([...savedHosts, ...hosts]), problems);
+  const placed = draftFromNodes(root, nodes, new Map([...savedHosts, ...hosts]), problems);
+  // A subfolder is a host, also if it has only one node.
+  const alone = files
+    .filter((file) => file.folder !== '' && !isOnSharedMachine(nameOf(file, files), placed.wiring))
+    .map((file) => [nameOf(file, files), [nameOf(file, files)]] as const);
+  const draft = {
+    ...placed,
+    wiring: { ...placed.wiring, shared: new Map([...placed.wiring.shared, ...alone]) },
+  };
   return snapshot === null
     ? draft
     : {

@@ -32,6 +32,8 @@ export interface YamlScalar {
   readonly textColumn: number;
   /** Set for a folded block scalar (`>`), whose lines are joined with spaces. */
   readonly folded?: true;
+  /** Such as `tag:yaml.org,2002:str` for `!!str`. */
+  readonly tag?: string;
   /** Names of interpolated variables in the text that are not set. */
   readonly unset?: readonly string[];
 }
@@ -45,6 +47,7 @@ interface YamlList {
 export interface YamlEntry {
   readonly keyAt: Position;
   readonly value: YamlNode;
+  readonly isKeyQuoted?: true;
   /** A local tag on the value, such as `!reset`. */
   readonly tag?: string;
   /** The value that a merge key after this entry has for it. Helm takes that one. */
@@ -109,6 +112,7 @@ function readScalar(node: unknown, at: Position): YamlScalar {
     value: known ? value : value == null ? null : String(value),
     text,
     textColumn: column,
+    ...(node.tag !== undefined && { tag: node.tag }),
     ...(node.type === 'BLOCK_FOLDED' && { folded: true }),
   };
 }
@@ -145,7 +149,13 @@ function readMapping(context: ParseContext, map: YAMLMap, at: Position, depth: n
         if (merged.has(name)) own.set(name, { ...entry, mergedLater: merged.get(name)!.value });
     } else {
       if (key.kind === 'scalar' && own.has(key.text)) reportDuplicateKey(context, key.at, key.text);
-      own.set(key.kind === 'scalar' ? key.text : '?', { keyAt: key.at, value, ...localTag(pair.value) });
+      const isQuoted = key.kind === 'scalar' && key.textColumn !== key.at.column;
+      own.set(key.kind === 'scalar' ? key.text : '?', {
+        keyAt: key.at,
+        value,
+        ...localTag(pair.value),
+        ...(isQuoted && { isKeyQuoted: true }),
+      });
     }
   }
   return { kind: 'mapping', at, entries: merged.size === 0 ? own : new Map([...merged, ...own]) };

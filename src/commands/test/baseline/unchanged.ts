@@ -5,6 +5,7 @@ import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
+import { toPlain } from '../../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { type ChangedLines, folderOf } from './changedLines.ts';
 import { isRenamedProject } from './rollout/composeReplacement.ts';
@@ -50,6 +51,13 @@ function contentOf(prepared: PreparedRun): { readonly text: string; readonly fil
   return { text: prefix ? text.replace(prefix, '') : text, files };
 }
 
+/** The tasks of Ansible on the nodes, or the output of a chart. */
+function renderedBy(version: Version): string {
+  const { renderedTasks = [], renderedBy: program, objects = [] } = filesOf(version)?.draft ?? {};
+  const output = program === 'Helm' ? objects.map(({ root }) => JSON.stringify(toPlain(root))).sort() : [];
+  return JSON.stringify([renderedTasks.map(({ host, digest }) => [host, digest]), output]);
+}
+
 /** An edit of the nodes' own files counts even if it changes nothing that is simulated, because it is rolled out. */
 export function isUnchanged(
   old: Version,
@@ -62,6 +70,7 @@ export function isUnchanged(
     ({ code }) => code === 'unknown-value' || code === 'unknown-roles',
   );
   if (hasUnknown && changedLines.length > 0) return false;
+  if (renderedBy(old) !== renderedBy(base)) return false;
   const [before, after] = [contentOf(old), contentOf(base)];
   const isOwn = (file: string): boolean => before.files.has(resolve(file)) || after.files.has(resolve(file));
   if (before.text !== after.text || changedLines.some(({ at }) => at.some(({ file }) => isOwn(file))))

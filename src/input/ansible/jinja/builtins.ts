@@ -3,6 +3,7 @@ import { countLength } from './limits.ts';
 import {
   areEqual,
   attempt,
+  Blank,
   compare,
   contains,
   type Dict,
@@ -66,6 +67,7 @@ function calculate(left: Value, right: Value, operation: (a: number, b: number) 
 function multiply(left: Value, right: Value): Value {
   if (isNumber(left))
     return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
+  if (right instanceof Float || left instanceof Map) unsupported('a calculation');
   const count = Math.max(0, toNumber(right));
   countLength(count * Math.max(1, lengthOf(left)));
   return typeof left === 'string' ? left.repeat(count) : Array(count).fill(toList(left)).flat();
@@ -94,7 +96,6 @@ const COMPARISONS: Record<string, Builtin> = {
 
 export const applyOperator = table('sign', {
   ...COMPARISONS,
-  '~': (left, right) => toText(left) + toText(right),
   '+': (left, right) => {
     if (typeof left === 'string' && typeof right === 'string') return left + right;
     return Array.isArray(left)
@@ -125,8 +126,8 @@ export const applyTest = table('test', {
   ...COMPARISONS,
   defined: isDefined,
   undefined: (value) => !isDefined(value),
-  none: (value) => isDefined(value) && value === null,
-  string: (value) => isDefined(value) && typeof value === 'string',
+  none: (value) => known(value) === null,
+  string: (value) => typeof known(value) === 'string',
   boolean: (value) => typeof known(value) === 'boolean',
   integer: (value) => typeof known(value) === 'number',
   number: (value) => isNumber(known(value)),
@@ -204,6 +205,8 @@ function combine(base: Value, added: Value, isRecursive: boolean): Dict {
   return result;
 }
 
+const onlyText = (value: Value): string => (typeof value === 'string' ? value : unsupported('a text'));
+
 function split(text: Value, separator: Value = null, limit: Value = null): string[] {
   if (separator === null) return limit === null ? (toText(text).match(/\S+/g) ?? []) : unsupported('a split');
   if (separator === '') unsupported('a split');
@@ -217,17 +220,18 @@ const TEXT_FUNCTIONS: Record<string, Builtin> = {
   upper: (text) => toText(text).toUpperCase(),
   'trim strip': (text) => toText(text).trim(),
   replace: (text, old, added, count) => joinTexts(split(text, old, count), toText(added)),
-  'split(sep maxsplit)': split,
+  'split(sep maxsplit)': (text, separator, limit) => split(onlyText(text), separator, limit),
 };
 
 const applyPlainFilter = table('filter', {
   ...TEXT_FUNCTIONS,
   'default d(default_value boolean)': (value, fallback = '', ifFalse = false) => {
     if (typeof value === 'string' && value !== '') return value;
+    if (value instanceof Blank && !isTrue(ifFalse)) return value;
     return !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value;
   },
   'mandatory safe(msg)': known,
-  bool: isYes,
+  bool: (value) => (value instanceof Float ? value.value === 1 : isYes(value)),
   string: toText,
   'int(default)': (value, fallback) => Math.trunc(parseNumber(value, fallback)),
   'float(default)': (value, fallback) => new Float(parseNumber(value, fallback)),
@@ -238,15 +242,18 @@ const applyPlainFilter = table('filter', {
   },
   'length count': lengthOf,
   list: (items) => [...toList(items)],
-  first: (items) => memberOf(items instanceof Map ? toList(items) : items, 0),
-  last: (items) => memberOf(items instanceof Map ? toList(items) : items, -1),
+  first: (items) => memberOf(typeof items === 'string' ? items : toList(items), 0),
+  last: (items) => memberOf(typeof items === 'string' ? items : toList(items), -1),
   min: (items) => memberOf(sort(items), 0),
   max: (items) => memberOf(sort(items, true), 0),
   'sort(reverse case_sensitive attribute)': sort,
   reverse: (items) => toList(items).toReversed(),
   'flatten(levels)': (items, levels) =>
     flatten(items, levels).filter((item) => !contains([null, 'None', 'null'], item)),
-  unique: (items) => unique(toList(items)),
+  unique: (items) => {
+    const keys = toList(items).map((item) => (typeof item === 'string' ? item.toLowerCase() : item));
+    return toList(items).filter((_, index) => !contains(keys.slice(0, index), keys[index]!));
+  },
   union: (items, others) => unique([...toList(items), ...toList(others)]),
   difference: (items, others) => unique(toList(items).filter((item) => !contains(others, item))),
   intersect: (items, others) => unique(toList(items).filter((item) => contains(others, item))),
@@ -275,8 +282,8 @@ const applyPlainFilter = table('filter', {
       : JSON.stringify(value),
   'comment(style)': (text, style = 'plain') =>
     style === 'plain' ? `#\n${toText(text).replace(/^/gm, '# ')}\n#` : unsupported('a comment'),
-  basename: (path) => split(path, '/').at(-1)!,
-  dirname: (path) => toText(path).replace(/(?<=[^/])\/+[^/]*$|[^/]*$/, ''),
+  basename: (path) => split(onlyText(path), '/').at(-1)!,
+  dirname: (path) => onlyText(path).replace(/(?<=[^/])\/+[^/]*$|[^/]*$/, ''),
   'version_compare(version operator)': compareVersions,
   regex_escape: (text) => toText(text).replace(/[-()[\]{}?*+|^$\\.&~#\s]/g, '\\$&'),
   'regex_replace(pattern replacement)': (text, pattern, replacement = '') =>

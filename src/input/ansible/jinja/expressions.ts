@@ -4,10 +4,12 @@ import { countLength, countSteps, nested } from './limits.ts';
 import type { Call, Node } from './syntax.ts';
 import {
   attempt,
+  Blank,
   contains,
   type Dict,
   derived,
   Float,
+  isOmitted,
   isTrue,
   known,
   type Lookup,
@@ -29,7 +31,7 @@ export const tryEvaluate = (node: Node, lookup: Lookup): Value => attempt(() => 
 
 /** `a and b` is false if either is, even if the other is unknown. */
 export function decide(node: Node, lookup: Lookup): boolean | Unknown {
-  if (node.type === 'Identifier') return attempt(() => isTrue(evaluate(node, lookup), node.value));
+  if (node.type === 'Identifier') return attempt(() => isTrue(tryEvaluate(node, lookup), node.value));
   if (node.type !== 'BinaryExpression' || !['and', 'or'].includes(node.operator.value))
     return attempt(() => isTrue(evaluate(node, lookup)));
   const decisive = node.operator.value === 'or';
@@ -79,7 +81,21 @@ function member({ object, property, computed }: Node & { type: 'MemberExpression
   return (typeof value === 'string' ? value : toList(value)).slice(start, stop);
 }
 
+/** Jinja binds ~ before + and -, and the library after them. That agrees only for texts. */
+function concatenate(sign: string, left: Node, right: Node, lookup: Lookup): Value {
+  const [first, second] = [left, right].map((each) => tryEvaluate(each, lookup));
+  const followsSum = sign !== '~' && left.type === 'BinaryExpression' && /^[-+]$/.test(left.operator.value);
+  if (followsSum && typeof known(first) !== 'string') unsupported('a ~ after a sum');
+  return toText(first) + toText(second);
+}
+
 function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, lookup: Lookup): Value {
+  if (operator.value.startsWith('~')) return concatenate(operator.value, left, right, lookup);
+  if (/^[=!]=$/.test(operator.value) && right.type === 'Identifier' && right.value === 'omit') {
+    const value = tryEvaluate(left, lookup);
+    if (!isOmitted(value)) known(value);
+    return isOmitted(value) === (operator.value === '==');
+  }
   const first = evaluate(left, lookup);
   if (operator.value === 'and') return isTrue(first) ? evaluate(right, lookup) : first;
   if (operator.value === 'or') return isTrue(first) ? first : evaluate(right, lookup);
@@ -129,7 +145,7 @@ function compute(node: Node, lookup: Lookup): Value {
       return applyFilter(nameOf(callee), tryEvaluate(node.operand, lookup), ...argumentsOf(args, lookup));
     }
     case 'SelectExpression':
-      return isTrue(decide(node.test, lookup)) ? evaluate(node.lhs, lookup) : '';
+      return isTrue(decide(node.test, lookup)) ? evaluate(node.lhs, lookup) : new Blank('an if without else');
     case 'Ternary':
       return evaluate(isTrue(decide(node.condition, lookup)) ? node.trueExpr : node.falseExpr, lookup);
     default:
@@ -137,9 +153,20 @@ function compute(node: Node, lookup: Lookup): Value {
   }
 }
 
+/** Whether its value may be one that prints as nothing. */
+function passesBlank(node: Node): boolean {
+  if (node.type !== 'FilterExpression')
+    return /^(?:Identifier|MemberExpression|SelectExpression|Ternary)$/.test(node.type);
+  return /^d(?:efault)?$/.test(
+    nameOf(node.filter.type === 'CallExpression' ? node.filter.callee : node.filter),
+  );
+}
+
 export function evaluate(node: Node, lookup: Lookup): Value {
   countSteps();
   const result = attempt(() => compute(node, lookup));
+  if ((result instanceof Blank || isOmitted(result)) && !passesBlank(node))
+    unsupported('a use of omit, or of an if without else,');
   const isStored = (node.type === 'CallExpression' ? node.callee : node).type === 'Identifier';
   const value = known(isStored ? result : derived(result));
   if (typeof value === 'string' || Array.isArray(value)) countLength(value.length);

@@ -9,6 +9,7 @@ import {
   type Dict,
   derived,
   dictOf,
+  isOmitted,
   isTrue,
   joinTexts,
   known,
@@ -78,7 +79,7 @@ function write(value: Value, { output, dependsOn }: Frame, isSource = false): vo
     output.values.push(dependsOn === undefined ? value : derived(dependsOn));
     return;
   }
-  const written = attempt(() => toText(value));
+  const written = isOmitted(value) ? '' : attempt(() => toText(value));
   const text = written instanceof Unknown ? placeholderFor(written) : written;
   countLength(text.length);
   output.length += text.length;
@@ -101,7 +102,7 @@ function capture(body: readonly Node[], frame: Frame): Value {
   const values: Value[] = [];
   run(body, { ...frame, output: { ...newOutput(), values }, dependsOn: undefined });
   if (values.length <= 1) return known(values[0] ?? null);
-  return known(derived(attempt(() => joinTexts(values.map(toText), ''))));
+  return known(derived(attempt(() => joinTexts(values.filter((each) => !isOmitted(each)).map(toText), ''))));
 }
 
 function assign(target: Node, value: Value, frame: Frame): void {

@@ -87,6 +87,18 @@ function withTestsAsFilters(tokens: Token[]): Token[] {
   return tokens;
 }
 
+/** The tree has no brackets, so a ~ that follows a + or - within the same ones becomes `~+`. */
+function withSumsMarked(tokens: Token[]): Token[] {
+  const hasSum = [false];
+  return tokens.map((token) => {
+    if (token.type.startsWith('Open')) hasSum.push(false);
+    if (token.type.startsWith('Close')) hasSum.pop();
+    if (token.type !== 'AdditiveBinaryOperator') return token;
+    if (token.value !== '~') hasSum[hasSum.length - 1] = true;
+    return token.value === '~' && hasSum.at(-1) ? { ...token, value: '~+' } : token;
+  });
+}
+
 const NUMBERS = new RegExp(String.raw`${STRING}|\b(\d+[_a-z]\w*)`, 'gis');
 
 /** The library would read 10_000 or 1e3 as a number and a name. */
@@ -105,7 +117,7 @@ function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] 
   let source = isOutput ? `{{ ${code} }}` : `{% ${code.replace(/^do\b/, 'set _ =').replace(/:$/, '')} %}`;
   if (!isOutput && /^include\b/.test(code))
     source = `{{ include(${code.replace(/^include|with context$/g, '')}) }}`;
-  return withTestsAsFilters(loadLibrary().tokenize(source));
+  return withSumsMarked(withTestsAsFilters(loadLibrary().tokenize(source)));
 }
 
 function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {

@@ -37,6 +37,14 @@ export function derived(value: Value): Value {
 
 export class Undefined extends Unknown {}
 
+/** The value of an `if` without `else`, which prints as nothing. */
+export class Blank extends Undefined {}
+
+/** It removes an argument or an item. Any other use of it is unknown. */
+export const OMITTED = new Unknown('the variable omit');
+export const isOmitted = (value: Value | undefined): boolean =>
+  value instanceof Unknown && value.subject === OMITTED.subject;
+
 /** Python prints 2.0 and 2 differently. */
 export class Float {
   readonly value: number;
@@ -100,6 +108,7 @@ export function unsupported(subject: string): never {
 export function isTrue(value: Value | undefined, variable?: string): boolean {
   if (typeof value === 'string' && /^false$/i.test(value))
     throw new Unknown('the text False, which older versions of Ansible may make a boolean', variable);
+  if (value instanceof Blank) return false;
   if (Array.isArray(value)) return value.length > 0;
   if (value instanceof Map) return value.size > 0;
   return Boolean(value instanceof Float ? value.value : known(value ?? null));
@@ -133,9 +142,15 @@ export function joinTexts(texts: readonly string[], separator: string): string {
   return texts.join(separator);
 }
 
-const quoted = (value: Value): string => (typeof value === 'string' ? `'${value}'` : toText(value));
+/** Python would escape some characters. */
+function quoted(value: Value): string {
+  if (typeof value !== 'string') return toText(known(value));
+  if (/['\\\n\t]/.test(value)) unsupported('a nested text');
+  return `'${value}'`;
+}
 
 export function toText(given: Value | undefined): string {
+  if (given instanceof Blank) return '';
   const value = known(given);
   countSteps();
   if (value === null) return 'None';
@@ -143,7 +158,9 @@ export function toText(given: Value | undefined): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value);
   if (value instanceof Float) return Number.isInteger(value.value) ? `${value.value}.0` : `${value.value}`;
   if (Array.isArray(value)) return `[${joinTexts(value.map(quoted), ', ')}]`;
-  const entries = [...toDict(value)].map(([key, each]) => `'${key}': ${quoted(each)}`);
+  // Such a key may be a boolean or a number, which has no quotes.
+  if (toList(value).some((key) => /^(?:True|False|\d+)$/.test(String(key)))) unsupported('a mapping');
+  const entries = [...toDict(value)].map(([key, each]) => `${quoted(key)}: ${quoted(each)}`);
   return `{${joinTexts(entries, ', ')}}`;
 }
 
@@ -174,7 +191,10 @@ export function compare(left: Value, right: Value): number {
 }
 
 export function contains(container: Value | undefined, item: Value): boolean {
-  if (typeof container === 'string') return container.includes(toText(item));
+  if (typeof container === 'string')
+    return typeof known(item) === 'string'
+      ? container.includes(toText(item))
+      : unsupported('a search in a text');
   if (container instanceof Map) return container.has(toText(item));
   if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
   const items = toList(container);
@@ -202,7 +222,11 @@ export function withRegex<Result>(
   if (/\\[AZ]|\{,|(?<!\\)\[\^?\]/.test(source!)) unsupported('a regular expression');
   let regex: RegExp;
   try {
-    regex = new RegExp(source!.replaceAll('(?P<', '(?<'), [...new Set(flags + inline)].join(''));
+    // Python's $ also matches before a final newline.
+    const translated = source!.replace(/\\.|\[(?:\\.|[^\]\\])*\]|\$/g, (each) =>
+      each === '$' && !(flags + inline).includes('m') ? '(?=\\n?$)' : each,
+    );
+    regex = new RegExp(translated.replaceAll('(?P<', '(?<'), [...new Set(flags + inline)].join(''));
   } catch {
     unsupported('a regular expression');
   }

@@ -3,13 +3,14 @@
 import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
+import type { RenderedTask } from '../../../../domain/deployment/deploymentDraft.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
 import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
 import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
-import type { Comparison, UncheckedChange } from './changes/comparison.ts';
+import { type Comparison, changeOf, REASONS, type UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
 import { budgetChanges, manifestChanges } from './changes/manifestChanges.ts';
@@ -71,11 +72,32 @@ function unknownPasswordChanges({ old, next }: Comparison): UncheckedChange[] {
     .map(([, at]) => ({ text: 'the vault or other source of a password changes', at: [at] }));
 }
 
+/** A host that only one version has is compared as its nodes. */
+function taskChanges({ old, next }: Comparison): UncheckedChange[] {
+  const [olds = [], nexts = []] = [old, next].map(({ draft }) => draft.renderedTasks);
+  const lacking = (tasks: readonly RenderedTask[], others: readonly RenderedTask[]): RenderedTask[] =>
+    tasks.filter(({ host, effectDigest }) => {
+      const ofHost = others.filter((other) => other.host === host);
+      return (
+        (ofHost.length > 0 || host === '') && ofHost.every((other) => other.effectDigest !== effectDigest)
+      );
+    });
+  const added = lacking(nexts, olds);
+  const removed = lacking(olds, nexts).filter(({ subject }) =>
+    added.every((each) => each.subject !== subject),
+  );
+  return [...added, ...removed].flatMap(({ subject, at }) => changeOf(subject, REASONS.unknown, at));
+}
+
 export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFacts): UncheckedChange[] {
   const comparison = comparisonOf(old, next, facts);
   if (comparison === null) return [{ text: 'the files of a version cannot be compared', at: [] }];
   const ofPlatform = {
-    hosts: () => [...hostFileChanges(comparison), ...unknownPasswordChanges(comparison)],
+    hosts: () => [
+      ...hostFileChanges(comparison),
+      ...unknownPasswordChanges(comparison),
+      ...taskChanges(comparison),
+    ],
     containers: () => composeChanges(comparison),
     pods: () => [
       ...manifestChanges(comparison),

@@ -1,0 +1,207 @@
+import { expect, test } from 'vitest';
+import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
+import { isUnchanged } from '../../../src/commands/test/baseline/unchanged.ts';
+import { placementOf } from '../../../src/domain/deployment/placement.ts';
+import { prepare } from '../../../src/index.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
+
+const ORDINARY = {
+  'ansible.cfg': '[defaults]\nforks = 20\nhost_key_checking = False\n[ssh_connection]\npipelining = True\n',
+  'site.yml': '- hosts: cache\n  become: true\n  serial: 1\n  roles: [redis]\n',
+  'group_vars/cache.yml': 'account: redis\nfolder: /etc/redis\n',
+  'roles/redis/handlers/main.yml':
+    '- name: restart\n  service: { name: "{{ item }}", state: restarted }\n  loop: [redis-server, redis-sentinel]\n',
+  'roles/redis/tasks/main.yml': `
+- assert: { that: [groups.cache | length > 2] }
+- fail: msg=unsupported
+  when: ansible_os_family != 'Debian'
+- apt: { name: [curl, redis-server, redis-sentinel], update_cache: true }
+- file: { path: /etc/redis, state: directory, owner: redis, mode: "u=rwx,g=rx,o=" }
+- template: { src: redis.j2, dest: /etc/redis/redis.conf, owner: root, group: redis, mode: 0640 }
+  notify: restart
+- name: Configure Sentinel
+  template: { src: sentinel.j2, dest: "{{ folder }}/sentinel.conf", owner: "{{ account }}", mode: "0640" }
+  notify: restart
+- service: { name: redis-sentinel, enabled: true, state: started }
+`,
+};
+
+/** The ordinary project, with `old` replaced in the file that has it. */
+function edited(old = '', text = '') {
+  const [name] = Object.entries(ORDINARY).find(([, each]) => each.includes(old));
+  return { files: { ...ORDINARY, [name]: ORDINARY[name].replace(old, text) } };
+}
+
+const LAST = 'state: started }\n';
+const doubtsOf = ({ notes }) => notes.flatMap(({ notChecked, message }) => (notChecked ? message : []));
+
+test('an ordinary role is checked whole', () => {
+  expect(doubtsOf(load(edited()))).toEqual([]);
+});
+
+test.each([
+  ['account: redis', 'account: root', /unable to write this config/],
+  ['"0640"', '640', /unable to write this config/],
+  ['"0640"', 'a-w', /unable to write this config/],
+  ['group: redis', 'group: root', /unable to read/],
+  ['directory, owner: redis', 'directory, owner: root', /unable to write to this folder/],
+  ['folder: /etc/redis', 'folder: /opt', /does not read/],
+  ['"0640"', '"0640", force: false', /force: false/],
+  ['"0640"', '"0640", attributes: +i', /argument attributes/],
+  ['"0640"', '"0640", tulip: 1', /this argument/],
+  ['enabled: true', 'enabled: false', /not enabled/],
+  ['update_cache: true', 'state: absent', /remove the package/],
+  ['- name: Configure Sentinel', '- check_mode: true', /keyword check_mode/],
+  ['- name: Configure Sentinel', '- tulip: 1', /this keyword/],
+  ['become: true', 'module_defaults: { template: { force: false } }', /module_defaults/],
+  ['become: true', 'order: reverse_sorted', /keyword order/],
+  ['serial: 1', 'serial: "{{ size }}"', /serial depends/],
+  ['become: true', 'gather_facts: false', /before a play has gathered/],
+  ['forks = 20', 'private_role_vars = yes', /private_role_vars/],
+  ['forks = 20', '[tags]\nskip = config', /option skip/],
+  ['length > 2', 'length > 3', /this task fails/],
+  [LAST, `${LAST}- meta: end_role`, /of meta/],
+  [LAST, `${LAST}- meta: end_host\n  when: ansible_lvm`, /whether the play ends/],
+  [LAST, `${LAST}- include_vars: { dir: ../../group_vars, files_matching: prod }`, /files_matching/],
+  [LAST, `${LAST}- file: { src: /opt/a, dest: /etc/redis/redis.conf, state: link }`, /replace or remove/],
+  [LAST, `${LAST}- command: chown root /etc/redis/sentinel.conf`, /this command/],
+  [LAST, `${LAST}- acl: { path: /etc/redis/sentinel.conf, entity: redis }`, /this module/],
+  [
+    'service: { name: "{{ item }}", state: restarted }',
+    'lineinfile: { path: /etc/redis/redis.conf, line: hz 9 }',
+    /handler/,
+  ],
+])('%j edited to %j is not checked', (old, text, reason) => {
+  const doubts = doubtsOf(load(edited(old, text)));
+  expect(doubts).toContainEqual(expect.stringMatching(reason));
+  expect(doubts.join()).not.toContain('tulip');
+});
+
+test('the same keywords and arguments on a task for something else are no concern', () => {
+  const task = '- copy: { content: a, dest: /etc/motd, attributes: +i, owner: root }\n  check_mode: true';
+  expect(doubtsOf(load(edited(LAST, LAST + task)))).toEqual([]);
+});
+
+test('a word with = in a command is no argument', () => {
+  expect(doubtsOf(load(edited(LAST, `${LAST}- command: make PREFIX=/opt/redis chdir=/opt`)))).toEqual([]);
+});
+
+test.each([
+  ['', 1],
+  [' owner=cache', 0],
+])('a Sentinel whose unit has a user may be unable to write a new file with%j', (owner, count) => {
+  const tasks = `
+- template: src=redis.j2 dest=/opt/redis.conf
+- template: src=sentinel.j2 dest=/opt/sentinel.conf${owner}
+- copy:
+    dest: /etc/systemd/system/sentinel.service
+    content: "[Service]\\nUser=cache\\nExecStart=/opt/redis-sentinel /opt/sentinel.conf"`;
+  expect(doubtsOf(load({ files: { 'roles/redis/tasks/main.yml': tasks } }))).toHaveLength(count);
+});
+
+test('a pinned package gives the version', () => {
+  const { redis } = load(edited('curl, redis-server', 'curl, "redis-server=6:7.4.1-1"'));
+  expect(redis[0].server.version).toEqual([7, 4, 1]);
+});
+
+test('under serial, run_once runs in each batch', () => {
+  const play = (serial) =>
+    `- hosts: cache\n  serial: ${serial}\n  pre_tasks:\n  - set_fact: first={{ ansible_host }}\n    run_once: true\n  roles: [redis]`;
+  const replicaof = '{% if ansible_host != first %}replicaof {{ first }} 6379{% endif %}';
+  const mastersUnder = (serial) =>
+    load({ replicaof, files: { 'site.yml': play(serial) } }).sentinels.map(
+      ({ config }) => config.masters[0].host,
+    );
+  expect(mastersUnder(3)).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.1']);
+  expect(mastersUnder(2)).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.3']);
+});
+
+test.each([
+  ['become: true', 'become: true # reviewed', true, false],
+  ['Configure Sentinel', 'Write the config', true, false],
+  [LAST, `${LAST}- apt: name=htop`, true, false],
+  ['"0640"', '"0660"', false, false],
+  ['account: redis', 'account: valkey', false, false],
+  ['curl,', 'curl, htop,', false, false],
+  ['{{ folder }}/sentinel.conf', '/etc/redis-sentinel.conf', false, true],
+  ['enabled: true', 'enabled: false', false, true],
+  ['serial: 1', 'serial: 3', false, true],
+  ['state: restarted', 'state: reloaded', false, true],
+  [LAST, `${LAST}- command: redis-cli flushall`, false, true],
+])(
+  'after %j becomes %j, the gate sees the same: %s, and an unchecked change: %s',
+  (old, text, isSame, isUnchecked) => {
+    const folder = project(edited());
+    const before = prepare(folder);
+    const versions = [before, prepare(project(edited(old, text)))];
+    expect([isUnchanged(...versions, [], {}), uncheckedChangesOf(...versions, {}).length > 0]).toEqual([
+      isSame,
+      isUnchecked,
+    ]);
+  },
+);
+
+test('each host of an inventory or folder of copied files is a host of its own', () => {
+  const play = (hosts, name) =>
+    `- hosts: ${hosts}\n  tasks:\n  - copy: src=${name}.txt dest=/etc/redis/${name}.conf\n`;
+  const [server, sentinel] = ['protected-mode no\n', 'sentinel monitor m 10.0.0.1 6379 1\n'];
+  const folders = [
+    {
+      hosts: INVENTORY,
+      'site.yml': play('c1', 'redis') + play('c3', 'sentinel'),
+      'files/redis.txt': server,
+      'files/sentinel.txt': sentinel,
+    },
+    { 'c1/redis.conf': server, 'c3/sentinel.conf': sentinel },
+  ];
+  for (const files of folders) {
+    const { hosts, isAssumed } = placementOf(loadDeployment(writeFiles(files)));
+    expect([hosts.map(({ nodes }) => nodes.length), isAssumed]).toEqual([[1, 1], false]);
+  }
+});
+
+const withPlay = (hosts, tasks, file = 'site.yml') => ({
+  files: {
+    hosts: `${INVENTORY}[web]\nw1\n`,
+    'roles/web/tasks/main.yml': tasks,
+    'site.yml': '- hosts: cache\n  roles: [redis]\n',
+    [file]: `- hosts: ${hosts}\n  roles: [web]\n${file === 'site.yml' ? '- hosts: cache\n  roles: [redis]\n' : ''}`,
+  },
+});
+
+test.each([
+  ['web', '- debug: "a\\=', []],
+  ['web', '- ufw: policy=deny', []],
+  ['web', '- include_tasks: "{{ stage }}-redis.yml"', ['ansible-file']],
+  ['cache', '- debug: "a\\=', ['ansible-file']],
+  ['all', '- ufw: policy=deny', ['firewall']],
+  ['all', '- ufw: policy=deny', ['firewall'], 'firewall.yml'],
+  ['web', '- ufw: policy=deny', [], 'firewall.yml'],
+])('a play on %s with %j stops nothing', (hosts, tasks, items, file = 'site.yml') => {
+  expect(uncheckedOf(load(withPlay(hosts, tasks, file)))).toEqual(items);
+});
+
+test('a play that leaves Redis alone is not blamed for a missing Sentinel', () => {
+  const { files } = withPlay('cache', '- debug: "a\\=');
+  const { at } = refusalOf({ files: { ...files, 'roles/redis/templates/sentinel.j2': 'port 26379' } });
+  expect(at.file).toMatch(/site\.yml$/);
+});
+
+test('malformed YAML in the role for Redis is refused at its line', () => {
+  expect(refusalOf({ tasks: '- debug: "a\\=' }).at.file).toMatch(/tasks.main\.yml$/);
+});
+
+test.each([
+  { redis: 'requirepass {{ secret }}', variables: 'secret: "a{{tulip()}}"' },
+  { redis: "maxmemory {{ lookup('file', login) }}", variables: 'login: tulip' },
+])('a message has no text that may be a password: %j', (parts) => {
+  const messages = JSON.stringify(load(parts).notes);
+  expect(messages).toContain('depends on');
+  expect(messages).not.toContain('tulip');
+});
+
+test("a word in the place of the master's address is not repeated", () => {
+  expect(JSON.stringify(refusalOf({ variables: 'first: Tulip7field' }))).not.toContain('Tulip');
+});
