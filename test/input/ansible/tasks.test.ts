@@ -84,6 +84,12 @@ test('the same keywords and arguments on a task for something else are no concer
   expect(doubtsOf(load(edited(LAST, LAST + task)))).toEqual([]);
 });
 
+test('ansible.cfg may have a byte order mark, comments and CRLF', () => {
+  const text =
+    '\uFEFF[defaults]\r\n; a = 1\r\n# b = 2\r\nstrategy: linear ; usual\r\n\r\n[tags]\r\nrun = a\r\n';
+  expect(doubtsOf(load({ files: { 'ansible.cfg': text } }))).toEqual([expect.stringContaining('option run')]);
+});
+
 test('a word with = in a command is no argument', () => {
   expect(doubtsOf(load(edited(LAST, `${LAST}- command: make PREFIX=/opt/redis chdir=/opt`)))).toEqual([]);
 });

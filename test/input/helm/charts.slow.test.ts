@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
+import { isUnchanged } from '../../../src/commands/test/baseline/unchanged.ts';
 import { defineCluster } from '../../../src/index.ts';
 import { renderChart } from '../../../src/input/helm/charts/renderChart.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -337,6 +338,15 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     const { out } = await runCli(['check', '.', '--fix', '--yes'], { cwd });
     expect(out).toMatch(/edits nothing.*pods\.yaml:\d+: Set min-replicas-to-write 1/s);
     expect(readFileSync(join(cwd, 'chart/templates/pods.yaml'), 'utf8')).toBe(PODS);
+  });
+
+  test('an object that no node uses is a change of the output', () => {
+    const withNote = (text) => {
+      const note = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: note }\ndata: { a: ${text} }\n`;
+      return prepare(project({ 'chart/templates/note.yaml': note }));
+    };
+    const old = withNote('one');
+    expect(['one', 'two'].map((text) => isUnchanged(old, withNote(text), [], {}))).toEqual([true, false]);
   });
 
   test('the gate sees a changed value, and no drawn password', async () => {
