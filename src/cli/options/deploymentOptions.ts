@@ -5,6 +5,7 @@ import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { rememberOptionValues } from '../../domain/secrets/optionValues.ts';
 import { type Application, originIn, parseApplication } from '../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -22,7 +23,11 @@ function parseChange(text: string, previous: readonly Change[] | undefined): rea
 
 function parseSetting(text: string, previous: readonly Setting[] | undefined): readonly Setting[] {
   const at = text.indexOf('=');
-  if (at < 1) throw new InvalidArgumentError('Expected a key and a value, such as run.cache=off.');
+  if (at < 1) {
+    // The error repeats the argument.
+    rememberOptionValues([{ key: '', value: text }]);
+    throw new InvalidArgumentError('Expected a key and a value, such as run.cache=off.');
+  }
   return [...(previous ?? []), { key: text.slice(0, at), value: text.slice(at + 1) }];
 }
 

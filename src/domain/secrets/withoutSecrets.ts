@@ -18,6 +18,7 @@ import { rememberTokenPrefixes } from '../../util/text/randomTokens.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { Containers } from './containerTexts.ts';
 import { moduleArgumentReplacer } from './moduleArguments.ts';
+import { isUnrecognised } from './optionValues.ts';
 import { settingTextsOf } from './publicWords.ts';
 import {
   isSecretName,
@@ -101,9 +102,10 @@ function deploymentsWithContainers(value: unknown): Containers[] {
 }
 
 /** Whether this is a `--change` or `--set` option, such as `{ name: 'requirepass', value: … }`. */
-function isSecretSetting({ name, key, value }: Readonly<Record<string, unknown>>): boolean {
+function isSecretSetting({ name, key, value }: Readonly<Record<string, unknown>>, option: string): boolean {
   const setting = name ?? key;
-  return isString(setting) && isString(value) && isSecretName(setting);
+  if (!isString(setting) || !isString(value)) return false;
+  return isSecretName(setting) || (option === 'set' && isUnrecognised({ key: setting, value }));
 }
 
 /** Deep-copies plain data, passing every string through the redaction. */
@@ -123,7 +125,7 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   }
   const fields = redactAction(value as Record<string, unknown>, secret, names);
   const holdsSecret = (name: string) =>
-    isSecret || isSecretKey(name) || (name === 'value' && isSecretSetting(fields));
+    isSecret || isSecretKey(name) || (name === 'value' && isSecretSetting(fields, key));
   const entries = Object.entries(fields)
     .filter(([name]) => name !== 'valuesToMask')
     .map(([name, each]) => [

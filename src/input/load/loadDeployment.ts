@@ -21,6 +21,7 @@ import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
+import { rememberOptionValues } from '../../domain/secrets/optionValues.ts';
 import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { rememberLaterPasswords } from '../../platforms/runtime/laterPasswords.ts';
@@ -74,6 +75,7 @@ export function readDeploymentSource(
   const set = settings.filter((each) => !isAllowSetting(each));
   const source = readTarget(path, { ...options, set }, collectsAllErrors);
   rememberDeployment(source.name, source.draft);
+  rememberOptionValues(set);
   reportUnknownStarts(source);
   reportUnreadFiles(path, source, options);
   if (source.compose === undefined) {

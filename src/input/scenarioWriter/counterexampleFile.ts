@@ -223,10 +223,9 @@ function isReferable(scenario: Scenario, origin: CounterexampleOrigin): boolean 
     );
   const { deployment } = parseDocument(origin.source).toJS();
   if (deployment === undefined && scenario.deployment.containerSetup !== undefined) return false;
-  return (
-    secretsOf(deployment === undefined ? scenario.deployment : [deployment.change, deployment.set]).length ===
-    0
-  );
+  if (deployment === undefined) return secretsOf(scenario.deployment).length === 0;
+  const set = Object.entries(deployment.set ?? {}).map(([key, value]) => ({ key, value: String(value) }));
+  return secretsOf([deployment.change, { set }]).length === 0;
 }
 
 /**

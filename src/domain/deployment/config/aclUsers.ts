@@ -97,6 +97,9 @@ function addUser(
   );
 }
 
+/** A password that has lost its `>` may look like a rule for an unknown command. */
+const quotedRule = (rule: string): string => (/^[+-]@?(?:[a-z|._-]+|[A-Z|._-]+)$/.test(rule) ? rule : MASK);
+
 /**
  * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
  * one, and this reproduces that, without a password.
@@ -107,7 +110,7 @@ function configDeclaration(line: ConfLine): UserDeclaration {
     line,
     formatError: (error, word) =>
       error === UNKNOWN_COMMAND
-        ? `Error loading ACL rule '${words[word + 2]}' for the user named '${words[1]}': ${error}`
+        ? `Error loading ACL rule '${quotedRule(words[word + 2]!)}' for the user named '${words[1]}': ${error}`
         : `Error in user declaration '${words[word]!.replace(/(?<=^[><#!]).+/, MASK)}': ${error}`,
     duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
   };
@@ -134,7 +137,7 @@ function aclFileDeclaration(path: string, number: number, line: ConfLine): UserD
     line,
     formatError: (error, word) =>
       error === UNKNOWN_COMMAND
-        ? `${path}:${number}: Error in applying operation '${line.words[word + 2]!.text}': ${error}`
+        ? `${path}:${number}: Error in applying operation '${quotedRule(line.words[word + 2]!.text)}': ${error}`
         : `${path}:${number}: ${error}`,
     duplicateError: `WARNING: Duplicate user '${line.words[1]!.text}' found on line ${number}`,
   };

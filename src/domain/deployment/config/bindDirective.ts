@@ -6,6 +6,7 @@
 import { isLoopback } from '../../../../models/network/address.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
+import { quotedArgument, withoutValues } from './refusedLine.ts';
 
 /** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
 export function bindAddressOf(line: ConfLine | undefined): string | null {
@@ -27,9 +28,10 @@ export function checkBind(line: ConfLine | undefined, problems: Problems): void 
   addError(
     problems,
     { ...line.at, column: word.column },
-    `Redis does not start: it cannot bind to '${word.text}'`,
+    `Redis does not start: it cannot bind to '${quotedArgument(word.text)}'`,
     {
-      found: line.text,
+      found: withoutValues(line),
+      source: line.text,
       expected: 'space-separated addresses without a port or netmask',
       hint: word.text.startsWith('#')
         ? TRAILING_COMMENT_HINT

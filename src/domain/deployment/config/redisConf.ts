@@ -14,8 +14,7 @@ import {
 import { NOT_ONE_OF } from '../../../../models/redis/config/directiveValues.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, MAX_ERRORS, type Problems } from '../../../util/parsing/problems.ts';
-import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
-import { MASK, maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import {
@@ -30,6 +29,7 @@ import { applyUsers, type ServerKind } from './aclUsers.ts';
 import { checkBind } from './bindDirective.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
+import { withoutValues } from './refusedLine.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 
 /**
@@ -70,22 +70,10 @@ function errorPosition(line: ConfLine, error: string): Position {
   return { ...line.at, column: (word ?? line.words[0]!).column };
 }
 
-/** A line that is not understood may have a password anywhere, so only directives, small numbers and addresses show. */
-export function withoutValues({ text }: ConfLine): string {
-  const names = [...directiveNames(), ...SENTINEL_DIRECTIVES, 'sentinel', 'yes', 'no'];
-  return maskKnownPasswords(text).replace(/[^ \t=]+/g, (word, offset: number) => {
-    if (names.includes(word.toLowerCase()) || /^(?:#|\d{1,5}(?:[kmg]b?)?|\d+(?:\.\d+){3})$/i.test(word))
-      return word;
-    if (!/^(?:sentinel\s+)?$/i.test(text.slice(0, offset))) return MASK;
-    const hasArguments = /^[a-z_.-]+[ \t=:]+[^\s=]/i.test(text.slice(offset));
-    return hasArguments || intendedWord(word, names) !== null ? word : MASK;
-  });
-}
-
 /** Reports that Redis would not start with this line, quoting Redis's error message. */
 function reportRefused(line: ConfLine, error: string, problems: Problems): void {
   addError(problems, errorPosition(line, error), `Redis refuses the line: '${error}'`, {
-    found: LINE_LEVEL_ERROR.test(error) ? withoutValues(line) : line.text,
+    found: withoutValues(line),
     source: line.text,
     expected: describeDirective(line.words[0]!.text),
     hint: hintFor(line, error),
@@ -200,7 +188,7 @@ function reportForModule(
   const details = { found, source: line.text, hint: hintFor(line, BAD_DIRECTIVE) };
   if (isSentinel) {
     const isOwn = SENTINEL_DIRECTIVES.includes(name.toLowerCase());
-    const hint = isOwn ? `add the prefix: sentinel ${line.text}` : details.hint;
+    const hint = isOwn ? `add the prefix: sentinel ${found}` : details.hint;
     addWarning(problems, line.at, `Sentinel ignores the unknown directive ${name}`, {
       ...details,
       hint,

@@ -18,7 +18,8 @@ import { isVersionAtLeast, resolvesHostnamesOnce } from '../versions/versions.ts
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
-import { applyRedisLines, withoutValues } from './redisConf.ts';
+import { applyRedisLines } from './redisConf.ts';
+import { withoutValues } from './refusedLine.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
   applyMonitor,
@@ -94,8 +95,10 @@ function reportRefusal(
   const word = comment ?? line.words[Math.min(refusal.word, line.words.length - 1)]!;
   const at: Position = { ...line.at, column: word.column };
   const message = sentinelErrorForVersion(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
+  const masters = draft.masters.map(({ name }) => name);
+  if (passOf(line) === 'monitor') masters.push(line.words[2]?.text ?? '');
   addError(problems, at, `Sentinel refuses the line: '${message}'`, {
-    found: refusal.error === UNKNOWN_STATEMENT ? withoutValues(line) : line.text,
+    found: refusal.error === UNRESOLVED ? line.text : withoutValues(line, masters),
     source: line.text,
     expected: refusal.expected ?? '',
     hint: hintFor(line, refusal.error, draft),
@@ -230,7 +233,7 @@ function supportedLines(
       { ...line.at, column: directive!.column },
       `Sentinel refuses the line: '${UNKNOWN_STATEMENT}'`,
       {
-        found: line.text,
+        found: withoutValues(line),
         expected: `${introducedIn('sentinel.conf', name)} or later, which supports ${name}`,
         hint: 'remove the line, or use a newer image',
         rule: 'bad-directive',
