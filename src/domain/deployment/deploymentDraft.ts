@@ -10,6 +10,7 @@ import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
 import type { ApplicationWiring } from './applicationWiring.ts';
+import type { ChartRelease } from './chartRelease.ts';
 import type { ConfLine } from './config/confFile.ts';
 import type { DirectiveLines } from './config/redisConf.ts';
 import type { SentinelDirectiveLines } from './config/sentinelConf.ts';
@@ -73,6 +74,8 @@ export interface DeploymentDraft
   /** Set if the positions are those of templates, which no fix edits. */
   readonly renderedBy?: 'Helm' | 'Ansible';
   readonly renderedTasks?: readonly RenderedTask[];
+  /** Set for a chart that Helm has rendered. */
+  readonly release?: ChartRelease;
   /** For each source of a password that has a stand-in, the first line that uses it. */
   readonly unknownPasswords?: ReadonlyMap<string, Position>;
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */

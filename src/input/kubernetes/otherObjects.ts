@@ -213,6 +213,22 @@ function serviceRisk(service: KubernetesObject, { started, pods, manifests }: Sc
 const isOwned = ({ root }: KubernetesObject): boolean =>
   listAt(root, 'metadata', 'ownerReferences').length > 0;
 
+/** Helm creates a hook outside the release. Only one that precedes the install and then stays is like any object. */
+function isTransientHook(object: KubernetesObject, { pods }: Scope): boolean {
+  const annotations = labelsAt(object.root, 'metadata', 'annotations');
+  const hook = annotations.get('helm.sh/hook');
+  if (hook === undefined || hook.includes('test') || KIND_COVERAGE.get(object.kind)?.class !== 'simulated')
+    return false;
+  const isUsed = pods.some(
+    ({ workload }) =>
+      workload === object ||
+      sourcesBelow(workload.root).includes(object.name) ||
+      ['Service', 'NetworkPolicy', 'PodDisruptionBudget'].includes(object.kind),
+  );
+  const isDeleted = annotations.get('helm.sh/hook-delete-policy')?.includes('hook-succeeded') === true;
+  return isUsed && (isDeleted || !hook.includes('pre-install'));
+}
+
 function riskOf(object: KubernetesObject, scope: Scope): string | null {
   const { kind, root } = object;
   if (kind === 'Service') return serviceRisk(object, scope);
@@ -248,7 +264,12 @@ export function reportOtherObjects(
     ...pods.flatMap(({ name, workload }) => [name, workload.name, ...templateLabelsOf(workload).values()]),
   ].filter((name) => name !== '');
   for (const object of manifests.objects) {
-    const risk = known.includes(object) ? null : riskOf(object, { started, pods, manifests, names });
+    const scope = { started, pods, manifests, names };
+    if (isTransientHook(object, scope)) {
+      const message = `the ${object.kind} ${object.name} is a hook of Helm, so it may not exist when the pods need it`;
+      addNotChecked(problems, object.at, 'hook', message);
+    }
+    const risk = known.includes(object) ? null : riskOf(object, scope);
     if (risk !== null)
       addNotChecked(problems, object.at, object.kind, `the ${object.kind} ${object.name}: ${risk}`);
   }

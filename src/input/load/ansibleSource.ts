@@ -43,7 +43,9 @@ export function readAnsibleProject(
   const { draft, playbooks, usedFiles } = project;
   // Plain config files may also load without the playbooks, so a saved run names those.
   const isAmbiguous =
-    !options.file?.length && path === draft.file && usedFiles.some((file) => file.endsWith('.conf'));
+    !options.file?.length &&
+    path === draft.file &&
+    [...usedFiles, ...filesOfRepository(path)].some((file) => file.endsWith('.conf'));
   refusePasswordOptions(draft, options);
   throwIfErrors(draft.problems.filter(({ rule }) => !collectsAllErrors || rule === UNSUPPORTED_RULE));
   return {

@@ -1,6 +1,7 @@
 /** Reads a Helm chart with its values files as a deployment. */
 
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import type { ChartRelease } from '../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -20,9 +21,10 @@ import { isWithin } from '../../util/paths.ts';
 import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
 import { areBitnamiValues, RUNS_SENTINEL } from '../helm/chartDetection.ts';
-import { type ChartRelease, refuseChart } from '../helm/charts/helmTemplate.ts';
+import { OTHER_RELEASE, reportAssumptions } from '../helm/charts/chartAssumptions.ts';
+import { refuseChart } from '../helm/charts/helmTemplate.ts';
 import { refuseOutdatedDependencies } from '../helm/charts/packedDependencies.ts';
-import { renderChart } from '../helm/charts/renderChart.ts';
+import { renderChart, renderingOf, renderVariant } from '../helm/charts/renderChart.ts';
 import { mergeValues } from '../helm/valuesFiles.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { parseManifests } from '../kubernetes/objects.ts';
@@ -39,7 +41,9 @@ const NO_FURTHER_VALUES = /^(?:(?:templates|charts|crds|tests)[/\\]|(?:Chart|val
 const VALUES_FILE = /values.*\.ya?ml$/i;
 const CHART_CONTENT = /^(?:templates|charts|requirements\.yaml)$/;
 const SERVICE_HOSTNAME = /(?<![\w-])([a-z\d-]+)\.([a-z\d-]+)\.svc\b/g;
-const SETTINGS = ['release', 'namespace', 'workload'];
+const SETTINGS = ['release', 'namespace', 'workload', 'api-versions', 'kube-version', 'upgrade'];
+/** By rendering, because a command loads its target several times. */
+const worksUnderOtherName = new WeakMap<object, boolean>();
 
 function isChart(folder: string): boolean {
   const opened = readText(join(folder, 'Chart.yaml'));
@@ -76,6 +80,10 @@ function rejectValueSettings({ set = [] }: LoadOptions): void {
       expected: SETTINGS.join(', '),
       hint: 'put values of the chart in a file, and add it with -f',
     });
+  if (set.some(({ key, value }) => key === 'upgrade' && value !== 'true' && value !== 'false'))
+    addError(problems, fileStart('--set'), 'upgrade is neither true nor false', {
+      hint: 'use --set upgrade=true',
+    });
   throwIfErrors(problems);
 }
 
@@ -84,7 +92,19 @@ function releaseOf(chart: string, valuesFiles: readonly string[], { set = [] }: 
   const file = join(chart, 'Chart.yaml');
   const chartName = childText(readYaml(requireText(file), file, []) ?? undefined, 'name') ?? 'redis';
   const name = given.get('release') ?? chartName.toLowerCase().replace(/[^a-z\d]+/g, '-');
-  return { chart, name, valuesFiles, namespace: given.get('namespace') ?? 'default' };
+  return {
+    chart,
+    name,
+    valuesFiles,
+    namespace: given.get('namespace') ?? 'default',
+    isNameGiven: given.has('release'),
+    apiVersions: given
+      .get('api-versions')
+      ?.match(/[\w./-]+/g)
+      ?.flatMap((api) => [api, api.replace(/\/[A-Z]\w*$/, '')]),
+    kubeVersion: given.get('kube-version'),
+    isUpgrade: given.get('upgrade') === 'true',
+  };
 }
 
 /** Without a given namespace, the one that the hostnames of the chart's own Services spell out is taken. */
@@ -109,7 +129,7 @@ function draftOf(release: ChartRelease, options: LoadOptions): DeploymentDraft |
   const problems: Problems = [];
   const manifests = renderChart(release, problems);
   if (!manifests.some(({ text }) => RUNS_SENTINEL.test(text) || /SENTINEL|26379/.test(text))) return null;
-  const others = (options.set ?? []).filter(({ key }) => key !== 'release');
+  const others = (options.set ?? []).filter(({ key }) => key === 'workload');
   const set = [...others, { key: 'namespace', value: release.namespace }];
   const draft = readOrError(() => readManifests(release.chart, manifests, { ...options, file: [], set }));
   if (!isInputError(draft)) return { ...draft, problems: [...problems, ...draft.problems] };
@@ -125,7 +145,7 @@ function withFittingName(
   const release = withFittingNamespace(initial, options);
   const draft = draftOf(release, options);
   const [unknown] = draft?.unknownNames?.keys() ?? [];
-  if (unknown === undefined || options.set?.some(({ key }) => key === 'release')) return { release, draft };
+  if (unknown === undefined || release.isNameGiven) return { release, draft };
   const words = unknown.split(/[ .]/)[1]!.split('-', MAX_NAME_WORDS);
   for (const index of words.keys()) {
     const name = words.slice(0, index + 1).join('-');
@@ -133,11 +153,25 @@ function withFittingName(
     if (other === null) continue;
     const fitting = unlessInputError(() => draftOf(other, options));
     if (fitting === null || fitting.unknownNames?.size) continue;
-    const message = `the chart's hostnames resolve in a release named ${other.name}, but not in every other. Give yours with --set release=NAME`;
-    addNotChecked(fitting.problems, fileStart(join(release.chart, 'Chart.yaml')), 'release', message);
     return { release: other, draft: fitting };
   }
   return { release, draft };
+}
+
+/** Under our default name, a template that mixes up the names of the release and the chart works all the same. */
+function needsItsName(release: ChartRelease, draft: DeploymentDraft, options: LoadOptions): boolean {
+  const rendering = renderingOf(release);
+  const works = (): boolean => {
+    renderVariant(release, { name: OTHER_RELEASE });
+    if (renderingOf({ ...release, name: OTHER_RELEASE }).text === rendering.text) return true;
+    const other = draftOf({ ...release, name: OTHER_RELEASE }, options);
+    const flawsOf = ({ problems, unknownNames }: DeploymentDraft): number =>
+      problems.length + (unknownNames?.size ?? 0);
+    return other !== null && flawsOf(other) <= flawsOf(draft);
+  };
+  if (!worksUnderOtherName.has(rendering))
+    worksUnderOtherName.set(rendering, unlessInputError(works) ?? false);
+  return !worksUnderOtherName.get(rendering);
 }
 
 function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
@@ -188,7 +222,8 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
   // Their own reader has refused them, and its error says more than a missing helm or dependency.
   if (isValuesFile && values !== undefined && areBitnamiValues(values, path)) return null;
   rejectValueSettings(options);
-  const { release, draft } = withFittingName(releaseOf(chart, valuesFiles, options), options);
+  const initial = releaseOf(chart, valuesFiles, options);
+  const { release, draft } = withFittingName(initial, options);
   const { name, namespace } = release;
   const unread = unreadValuesOf(release);
   const without = unread.length === 0 ? '' : `, without ${formatList(unread)} (add with -f)`;
@@ -206,7 +241,19 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
       `add the values file that turns Sentinel on, as with -f ${enabling ?? 'FILE'}`,
     );
   refuseOutdatedDependencies(chart, filesOfNodes([...draft.redis, ...draft.sentinels]));
-  const rendered = { ...draft, renderedBy: 'Helm' as const, problems: [...problems, ...draft.problems] };
+  // The name of a workload depends on that of the release.
+  const isNameFree = !release.isNameGiven && !options.set?.some(({ key }) => key === 'workload');
+  if (name !== initial.name || (isNameFree && needsItsName(release, draft, options))) {
+    const message = `the chart's names fit together in a release named ${name}, but not in every other. Give yours with --set release=NAME`;
+    addNotChecked(problems, fileStart(join(chart, 'Chart.yaml')), 'release', message);
+  }
+  reportAssumptions(release, draft, problems);
+  const rendered = {
+    ...draft,
+    renderedBy: 'Helm' as const,
+    release,
+    problems: [...problems, ...draft.problems],
+  };
   return {
     ...helmSource(name, rendered, values, { withSection, others: [] }),
     withProxies: withHaproxyWorkloads,

@@ -1,9 +1,10 @@
 /** Targets whose files are templates. They are tried last, so that a path that loads without rendering keeps its meaning. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { InputError } from '../../util/parsing/diagnostic.ts';
-import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { InputError, readOrError } from '../../util/parsing/diagnostic.ts';
+import { addNote, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
+import { isWithin } from '../../util/paths.ts';
 import { projectThatCopies, readAnsibleProject, reportUnreadProject } from './ansibleSource.ts';
 import { readChart } from './chartSource.ts';
 import { isLoadable } from './chooseDeployment.ts';
@@ -32,6 +33,34 @@ function needsRendering(path: string, plain: DeploymentSource | InputError): boo
   return findDeployments(path).deployments.every(({ isPartial }) => isPartial);
 }
 
+/** Config files without a Sentinel do not hide a chart or playbook. If that does not load, they still do. */
+function aroundLoneFiles(
+  path: string,
+  plain: DeploymentSource,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+): DeploymentSource {
+  const { containers, compose, draft } = plain;
+  const hasSentinelFile = (folder: string): boolean =>
+    draft.sentinels.every(({ node }) => isWithin(node.at.file, folder));
+  if (containers || compose !== undefined || pathKind(path) !== 'folder') return plain;
+  // A scenario names the nodes of these files.
+  if (options.isStored && !options.file?.length) return plain;
+  if (
+    draft.sentinels.length > 1 ||
+    (draft.sentinels.length === 1 && !findDeployments(path).charts.some(hasSentinelFile))
+  )
+    return plain;
+  const rendered = readOrError(() => readRendered(path, options, collectsAllErrors));
+  if (!(rendered instanceof InputError)) return rendered ?? plain;
+  const { at, message } = rendered.diagnostics[0]!;
+  addNote(draft.problems, at, `only the config files were read: ${message}`, {
+    notChecked: 'setup-file',
+    code: 'unknown-roles',
+  });
+  return plain;
+}
+
 /** `plain` is what the other readers make of the path. */
 export function plainOrRendered(
   path: string,
@@ -43,7 +72,7 @@ export function plainOrRendered(
   if (rendered !== null) return rendered;
   if (plain instanceof InputError) throw plain;
   const project = projectThatCopies(plain, path, options);
-  if (project === null) return plain;
+  if (project === null) return aroundLoneFiles(path, plain, options, collectsAllErrors);
   // Without a Sentinel, the files are a deployment only for a scenario that names their nodes.
   const isDeployment = isLoadable(plain) && (plain.draft.sentinels.length > 0 || options.isStored);
   if (options.file?.length || !isDeployment)

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { segmentPattern } from '../../../platforms/containers/serverFiles.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
-import { listFolder, pathKind, readText } from '../../../util/parsing/readFiles.ts';
+import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
 import { isWithin, realPathOf } from '../../../util/paths.ts';
 import { refuseChart } from './helmTemplate.ts';
 
@@ -21,7 +21,10 @@ function repositoryOf(folder: string): string | null {
 
 function ignoreRuleOf(line: string): IgnoreRule {
   const pattern = line.replace(/\/$/, '');
-  const parts = pattern.replace(/^\//, '').split('/').map(segmentPattern);
+  const parts = pattern
+    .replace(/^\//, '')
+    .split('/')
+    .map((part) => new RegExp(segmentPattern(part), 'u'));
   return (names, isFolder) => {
     if (line.endsWith('/') && !isFolder) return false;
     const compared = pattern.includes('/') ? names : names.slice(-1);
@@ -29,12 +32,21 @@ function ignoreRuleOf(line: string): IgnoreRule {
   };
 }
 
-/** Rules with `!`, `[` or `\` are left out. That hides no file: in Helm, even a `!` only excludes more. */
+/**
+ * A rule that is left out hides no file from us. That is done to those with `[` or `\`, and to all up to the last `!`.
+ * Helm decodes nothing, and ends a line only at a line feed.
+ */
 function ignoreRulesOf(chart: string): IgnoreRule[] {
-  const opened = readText(join(chart, '.helmignore'));
+  const opened = readVerbatim(join(chart, '.helmignore'));
   if ('error' in opened) return [];
-  const lines = opened.text.split('\n').map((line) => line.trim());
-  return lines.filter((line) => !/^$|^[#!]|[[\\]/.test(line)).map(ignoreRuleOf);
+  const lines = opened.text
+    .replace(/^\uFEFF/, '')
+    .split('\n')
+    .map((line) => line.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, ''));
+  return lines
+    .slice(lines.findLastIndex((line) => line.startsWith('!')) + 1)
+    .filter((line) => !/^$|^#|[[\]\\]/.test(line))
+    .map(ignoreRuleOf);
 }
 
 /** @throws InputError for a link out of the project: Helm follows it, and a template can print any file of its chart. */
@@ -49,14 +61,17 @@ export function filesOf(chart: string): string[] {
       const names = [...parents, name];
       const path = join(chart, ...names);
       const kind = pathKind(path);
-      if (kind === 'missing') return [];
       if (!isInLink && rules.some((ignores) => ignores(names, kind === 'folder'))) return [];
+      // Helm can open a name that is no UTF-8, and we cannot.
+      if (kind === 'missing' && name.includes('\uFFFD'))
+        refuseChart(fileStart(path), 'this name is not UTF-8, so it may hide a link', 'rename the file');
+      if (kind === 'missing') return [];
       const real = realPathOf(path);
       if (!projects.some((project) => isWithin(real, project)))
         refuseChart(
           fileStart(path),
           'this link leads out of the project',
-          'list the link in .helmignore, or replace it by a copy',
+          'list the link in a .helmignore in UTF-8, or replace it by a copy',
         );
       if (kind !== 'folder') return parents.some((each) => TOOL_FOLDERS.includes(each)) ? [] : [path];
       if (real === join(realChart, ...names)) return below(names, false);

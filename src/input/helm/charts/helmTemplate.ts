@@ -3,29 +3,21 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { devNull } from 'node:os';
-import { join, resolve } from 'node:path';
-import { maskPasswordWords } from '../../../domain/secrets/quotedLine.ts';
+import { basename, join, resolve } from 'node:path';
+import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
 import { currentFileOverrides } from '../../../util/parsing/readFiles.ts';
-import { rememberTokensIn } from '../../../util/text/randomTokens.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { CLUSTER_APIS } from './clusterApis.ts';
+import { quotedHelmMessage } from './helmMessage.ts';
 
 const TIME_LIMIT_SEC = 10;
 const OUTPUT_LIMIT_MIB = 16;
 const MEMORY_LIMIT_BYTES = 2 ** 30;
-const MAX_MESSAGE_LENGTH = 300;
 /** Node cannot limit the memory of a child process itself. */
 const PRLIMIT = '/usr/bin/prlimit';
 const NOT_FOUND_STATUS = 127;
-
-export interface ChartRelease {
-  readonly chart: string;
-  readonly name: string;
-  readonly namespace: string;
-  /** Later ones take precedence. */
-  readonly valuesFiles: readonly string[];
-}
 
 export function refuseChart(at: Position, reason: string, hint: string): never {
   const problems: Problems = [];
@@ -37,13 +29,17 @@ export function refuseChart(at: Position, reason: string, hint: string): never {
 export const templatePathOf = (chart: string, source: string): string =>
   join(chart, ...source.split('/').slice(1));
 
-function runHelm({ chart, name, namespace, valuesFiles }: ChartRelease): SpawnSyncReturns<string> {
+function runHelm(release: ChartRelease): SpawnSyncReturns<string> {
+  const { chart, name, namespace, valuesFiles, apiVersions = [], kubeVersion, isUpgrade = false } = release;
   // Helm takes no absolute path for a URL or an option.
   const files = valuesFiles.map((file) => resolve(file));
   const piped = files.find((file) => currentFileOverrides().has(file));
   const [program, ...args] = [
     ...(existsSync(PRLIMIT) ? [PRLIMIT, `--data=${MEMORY_LIMIT_BYTES}`, '--'] : []),
     ...['helm', 'template', `--namespace=${namespace}`, '--skip-tests'],
+    `--is-upgrade=${isUpgrade}`,
+    `--kube-version=${kubeVersion ?? ''}`,
+    `--api-versions=${[...CLUSTER_APIS, ...apiVersions].join()}`,
     // Validation would download the references of a schema.
     '--skip-schema-validation',
     // The value of this option is a row of CSV.
@@ -61,7 +57,7 @@ function runHelm({ chart, name, namespace, valuesFiles }: ChartRelease): SpawnSy
   });
 }
 
-function refuseForMessage(chart: string, stderr: string): never {
+function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, templates: string): never {
   const start = fileStart(join(chart, 'Chart.yaml'));
   if (stderr.includes('unknown flag'))
     refuseChart(start, 'this helm is too old', 'install Helm 3.16 or newer');
@@ -79,20 +75,21 @@ function refuseForMessage(chart: string, stderr: string): never {
     line: Number(line),
     column: Number(column) || 1,
   };
-  // Helm quotes values in its errors.
-  rememberTokensIn(text);
-  const message = `${maskPasswordWords(text)} `
-    .replace(/\s+/g, ' ')
-    .slice(0, MAX_MESSAGE_LENGTH)
-    .replace(/ ?\S*$/, '');
-  const hint = text.includes('larger than the maximum')
-    ? 'list what is no part of the chart in .helmignore'
-    : 'add your values files with -f, or correct this';
-  refuseChart(at || start, `helm template fails: ${message}`, hint);
+  const values = [...valuesFiles, join(chart, 'values.yaml')].find(
+    (file) => text.includes(resolve(file)) || text.includes(`load ${basename(file)}`),
+  );
+  let hint = 'add your values files with -f, or correct this';
+  if (text.includes('larger than the maximum')) hint = 'list what is no part of the chart in .helmignore';
+  if (text.includes('unknown anchor')) hint = 'put a value that begins with * in quotes';
+  const place = at || (values === undefined ? start : fileStart(values));
+  refuseChart(place, `helm template fails: ${quotedHelmMessage(text, templates)}`, hint);
 }
 
-/** @throws InputError if Helm is missing, fails or exceeds a limit. */
-export function helmTemplate(release: ChartRelease): string {
+/**
+ * `templates` gives their text, for an error's message.
+ * @throws InputError if Helm is missing, fails or exceeds a limit.
+ */
+export function helmTemplate(release: ChartRelease, templates: () => string): string {
   const { status, stdout, stderr, error } = runHelm(release);
   if (status === 0 && error === undefined) return stdout;
   const at = fileStart(join(release.chart, 'Chart.yaml'));
@@ -105,5 +102,5 @@ export function helmTemplate(release: ChartRelease): string {
   if (code === 'ENOBUFS') refuseChart(at, `helm template writes over ${OUTPUT_LIMIT_MIB} MiB`, hint);
   if (/^(?:fatal error|runtime).*(?:memory|stack|pthread_create)/m.test(stderr))
     refuseChart(at, 'helm template runs out of memory', hint);
-  return refuseForMessage(release.chart, stderr || String(error ?? 'it was killed'));
+  return refuseForMessage(release, stderr || 'unknown error', templates());
 }

@@ -4,17 +4,15 @@
  */
 
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { LIMITS } from '../../../util/limits.ts';
-import { listFolder, pathFrom, readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import { listFolder, pathFrom, readText } from '../../../util/parsing/readFiles.ts';
 import { child, childText, itemsOf, readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isWithin } from '../../../util/paths.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { filesOf } from './chartFiles.ts';
+import { bytesOf, TAR_BLOCK_BYTES, tarOf } from './chartTemplates.ts';
 import { refuseChart } from './helmTemplate.ts';
 
 const EXACT_VERSION = /^v?(\d+\.\d+\.\d+(?:[-+]\S+)?)$/;
-const TAR_BLOCK_BYTES = 512;
 
 function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
   return ['Chart', 'requirements'].flatMap((name) => {
@@ -24,14 +22,9 @@ function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
   });
 }
 
-function bytesOf(file: string): Buffer {
-  const opened = readBytes(file, LIMITS.resultFileBytes);
-  return Buffer.from('bytes' in opened ? opened.bytes : []);
-}
-
 /** Helm packs values and templates unchanged, but for a byte order mark. Tar puts zeros around each. */
 function isPackedFrom(archive: string, source: string): boolean {
-  const tar = gunzipSync(bytesOf(archive));
+  const tar = tarOf(archive);
   return filesOf(source)
     .filter((file) => ['values.yaml', 'templates'].some((part) => isWithin(file, join(source, part))))
     .every((file) => {

@@ -55,12 +55,16 @@ function standInsOf(text: string, known: ReadonlySet<string>): Map<string, strin
 }
 
 /** Equal values get equal stand-ins, also in base64 and as the digest of an ACL rule. */
-export function withFixedValues(rendered: string, renderedAgain: string): string {
-  if (rendered === renderedAgain) return rendered;
+export function withFixedValues(
+  rendered: string,
+  renderedAgain: string,
+): { readonly text: string; readonly standIns: readonly string[] } {
+  if (rendered === renderedAgain) return { text: rendered, standIns: [] };
   let text = decoded(rendered, renderedAgain);
   const known = new Set(decoded(renderedAgain, rendered).match(WORD));
   const isRandom = documentsOf(text).map((document) => !renderedAgain.includes(document));
-  for (const [value, standIn] of standInsOf(text, known)) {
+  const standIns = standInsOf(text, known);
+  for (const [value, standIn] of standIns) {
     const pattern = new RegExp(`(?<![A-Za-z\\d])${value.replace(/\W/g, '\\$&')}(?![A-Za-z\\d])`, 'g');
     text = text.replace(pattern, standIn).replaceAll(sha256(value), sha256(standIn));
     known.add(sha256(standIn));
@@ -68,7 +72,8 @@ export function withFixedValues(rendered: string, renderedAgain: string): string
   // Any other digest is the checksum by which a change of a Secret or ConfigMap restarts the pods.
   const data = documentsOf(text).filter((each, index) => isRandom[index] && /^(?:d|stringD)ata:/m.test(each));
   const checksum = sha256(data.join('').replace(DIGEST, ''));
-  return text
+  text = text
     .replace(DIGEST, (digest) => (known.has(digest) ? digest : checksum))
     .replace(DECODED, (_, value: string) => Buffer.from(value, 'latin1').toString('base64'));
+  return { text, standIns: [...standIns.values()] };
 }

@@ -2,19 +2,30 @@
 
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
+import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../../domain/deployment/coverage.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { readBytes, readText } from '../../../util/parsing/readFiles.ts';
 import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
 import { filesOf } from './chartFiles.ts';
-import { type ChartRelease, helmTemplate, templatePathOf } from './helmTemplate.ts';
+import { templateTextOf } from './chartTemplates.ts';
+import { helmTemplate, templatePathOf } from './helmTemplate.ts';
 import { withFixedValues } from './randomValues.ts';
 import { templateLinesOf } from './templateLines.ts';
 
-/** A command loads its target several times, and the gate has two. */
-const MAX_CACHED = 4;
-const renderings = new Map<string, readonly [string, string]>();
+interface Rendering {
+  readonly text: string;
+  /** What has replaced the random values. */
+  readonly standIns: readonly string[];
+  readonly isRandom: boolean;
+  /** False if the stand-ins do not cover all that is random. */
+  readonly isRepeatable: boolean;
+}
+
+/** A command loads its target several times, and the gate has two, each with its variants. */
+const MAX_CACHED = 16;
+const renderings = new Map<string, Rendering>();
 
 /** Reading the files also tells `--watch` and the gate about them. */
 function fingerprintOf(release: ChartRelease): string {
@@ -26,12 +37,17 @@ function fingerprintOf(release: ChartRelease): string {
   return hash.digest('hex');
 }
 
-function renderTwice(release: ChartRelease): readonly [string, string] {
+/** A second rendering shows what is random. */
+export function renderingOf(release: ChartRelease, mayBeRandom = true): Rendering {
   const key = fingerprintOf(release);
   if (!renderings.has(key)) {
-    const [first, second] = [helmTemplate(release), helmTemplate(release)];
+    const render = (): string => helmTemplate(release, () => templateTextOf(release));
+    const first = render();
+    const second = mayBeRandom ? render() : first;
+    const fixed = withFixedValues(first, second);
+    const isRepeatable = fixed.text === withFixedValues(second, first).text;
     if (renderings.size >= MAX_CACHED) renderings.clear();
-    renderings.set(key, [withFixedValues(first, second), withFixedValues(second, first)]);
+    renderings.set(key, { ...fixed, isRandom: first !== second, isRepeatable });
   }
   return renderings.get(key)!;
 }
@@ -47,8 +63,8 @@ function manifestOf(document: string, chart: string, files: readonly string[]): 
 
 export function renderChart(release: ChartRelease, problems: Problems): ManifestFile[] {
   const { chart } = release;
-  const [text, again] = renderTwice(release);
-  if (text !== again)
+  const { text, isRepeatable } = renderingOf(release);
+  if (!isRepeatable)
     addNotChecked(
       problems,
       fileStart(join(chart, 'Chart.yaml')),
@@ -58,4 +74,11 @@ export function renderChart(release: ChartRelease, problems: Problems): Manifest
   const files = filesOf(chart);
   const [, ...documents] = text.split(/^---\n# Source: /m);
   return documents.map((document) => manifestOf(document, chart, files));
+}
+
+/** Only an upgrade is expected to draw values where the release itself draws none. */
+export function renderVariant(release: ChartRelease, change: Partial<ChartRelease>): ManifestFile[] {
+  const variant = { ...release, ...change };
+  renderingOf(variant, renderingOf(release).isRandom || 'isUpgrade' in change);
+  return renderChart(variant, []);
 }
