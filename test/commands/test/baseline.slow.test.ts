@@ -72,6 +72,18 @@ test('says what an edit costs that played no part in the runs', async () => {
   ]);
 });
 
+test('marks no figure as better in a cluster that cannot fail over', async () => {
+  const unprotected: [string, string] = ['min-replicas-to-write 1', 'min-replicas-to-write 0'];
+  const statusesOf = async (change) => {
+    const args = ['--runs', '1', '--fault', 'isolate @master for 20s'];
+    return (await comparisonOf(change, basicWith(unprotected), ...args)).differences.map(
+      ({ status }) => status,
+    );
+  };
+  expect(await statusesOf(basicWith())).toContain('better');
+  expect(await statusesOf(basicWith(unprotected, ['6379 2', '6379 4']))).not.toContain('better');
+});
+
 test('a line that the baseline has too accepts nothing', () => {
   const pairOf = (now, old) => [[now, old].map((text) => join(writeFiles({ 'a.conf': text }), 'a.conf'))];
   const { id } = acceptanceOf(pairOf('hz 2', 'hz 1'), []);

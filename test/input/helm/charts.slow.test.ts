@@ -12,60 +12,7 @@ import { UNSUPPORTED_RULE } from '../../../src/util/parsing/problems.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { hasProgram } from '../../support/programs.ts';
-
-const PODS = `{{- $name := .Release.Name }}
-apiVersion: v1
-kind: Service
-metadata: { name: {{ $name }} }
-spec: { clusterIP: None, publishNotReadyAddresses: true, selector: { app: kv } }
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: {{ $name }} }
-spec:
-  serviceName: {{ $name }}
-  replicas: 3
-  selector: { matchLabels: { app: kv } }
-  template:
-    metadata:
-      labels: { app: kv }
-      annotations:
-        checksum: {{ include (print .Template.BasePath "/secret.yaml") . | sha256sum }}
-    spec:
-      containers:
-        - name: server
-          image: redis:7.2.5
-          envFrom: [{ secretRef: { name: login } }]
-          command:
-            - sh
-            - -c
-            - |
-              [ "$HOSTNAME" = {{ $name }}-0 ] || set -- --replicaof {{ $name }}-0.{{ $name }} 6379
-              exec redis-server --requirepass "$PASSWORD" --masterauth "$PASSWORD" "$@"
-        {{- if .Values.watch }}
-        - name: sentinel
-          image: redis:7.2.5
-          envFrom: [{ secretRef: { name: login } }]
-          command:
-            - sh
-            - -c
-            - |
-              cat >/data/s.conf <<END
-              sentinel resolve-hostnames yes
-              sentinel monitor m {{ tpl .Values.master . }} 6379 2
-              sentinel auth-pass m $PASSWORD
-              sentinel down-after-milliseconds m {{ .Values.downAfter }}
-              END
-              exec redis-sentinel /data/s.conf
-        {{- end }}
-`;
-const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: { name: login }\ndata:\n  PASSWORD: ';
-const CHART = {
-  'chart/Chart.yaml': 'apiVersion: v2\nname: kv\nversion: 1.0.0\n',
-  'chart/values.yaml': 'watch: true\ndownAfter: 4700\nmaster: "{{ .Release.Name }}-0.{{ .Release.Name }}"\n',
-  'chart/templates/pods.yaml': PODS,
-  'chart/templates/secret.yaml': `${SECRET}{{ .Values.password | default (randAlphaNum 16) | b64enc }}\n`,
-};
+import { CHART, PODS, SECRET } from './chart.ts';
 
 const project = (files = {}) => writeFiles({ ...CHART, ...files });
 const deploymentOf = (...args) => prepare(...args).scenario.deployment;
@@ -162,6 +109,8 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     ['templates/a.yaml', '{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}', /takes over/],
     ['templates/a.yaml', '{{ repeat 9000000000 "a" }}', /memory|takes over/],
     ['templates/a.yaml', '\n{{ required "set a" .Values.a }}', /a\.yaml:2 .*set a.* -f/],
+    ['templates/a.yaml', '{{ .Values.a.b }}', /<\.Values\.a\.b>: nil pointer evaluating interface \{\}\.b/],
+    ['values.yaml', 'a: *b', /values\.yaml:1 .*unknown anchor \*{6} referenced.*quotes/],
     ['values.yaml', 'watch: false', /starts a Sentinel.* -f/],
     [
       'Chart.yaml',
@@ -185,20 +134,33 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(downAfterOf(folder)).toBe(900);
   });
 
-  test.each(['', 'key', 'k*', 'a/', '/a', 'a/k?y', '/key', 'key/', '*/*/key', '# key'])(
-    'with %j in .helmignore, a link out of the project is refused only if helm reads it',
-    (rule) => {
-      const chart = writeFiles({
-        'Chart.yaml': CHART['chart/Chart.yaml'],
-        '.helmignore': rule,
-        'a/other': '',
-        'templates/b.yaml': 'b: {{ .Files.Get "a/key" }}',
-      });
-      symlinkSync(join(writeFiles({ key: 'private' }), 'key'), join(chart, 'a/key'));
-      const isRead = execFileSync('helm', ['template', chart], { stdio: 'pipe' }).includes('private');
-      expect(refusalOf(chart).message).toMatch(isRead ? /leads out of the project/ : /starts a Sentinel/);
-    },
-  );
+  test.each([
+    '',
+    'key',
+    'k*',
+    'a/',
+    '/a',
+    'a/k?y',
+    '/key',
+    'key/',
+    '*/*/key',
+    '# key',
+    '\uFEFFkey',
+    '\uFEFF\uFEFFkey',
+    'a\rkey',
+    'key\r\n',
+    Buffer.from('\uFEFFkey\r\n', 'utf16le'),
+  ])('with %j in .helmignore, a link out of the project is refused only if helm reads it', (rule) => {
+    const chart = writeFiles({
+      'Chart.yaml': CHART['chart/Chart.yaml'],
+      '.helmignore': rule,
+      'a/other': '',
+      'templates/b.yaml': 'b: {{ .Files.Get "a/key" }}',
+    });
+    symlinkSync(join(writeFiles({ key: 'private' }), 'key'), join(chart, 'a/key'));
+    const isRead = execFileSync('helm', ['template', chart], { stdio: 'pipe' }).includes('private');
+    expect(refusalOf(chart).message).toMatch(isRead ? /leads out of the project/ : /starts a Sentinel/);
+  });
 
   test.each([
     ['version', ['chart/Chart.yaml', 'shop/Chart.yaml'], '1.0.0', '1.1.0', /asks for kv 1\.0\.0/],
@@ -361,6 +323,8 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       ).out;
     expect(await gate()).toContain('the same as in the baseline');
     writeFileSync(join(cwd, 'chart/values.yaml'), CHART['chart/values.yaml'].replace('4700', '4600'));
-    expect(await gate()).toContain('4700 → 4600 (chart/templates/pods.yaml:42)');
+    expect(await gate()).toMatch(
+      /downAfter: edited \(chart\/values.yaml:2\)\s.*4700 → 4600 \(chart\/templates\/pods.yaml:42\)/,
+    );
   });
 });

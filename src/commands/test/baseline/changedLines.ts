@@ -17,7 +17,11 @@ export interface ChangedLines {
   readonly at: readonly Position[];
   /** For a setting: its former values, which may be secret. */
   readonly undo?: readonly NodeSetting[];
+  /** True of the only edit of a chart or playbook, from which the changed settings follow. */
+  readonly isOnlySource?: boolean;
 }
+
+export const UNNAMED = { edited: 'new or edited lines', removed: 'removed lines' };
 
 export const changedText = ({ text, at }: ChangedLines): string =>
   at.length === 0 ? text : `${text} (${linesText(at)})`;
@@ -130,6 +134,19 @@ function newVersionsOf(added: readonly Position[], removed: readonly Position[])
   }));
 }
 
+/** The edits of a chart or playbook come first. They replace the entries that only give positions. */
+export function withSourceEdits(
+  changed: readonly ChangedLines[],
+  sources: readonly ChangedLines[],
+): ChangedLines[] {
+  const named = changed.filter(({ text }) => !Object.values(UNNAMED).includes(text));
+  const places = named.flatMap(({ at }) => at);
+  const isNamed = (at: Position): boolean =>
+    places.some(({ file, line }) => line === at.line && resolve(file) === resolve(at.file));
+  const rest = sources.filter(({ at }) => !at.every(isNamed));
+  return [...rest.map((each) => ({ ...each, isOnlySource: sources.length === 1 })), ...named];
+}
+
 /** `files` pairs each file that the target has read with that of the baseline. */
 export function changedLinesOf(
   before: Deployment,
@@ -144,13 +161,13 @@ export function changedLinesOf(
   const others = files.flatMap(([file, old]) => {
     const inFile = shown.filter((each) => resolve(each.file) === resolve(file));
     const added = extraLinesOf(file, old);
-    if (added.length + inFile.length === 0) return { text: 'removed lines', at: extraLinesOf(old, file) };
+    if (added.length + inFile.length === 0) return { text: UNNAMED.removed, at: extraLinesOf(old, file) };
     const versions = newVersionsOf(added, extraLinesOf(old, file));
     const named = [...inFile, ...versions.flatMap(({ at }) => at)];
     return [
       ...versions,
       {
-        text: 'new or edited lines',
+        text: UNNAMED.edited,
         at: added.filter(({ line }) => named.every((each) => each.line !== line)),
       },
     ];

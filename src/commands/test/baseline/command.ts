@@ -42,6 +42,7 @@ import { explainWithProgress } from '../report/progress.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
 import type { MissingBaseline } from '../report/withoutBaseline.ts';
 import { acceptanceOf } from './acceptance.ts';
+import { upgradeNotesOf, withUpgrades } from './chartUpgrade.ts';
 import { isCutShort } from './compareTests.ts';
 import { type Difference, isNew, isRegression, unknownInOneOf } from './differences.ts';
 import { type Change, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
@@ -124,7 +125,7 @@ export async function baselineCommand(
 ): Promise<number> {
   const target = await interruptibly(() => loadTarget(request));
   return withBaseline(request, name, target, (baseline) => {
-    if ('old' in baseline) return compare(request, name, target, baseline, host);
+    if ('old' in baseline) return compare(...withUpgrades(request, target, baseline), name, host);
     const unpaired = target.files.map((file) => [file, ''] as const);
     const acceptance = baseline.isFirstDeployment ? null : acceptanceOf(unpaired, [], request.accept);
     return testAlone({ path: name, reason: baseline.reason, acceptance });
@@ -135,7 +136,7 @@ const UNCHANGED = 'The deployment is the same as in the baseline';
 
 function jsonOf(
   { before, after, verdict, differences, saved, rollout, acceptance }: JudgedChange,
-  { isSame, changedLines }: Change,
+  { base, isSame, changedLines }: Change,
   name: string,
   target: string,
 ): object {
@@ -157,7 +158,10 @@ function jsonOf(
       }),
     ),
     changedLines: changedLines.map(({ text, at }) => ({ text, at })),
-    rollout: { ...rest, notes: [...ofRollout.map(({ text }) => text), ...rest.notes] },
+    rollout: {
+      ...rest,
+      notes: [...ofRollout.map(({ text }) => text), ...rest.notes, ...upgradeNotesOf(base)],
+    },
   };
   const splitVote = after.splitVote && { ...after.splitVote, replay: null };
   return { ...testJson({ ...after, saved, splitVote }, target), verdict, baseline };
@@ -198,9 +202,9 @@ function resultOf(
 
 async function compare(
   request: TestRequest,
-  name: string,
   loaded: LoadedTarget,
   baseline: Baseline,
+  name: string,
   host: CommandHost,
 ): Promise<number> {
   const { output } = host;
@@ -218,7 +222,10 @@ async function compare(
   // The user may have meant --change as the difference.
   const note =
     (change.changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') +
-    baseline.note;
+    baseline.note +
+    upgradeNotesOf(base)
+      .map((text) => ` ${text}`)
+      .join('');
   const paint = createPaint(output.colour);
   if (change.isSame && !request.json && request.junit === undefined) {
     collectRequirements(

@@ -1,6 +1,7 @@
 /** The differences between two tests, in words: of checks, split votes and known failures. */
 
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
+import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { figureOfCheck, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import type { CheckedRun } from '../../../analysis/search/recordedSearch.ts';
 import { isRequested, type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
@@ -27,6 +28,7 @@ import {
   RACE_SEED_OFFSETS,
   runOperations,
 } from '../../../experiment/runner/operationRuns.ts';
+import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
@@ -247,6 +249,17 @@ export function unknownInOneOf(...tests: readonly JudgedTest[]): KnownFailure[] 
     .map(({ independentFailures: _, ...failure }) => failure);
 }
 
+/** The failed checks and the errors which show that the cluster cannot fail over. */
+function failoverObstaclesOf(test: JudgedTest): string[] {
+  const errors = test.knownFailures.filter(
+    (each) => gravityOf(each) > 0 && (each.outcome === 'writes-stop' || each.outcome === 'cannot-start'),
+  );
+  return [
+    ...failedChecksOf(test).filter((name) => OUTAGE_CHECKS.includes(name)),
+    ...errors.map(({ code }) => code),
+  ];
+}
+
 /** The worst first. */
 export function differencesOf(
   before: JudgedTest,
@@ -256,8 +269,16 @@ export function differencesOf(
   const known = knownFailureDifferences(before, after);
   // A test that was cut short has too few runs to show an improvement.
   const showsImprovements = !isCutShort(after) && unknownInOneOf(before, after).length === 0;
+  // Without a failover, no writes are lost and no second master appears.
+  const [formerObstacles, obstacles] = [failoverObstaclesOf(before), failoverObstaclesOf(after)];
+  const isShown = ({ status }: CheckChange): boolean => {
+    if (status === 'better') return showsImprovements && obstacles.length === 0;
+    return (
+      status !== 'fixed' || (showsImprovements && obstacles.every((each) => formerObstacles.includes(each)))
+    );
+  };
   const checks = compareChecks(before, after, evaluateProperties)
-    .filter(({ status }) => showsImprovements || (status !== 'fixed' && status !== 'better'))
+    .filter(isShown)
     .map((each) => differenceOf(each, after));
   return worstFirst([
     ...known.filter(isRegression),

@@ -5,6 +5,7 @@ import {
   saveCounterexamples,
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { unusedSettingText, worstPartsOf } from '../../../analysis/search/worstOutage.ts';
+import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import { conditionsGovernedBy } from '../../../simulation/conditions/writeConditions.ts';
@@ -13,12 +14,13 @@ import { lazy } from '../../../util/memoize.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type Acceptance, acceptanceOf } from './acceptance.ts';
-import { type ChangedLines, changedLinesOf } from './changedLines.ts';
+import { type ChangedLines, changedLinesOf, withSourceEdits } from './changedLines.ts';
 import { type Difference, differencesOf, isNew, isRegression, verdictOfDifferences } from './differences.ts';
 import type { Baseline, LoadedTarget } from './loadBaseline.ts';
 import { regressionAdviceOf } from './regressionAdvice.ts';
 import { checkRollout, type Rollout, UNNEEDED_ROLLOUT } from './rollout/checkRollout.ts';
 import type { Version } from './rollout/versions.ts';
+import { sourceEditsOf } from './sourceEdits.ts';
 import { isUnchanged } from './unchanged.ts';
 
 export interface Change {
@@ -27,6 +29,9 @@ export interface Change {
   /** Pairs each file that the target has read with that of the baseline. */
   readonly files: readonly (readonly [string, string])[];
   readonly isSame: boolean;
+  /** They identify the change, for `--accept`. */
+  readonly edits: readonly ChangedLines[];
+  /** As the report names them. */
   readonly changedLines: readonly ChangedLines[];
 }
 
@@ -50,7 +55,11 @@ export function changeOf(target: LoadedTarget, baseline: Baseline): Change {
   const files = target.files.map((file) => [file, formerPathOf(file)] as const);
   const edits = changedLinesOf(old.scenario.deployment, base.scenario.deployment, files);
   const isSame = isUnchanged(old, base, edits, { files });
-  return { old, base, files, isSame, changedLines: isSame ? [] : edits };
+  if (isSame) return { old, base, files, isSame, edits: [], changedLines: [] };
+  if (filesOf(base)?.draft.renderedBy === undefined)
+    return { old, base, files, isSame, edits, changedLines: edits };
+  const changedLines = withSourceEdits(edits, sourceEditsOf(files, baseline.files));
+  return { old, base, files, isSame, edits, changedLines };
 }
 
 function unusedSettingTexts(
@@ -82,7 +91,7 @@ export async function judgeChange(
     ? UNNEEDED_ROLLOUT
     : await interruptibly(() => checkRollout(old, base, options, out));
   const found = await interruptibly(() => differencesOf(before, after, rollout.differences));
-  const acceptance = found.some(isNew) ? acceptanceOf(files, changedLines, accepted) : null;
+  const acceptance = found.some(isNew) ? acceptanceOf(files, change.edits, accepted) : null;
   const findings = found.flatMap(({ finding }) => finding ?? []);
   const saved = out === null ? [] : saveCounterexamples(findings, after.plan, out);
   const differences = found.map((each): Difference => {

@@ -3,6 +3,7 @@
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
 import { UsageError } from '../../../cli/usageError.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { findDeployments } from '../../../input/load/findDeployments.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
@@ -27,6 +28,8 @@ export interface LoadedTarget {
 export interface Baseline {
   /** It has its own copy of each `--file`, and no thresholds. */
   readonly old: PreparedRun;
+  /** The files that were read for it. */
+  readonly files: readonly string[];
   /** The baseline's version of a file of the target. */
   readonly formerPathOf: (file: string) => string;
   /** Those of the baseline and the target, if the deployment has moved to another folder within them. */
@@ -44,7 +47,7 @@ interface NoBaseline {
   readonly isFirstDeployment: boolean;
 }
 
-export function loadTarget(request: TestRequest): LoadedTarget {
+function loadWithFiles(target: string, reading: LoadOptions): LoadedTarget {
   const files = new Set<string>();
   const load = (path: string, options: PreparedRun['reading']): PreparedRun => {
     files.clear();
@@ -55,10 +58,17 @@ export function loadTarget(request: TestRequest): LoadedTarget {
       observeReads(null);
     }
   };
-  const base = load(request.target, request);
+  const base = load(target, reading);
   // The search for the deployment also reads files that are no part of it.
-  if (base.path !== resolveExample(request.target)) load(base.path, base.reading);
+  if (base.path !== resolveExample(target)) load(base.path, base.reading);
   return { base, files: [...files].filter((file) => !/\.md$|(?:^|[\\/])README[^\\/]*$/i.test(file)) };
+}
+
+export const loadTarget = (request: TestRequest): LoadedTarget => loadWithFiles(request.target, request);
+
+export function withoutThresholds(loaded: PreparedRun): PreparedRun {
+  const { require: _, ...deployment } = loaded.scenario.deployment;
+  return { ...loaded, scenario: { ...loaded.scenario, deployment } };
 }
 
 /** Returns the reason if it does not load. */
@@ -66,7 +76,7 @@ function load(
   request: TestRequest,
   path: string,
   formerPathOf: Baseline['formerPathOf'],
-): PreparedRun | string {
+): LoadedTarget | string {
   if (pathKind(path) === 'missing') return 'it lacks the target';
   const file = request.file?.flatMap((each) => {
     const own = formerPathOf(each);
@@ -76,9 +86,7 @@ function load(
     return isOutside ? each : [];
   });
   try {
-    const loaded = prepareDespiteFailedStarts(path, { ...request, ...(file && { file }) });
-    const { require: _, ...deployment } = loaded.scenario.deployment;
-    return { ...loaded, scenario: { ...loaded.scenario, deployment } };
+    return loadWithFiles(path, { ...request, ...(file && { file }) });
   } catch (error) {
     if (!isInputError(error)) throw error;
     return `it does not load (${error.diagnostics[0]!.message})`;
@@ -138,9 +146,10 @@ function baselineAt(
     const same = counterpartOf(file, own, path);
     return checkout && 'error' in readText(same) ? checkout.pathOf(resolve(file)) : same;
   };
-  const old = load(request, path, formerPathOf);
-  if (typeof old === 'string')
-    return { reason: old, isFirstDeployment: !hasDeployment(path, nodeFilesOf(target).map(formerPathOf)) };
+  const loaded = load(request, path, formerPathOf);
+  if (typeof loaded === 'string')
+    return { reason: loaded, isFirstDeployment: !hasDeployment(path, nodeFilesOf(target).map(formerPathOf)) };
+  const old = withoutThresholds(loaded.base);
   const roots = checkout
     ? ([checkout.root, checkout.top] as const)
     : ([folderOf(path), folderOf(own)] as const);
@@ -151,7 +160,14 @@ function baselineAt(
   ];
   // Of two given folders, one may be a repository and the other the deployment itself.
   const hasMoved = before !== after && (checkout !== undefined || (before !== '' && after !== ''));
-  return { old, formerPathOf, ...(hasMoved && { roots }), note: '', withoutTemporaryPath: String };
+  return {
+    old,
+    files: loaded.files,
+    formerPathOf,
+    ...(hasMoved && { roots }),
+    note: '',
+    withoutTemporaryPath: String,
+  };
 }
 
 /** Whether the revision has a deployment that the working tree lacks, so that the target may be its successor. */

@@ -16,7 +16,7 @@ import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
-import { placeText } from '../../../cli/positionText.ts';
+import { linesText, placeText } from '../../../cli/positionText.ts';
 import { causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
 import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
@@ -70,12 +70,18 @@ function isCuredBy(
   return comparison.result === 'worse';
 }
 
+function editText(edit: ChangedLines, changedLines: readonly ChangedLines[]): string {
+  const source = changedLines.find(({ isOnlySource }) => isOnlySource);
+  if (source === undefined || source === edit) return `The edit of ${changedText(edit)}`;
+  return `The edit at ${linesText(source.at)}, which changes ${edit.text}`;
+}
+
 function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides): CauseAndFix | undefined {
   const edits = changedLines.filter(({ undo }) => undo?.length).slice(0, MAX_UNDONE_EDITS);
   const edit = edits.find(({ undo }) => isCuredBy(undo!, finding, after));
   return (
     edit && {
-      cause: `The edit of ${changedText(edit)}`,
+      cause: editText(edit, changedLines),
       fixes: [{ text: 'Take that edit back. Tried: the same fault does less harm without it.' }],
     }
   );
@@ -84,8 +90,10 @@ function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides)
 const isSamePlace = (a: Position, b: Position): boolean =>
   a.line === b.line && resolve(a.file) === resolve(b.file);
 
-const onlyChangeOf = ({ changedLines }: Sides): CauseAndFix =>
-  changedLines.length === 1 ? { cause: `The only change: ${changedText(changedLines[0]!)}` } : {};
+function onlyChangeOf({ changedLines }: Sides): CauseAndFix {
+  const only = changedLines.find(({ isOnlySource }) => isOnlySource || changedLines.length === 1);
+  return only === undefined ? {} : { cause: `The only change: ${changedText(only)}` };
+}
 
 /** Compares the downtime of run `index` with that of the baseline under the same fault. */
 function grownPartText(run: Replay, index: number, { before, after }: Sides): string | undefined {
@@ -128,7 +136,7 @@ function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix
   if (!finding) return undefined;
   const edit = sides.changedLines.find(({ at }) => at.some((each) => isSamePlace(each, finding.at)));
   return {
-    ...(edit ? { cause: `The edit of ${changedText(edit)}` } : onlyChangeOf(sides)),
+    ...(edit ? { cause: editText(edit, sides.changedLines) } : onlyChangeOf(sides)),
     statedDefect: defectOf(finding) + placeText(finding.at),
     fixes: [{ text: notSimulated(finding.fixWithoutRemark.replace(/\.$/, '')) }],
   };

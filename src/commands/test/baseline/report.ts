@@ -132,11 +132,25 @@ function labelledBlocks(label: string, texts: readonly string[]): string[][] {
   return texts.map((text, index) => hangingLines((index === 0 ? label : '').padEnd(LABEL_WIDTH), text));
 }
 
-/** As many whole paragraphs as fit. Empty lines between the sections are given up first. */
-function detailLines(sections: readonly (readonly string[])[][], maxLines: number): string[] {
-  const spaced = joinSections(...sections.map((blocks) => blocks.flat()));
+type Blocks = readonly (readonly string[])[];
+
+/** As many whole paragraphs as fit. Empty lines between the sections are given up first, and what changed last. */
+function detailLines(
+  [notes, changed, deploy]: readonly [Blocks, Blocks, Blocks],
+  maxLines: number,
+): string[] {
+  const isVerbose = maxLines === Infinity;
+  const named = fitBlocks(
+    changed,
+    isVerbose ? maxLines : Math.min(maxLines, MAX_CHANGED_LINES),
+    () => MORE_LINE,
+  );
+  const spaced = joinSections(notes.flat(), named, deploy.flat());
   if (spaced.length <= maxLines) return spaced;
-  return fitBlocks(sections.flat(), Math.max(0, maxLines), () => MORE_LINE);
+  const noteRoom = maxLines - named.length;
+  if (named.length === 0 || notes.flat().length < noteRoom)
+    return fitBlocks([...notes, named, ...deploy], Math.max(0, maxLines), () => MORE_LINE);
+  return [...(noteRoom > 0 ? fitBlocks(notes, noteRoom, () => MORE_LINE) : []), ...named];
 }
 
 export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
@@ -154,16 +168,15 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
     ...(isVerbose ? footerLines : shortFooterLines)({ assumptions, alsoAssumes: [method], next: [next] }),
   ];
   const changed = labelledBlocks('Changed', changedLines.map(changedText));
-  const details = [
-    labelledBlocks('Note', [...rest, ...unusedSettings]),
-    [fitBlocks(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, () => MORE_LINE)],
-    rollout.length === 0 ? [] : [labelledText('Deploy', rollout.join(' '))],
-  ];
+  const deploy = rollout.length === 0 ? [] : [labelledText('Deploy', rollout.join(' '))];
+  const details = [labelledBlocks('Note', [...rest, ...unusedSettings]), changed, deploy] as const;
   const room = maxLines - footer.length;
   // The advice leaves an empty line after it, and room for the first details.
   const reserved = 1 + Math.min(detailLines(details, Infinity).length, MIN_DETAIL_LINES);
   const advised = adviceLines(advice, room - joinSections(headline, table).length - reserved);
-  const main = joinSections(headline, advised, table);
+  // The first change, and the line that says that there are more.
+  const changedRoom = Math.min(changed.flat().length, (changed[0]?.length ?? 0) + 1);
+  const main = clampLines(joinSections(headline, advised, table), room - changedRoom, LABEL_WIDTH);
   const body = [...main, ...detailLines(details, room - main.length)];
   return [...clampLines(body, room, LABEL_WIDTH), ...footer].join('\n');
 }

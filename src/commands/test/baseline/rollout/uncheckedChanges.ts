@@ -15,6 +15,7 @@ import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
 import { budgetChanges, manifestChanges } from './changes/manifestChanges.ts';
 import { nodeChanges, OPAQUE_FILE_DIRECTIVE } from './changes/nodeChanges.ts';
+import { renderedChanges } from './changes/renderedChanges.ts';
 import type { Version } from './versions.ts';
 
 /** Names those of the changed lines that can cause the obstacle, or else all. */
@@ -101,6 +102,7 @@ export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFac
     containers: () => composeChanges(comparison),
     pods: () => [
       ...manifestChanges(comparison),
+      ...renderedChanges(comparison),
       ...budgetChanges(comparison),
       ...valueChanges(comparison),
       ...installerChanges(facts.files ?? []),

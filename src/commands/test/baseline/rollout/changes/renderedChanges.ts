@@ -1,0 +1,134 @@
+/** The changes of a chart that the simulated renderings do not show. */
+
+import type { ChartRelease } from '../../../../../domain/deployment/chartRelease.ts';
+import type { DeploymentDraft } from '../../../../../domain/deployment/deploymentDraft.ts';
+import {
+  DRAWN_PASSWORD,
+  LOOKUP,
+  mayMatter,
+  OTHER_RELEASE,
+  relevantTemplatesOf,
+  unknownApisOf,
+} from '../../../../../input/helm/charts/chartAssumptions.ts';
+import { linesMatching, templatesOf } from '../../../../../input/helm/charts/chartTemplates.ts';
+import { renderVariant } from '../../../../../input/helm/charts/renderChart.ts';
+import { labelsAt } from '../../../../../input/kubernetes/fields.ts';
+import { type KubernetesObject, parseManifests } from '../../../../../input/kubernetes/objects.ts';
+import { unlessInputError } from '../../../../../util/parsing/diagnostic.ts';
+import { fileStart } from '../../../../../util/parsing/problems.ts';
+import type { Comparison, UncheckedChange } from './comparison.ts';
+import { treeEditsOf } from './treeEdits.ts';
+
+type Releases = readonly [old: ChartRelease, next: ChartRelease];
+
+/** The lines beside a `lookup` that may use its result. */
+const USES_LOOKUP = /\blookup\b|\$\w|\.data\b|\{\{-?\s*(?:if|else|end|with)\b/;
+
+function objectsOf(release: ChartRelease, change: Partial<ChartRelease>): KubernetesObject[] | null {
+  const manifests = unlessInputError(() => renderVariant(release, change));
+  if (manifests === null) return null;
+  return parseManifests(manifests, release.namespace, []).objects.filter(({ kind }) => mayMatter(kind));
+}
+
+/** By a key that is the same for an edit in all variants. Null if a revision does not render. */
+function editsIn(releases: Releases, change: Partial<ChartRelease>): Map<string, UncheckedChange> | null {
+  const [olds, nexts] = releases.map((release) => objectsOf(release, change));
+  if (!olds || !nexts) return null;
+  const variable = new RegExp(
+    `\\b[\\da-f]{64}\\b|${releases[1].name.replace(/\W/g, '.')}|${OTHER_RELEASE}|-`,
+    'g',
+  );
+  const edits = new Map<string, UncheckedChange>();
+  for (const { kind, name, at } of [...nexts, ...olds]) {
+    const [old, next] = [olds, nexts].map((all) =>
+      all.find((each) => each.kind === kind && each.name === name),
+    );
+    const add = (parts: readonly string[], text: string, place = at): unknown =>
+      edits.set([kind, name, ...parts].join('\n').replace(variable, ''), { text, at: [place] });
+    if (!old || !next) {
+      add([old ? 'removed' : 'new'], `the ${kind} ${name} is ${old ? 'removed' : 'new'}`);
+      continue;
+    }
+    for (const { path, before = '', after = '', at: place } of treeEditsOf(old.root, next.root)) {
+      const [removed, added] = [before.split('\n'), after.split('\n')];
+      const lines = [...removed, ...added].filter((line) => removed.includes(line) !== added.includes(line));
+      if (!path.includes('checksum')) add([path, ...lines], `${path} of the ${kind} ${name} changes`, place);
+    }
+  }
+  return edits;
+}
+
+function editsOnlyIn(releases: Releases, change: Partial<ChartRelease>): UncheckedChange[] {
+  const edits = editsIn(releases, change);
+  if (edits === null) {
+    const failsNewly = objectsOf(releases[0], change) !== null;
+    return failsNewly ? [{ text: 'helm template now fails', at: [fileStart(releases[1].chart)] }] : [];
+  }
+  const simulated = editsIn(releases, {})!;
+  return [...edits].flatMap(([key, edit]) => (simulated.has(key) ? [] : edit));
+}
+
+/** Only such a chart is worth the time of rendering it both ways. */
+const asksForUpgrade = (release: ChartRelease): boolean =>
+  templatesOf(release).some(({ text }) => /IsUpgrade|IsInstall/.test(text));
+
+export const differsOnlyAsUpgrade = (releases: Releases): boolean =>
+  releases.some(asksForUpgrade) && editsOnlyIn(releases, { isUpgrade: true }).length > 0;
+
+export const failsAsUpgrade = (release: ChartRelease): boolean =>
+  asksForUpgrade(release) && objectsOf(release, { isUpgrade: true }) === null;
+
+export function objectsOnlyInInstall(release: ChartRelease): KubernetesObject[] {
+  const upgraded = asksForUpgrade(release) ? objectsOf(release, { isUpgrade: true }) : null;
+  if (upgraded === null) return [];
+  return (objectsOf(release, { isUpgrade: false }) ?? []).filter(
+    ({ kind, name }) => kind !== 'Job' && upgraded.every((each) => each.kind !== kind || each.name !== name),
+  );
+}
+
+export function isKeptByHelm({ root }: KubernetesObject): boolean {
+  const annotations = labelsAt(root, 'metadata', 'annotations');
+  return annotations.has('helm.sh/hook') || annotations.get('helm.sh/resource-policy') === 'keep';
+}
+
+function variantChanges(releases: Releases): UncheckedChange[] {
+  const { isUpgrade, isNameGiven } = releases[1];
+  const apiVersions = releases.flatMap(unknownApisOf).map(({ api }) => api);
+  const variants = new Map<string, Partial<ChartRelease>>();
+  if (releases.some(asksForUpgrade))
+    variants.set(isUpgrade ? 'in an install' : 'in an upgrade', { isUpgrade: !isUpgrade });
+  if (!isNameGiven)
+    variants.set('under another release name (give yours with --set release=NAME)', { name: OTHER_RELEASE });
+  if (apiVersions.length > 0)
+    variants.set('with further APIs (list yours with --set api-versions=A,B)', { apiVersions });
+  return [...variants].flatMap(([where, change]) =>
+    editsOnlyIn(releases, change)
+      .slice(0, 1)
+      .map(({ text, at }) => ({ text: `${where}, ${text}`, at })),
+  );
+}
+
+/** Without a cluster `lookup` finds nothing, so no rendering shows what a template does with the result. */
+function lookupChanges(releases: Releases): UncheckedChange[] {
+  const [olds = [], nexts = []] = releases.map((release) =>
+    linesMatching(
+      relevantTemplatesOf(release).filter(({ text }) => LOOKUP.test(text)),
+      USES_LOOKUP,
+    ),
+  );
+  const at = [...nexts, ...olds].flatMap(({ text, at: place }) =>
+    [olds, nexts].every((all) => all.some((each) => each.text === text)) ? [] : place,
+  );
+  return at.length === 0 ? [] : [{ text: 'a lookup changes, whose result only a cluster has', at }];
+}
+
+export const drawsPassword = ({ problems }: DeploymentDraft): boolean =>
+  problems.some(({ notChecked }) => notChecked === DRAWN_PASSWORD);
+
+export function renderedChanges({ old, next }: Comparison): UncheckedChange[] {
+  if (old.draft.release === undefined || next.draft.release === undefined) return [];
+  const releases = [old.draft.release, next.draft.release] as const;
+  // A lookup that is added or removed for the password has its own warning, in one revision.
+  const isAboutPassword = drawsPassword(old.draft) !== drawsPassword(next.draft);
+  return [...variantChanges(releases), ...(isAboutPassword ? [] : lookupChanges(releases))];
+}

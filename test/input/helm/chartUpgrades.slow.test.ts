@@ -1,0 +1,258 @@
+/** A chart is read as a cluster would get it, and the gate sees the edits that a plain `helm template` hides. */
+import { execFileSync } from 'node:child_process';
+import { join, relative } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { upgradeNotesOf, withUpgrades } from '../../../src/commands/test/baseline/chartUpgrade.ts';
+import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
+import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
+import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { hasProgram } from '../../support/programs.ts';
+import { CHART, PODS, SECRET } from './chart.ts';
+
+const [PODS_FILE, SECRET_FILE, VALUES_FILE] = ['templates/pods', 'templates/secret', 'values'].map(
+  (name) => `chart/${name}.yaml`,
+);
+const FIXED = `${SECRET}{{ b64enc "Tulip1971" }}\n`;
+const DRAWN = CHART[SECRET_FILE];
+const KEPT = `{{ $old := lookup "v1" "Secret" .Release.Namespace "login" }}
+${SECRET}{{ dig "data" "PASSWORD" (randAlphaNum 16 | b64enc) $old }}\n`;
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: closed }
+spec: { podSelector: {}, policyTypes: [Ingress] }`;
+const guarded = (condition, text) => `{{- if ${condition} }}\n${text}\n{{- end }}\n`;
+const ifApi = (api, text) => ({
+  'chart/templates/a.yaml': guarded(`.Capabilities.APIVersions.Has "${api}"`, text),
+});
+const hook = (annotations) => ({
+  [SECRET_FILE]: FIXED.replace('login }', `login, annotations: { ${annotations} } }`),
+});
+
+const chartWith = (files = {}) => join(writeFiles({ ...CHART, [SECRET_FILE]: FIXED, ...files }), 'chart');
+const settingsOf = (set) => Object.entries(set).map(([key, value]) => ({ key, value }));
+const deploymentOf = (files, set = {}) =>
+  prepare(chartWith(files), { set: settingsOf(set) }).scenario.deployment;
+const uncheckedIn = ({ notes }) => notes.flatMap(({ notChecked }) => notChecked ?? []);
+
+async function compared(before, after) {
+  const request = { target: after };
+  const loaded = loadTarget(request);
+  return withBaseline(request, before, loaded, async (found) => {
+    const change = changeOf(...withUpgrades(request, loaded, found).slice(1));
+    return {
+      ...change,
+      unchecked: uncheckedChangesOf(change.old, change.base, change)
+        .map(({ text }) => text)
+        .join('\n'),
+      notes: upgradeNotesOf(change.base).join(' '),
+      changed: change.changedLines.map(
+        ({ text, at: [at] }) =>
+          `${text} ${at && relative(at.file.startsWith(after) ? after : before, at.file)}:${at?.line}`,
+      ),
+    };
+  });
+}
+const gate = (before, after) => compared(chartWith(before), chartWith(after));
+
+describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
+  test('gets the kinds of a cluster, which helm template lacks', () => {
+    const files = ifApi('networking.k8s.io/v1/NetworkPolicy', POLICY);
+    expect(execFileSync('helm', ['template', chartWith(files)]).toString()).not.toContain('closed');
+    const { kubernetes } = deploymentOf({ 'chart/templates/a.yaml': POLICY });
+    expect(kubernetes).not.toEqual(deploymentOf({}).kubernetes);
+    const withoutPlaces = (value) => JSON.stringify(value, (key, each) => (key === 'at' ? undefined : each));
+    expect(withoutPlaces(deploymentOf(files).kubernetes)).toBe(withoutPlaces(kubernetes));
+  });
+
+  const mixedUp = { [VALUES_FILE]: CHART[VALUES_FILE].replace('0.{{ .Release', '0.{{ .Chart') };
+  const custom = ifApi('cilium.io/v2', POLICY);
+  const versioned = {
+    'chart/templates/a.yaml': guarded('semverCompare ">=1.99-0" .Capabilities.KubeVersion.Version', POLICY),
+  };
+  test.each([
+    ['nothing special', {}, {}, []],
+    ['a policy for a custom API', custom, {}, ['api-versions']],
+    ['that, and the given APIs', custom, { 'api-versions': 'none' }, []],
+    ['a monitor for a custom API', ifApi('monitoring.coreos.com/v1', 'kind: ServiceMonitor'), {}, []],
+    [
+      'a budget for a removed API',
+      ifApi('policy/v1beta1', 'kind: PodDisruptionBudget'),
+      {},
+      ['api-versions'],
+    ],
+    ['a policy for a recent Kubernetes', versioned, {}, ['kube-version']],
+    ['that, and the given version', versioned, { 'kube-version': '1.34' }, []],
+    ['a drawn password', { [SECRET_FILE]: DRAWN }, {}, ['generated-password']],
+    ['one that lookup keeps', { [SECRET_FILE]: KEPT }, {}, []],
+    [
+      'one that an included lookup keeps',
+      {
+        [SECRET_FILE]: `${SECRET}{{ include "kv.password" . }}`,
+        'chart/templates/_a.tpl': `{{ define "kv.password" }}{{ dig "data" "PASSWORD" (randAlphaNum 16 | b64enc) (lookup "v1" "Secret" "" "login") }}{{ end }}`,
+      },
+      {},
+      [],
+    ],
+    [
+      'a lookup in a comment',
+      { [SECRET_FILE]: `{{/* lookup "v1" */}}\n${DRAWN}` },
+      {},
+      ['generated-password'],
+    ],
+    [
+      'a drawn annotation',
+      { [PODS_FILE]: PODS.replace(/checksum: .*/, 'roll: a{{ randAlphaNum 9 }}') },
+      {},
+      [],
+    ],
+    ['mixed-up names', mixedUp, {}, ['release']],
+    ['those, and the given name', mixedUp, { release: 'kv' }, []],
+    ['a Secret that precedes the install', hook('helm.sh/hook: pre-install'), {}, []],
+    ['a Secret that follows it', hook('helm.sh/hook: post-install'), {}, ['hook']],
+    [
+      'a deleted hook',
+      hook('helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded'),
+      {},
+      ['hook'],
+    ],
+  ])('with %s, says what is not checked', (_, files, set, items) => {
+    expect(uncheckedIn(deploymentOf(files, set))).toEqual(items);
+  });
+
+  test('says that a packed dependency draws its password', () => {
+    const cwd = writeFiles({ ...CHART, 'shop/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0' });
+    execFileSync('helm', ['package', 'chart', '-d', 'shop/charts'], { cwd });
+    const { notes } = prepare(join(cwd, 'shop')).scenario.deployment;
+    expect(notes.find(({ notChecked }) => notChecked === 'generated-password').at).toMatchObject({
+      file: join(cwd, 'shop/charts/kv/templates/secret.yaml'),
+      line: 5,
+    });
+  });
+
+  test('is not hidden by a config file in it, which still loads without helm', () => {
+    const files = { 'chart/files/redis.conf': 'appendonly yes\n' };
+    expect(deploymentOf(files).sentinels).toHaveLength(3);
+    vi.stubEnv('PATH', writeFiles({}));
+    onTestFinished(() => vi.unstubAllEnvs());
+    const { notes } = prepare(chartWith(files), { sentinelsOptional: true }).scenario.deployment;
+    expect(notes.find(({ code }) => code === 'unknown-roles').at.file).toMatch(/Chart\.yaml$/);
+  });
+
+  test.each([
+    ['a fixed password', FIXED, ''],
+    ['a kept one', KEPT, ''],
+    ['a drawn one', DRAWN, 'may draw a new password'],
+    ['a Secret only for the install', guarded('.Release.IsInstall', FIXED), 'deletes the Secret login'],
+    [
+      'an upgrade that needs a cluster',
+      guarded('.Release.IsUpgrade', '{{ fail "no" }}') + KEPT,
+      'installs were compared',
+    ],
+  ])('with %s, a comment is no change', async (_, secret, note) => {
+    const files = { [SECRET_FILE]: secret };
+    const { isSame, notes } = await gate(files, { ...files, [VALUES_FILE]: `# Read\n${CHART[VALUES_FILE]}` });
+    expect(isSame).toBe(true);
+    expect(notes).toMatch(note || /^$/);
+  });
+
+  const labelled = (name) => ({
+    [PODS_FILE]: PODS.replace(
+      'metadata: { name: {{ $name }} }',
+      `metadata: { name: {{ $name }}, labels: { a: {{ ${name} }} } }`,
+    ),
+  });
+  test.each([
+    [
+      'a Secret that upgrades lose',
+      {},
+      { [SECRET_FILE]: guarded('.Release.IsInstall', FIXED) },
+      /Secret login is removed/,
+    ],
+    [
+      'an upgrade that fails',
+      {},
+      { 'chart/templates/a.yaml': guarded('.Release.IsUpgrade', '{{ fail "no" }}') },
+      /upgrade, helm template now fails/,
+    ],
+    [
+      'another lookup',
+      { [SECRET_FILE]: KEPT },
+      { [SECRET_FILE]: KEPT.replace('"login"', '"logins"') },
+      /a lookup changes/,
+    ],
+    ['a lost lookup', { [SECRET_FILE]: KEPT }, { [SECRET_FILE]: DRAWN }, /draw a new password/],
+    [
+      'the name of the chart for that of the release',
+      labelled('$name'),
+      labelled('.Chart.Name'),
+      /another release name/,
+    ],
+    [
+      'an edit for a custom API',
+      custom,
+      ifApi('cilium.io/v2', POLICY.replace('Ingress', 'Egress')),
+      /further APIs/,
+    ],
+  ])('the gate sees %s', async (_, before, after, text) => {
+    const { isSame, unchecked, notes } = await gate(before, after);
+    expect(isSame).toBe(false);
+    expect(`${unchecked} ${notes}`).toMatch(text);
+  });
+
+  test('the gate simulates a setting that only upgrades get', async () => {
+    const pods = PODS.replace('.Values.downAfter', 'ternary 90000 .Values.downAfter .Release.IsUpgrade');
+    const { base } = await gate({}, { [PODS_FILE]: pods });
+    expect(base.scenario.deployment.sentinels[0].config.masters[0].downAfterMs).toBe(90_000);
+  });
+
+  test('the gate names an edited value, a removed one and a deleted template, and an edit only once', async () => {
+    const before = {
+      [VALUES_FILE]: `${CHART[VALUES_FILE]}a:\n  b: 1\n  c: 2\n`,
+      'chart/templates/a.yaml': 'kind: Role',
+    };
+    const after = { [VALUES_FILE]: `${CHART[VALUES_FILE].replace('4700', '4600')}a:\n  b: 1\n` };
+    const { changed, unchecked } = await gate(before, after);
+    expect(changed.slice(0, 3)).toEqual([
+      'downAfter: edited values.yaml:2',
+      'a.c: removed values.yaml:6',
+      'removed lines templates/a.yaml:1',
+    ]);
+    expect(unchecked).toBe('');
+  });
+});
+
+const PLAYBOOK = {
+  'site.yml': `- hosts: kv
+  tasks:
+    - template: { src: "{{ item }}.j2", dest: "/etc/redis/{{ item }}" }
+      loop: [redis.conf, sentinel.conf]
+`,
+  hosts:
+    '[kv]\na ansible_host=10.0.0.1\nb ansible_host=10.0.0.2\nc ansible_host=10.0.0.3\n[kv:vars]\nquorum=2\n',
+  'group_vars/kv.yml': 'master: "{{ hostvars[groups.kv[0]].ansible_host }}"\nwait: 4000\n',
+  'host_vars/b.yml': 'wait: 5000\n',
+  'templates/redis.conf.j2':
+    'protected-mode no\n{% if ansible_host != master %}\nreplicaof {{ master }} 6379\n{% endif %}\n',
+  'templates/sentinel.conf.j2':
+    'sentinel monitor m {{ master }} 6379 {{ quorum }}\nsentinel down-after-milliseconds m {{ wait }}\n',
+};
+
+test.each([
+  ['group_vars/kv.yml', '4000', '9000', 'wait: edited group_vars/kv.yml:2'],
+  ['hosts', 'quorum=2', 'quorum=3', 'quorum: edited hosts:6'],
+  ['hosts', /(a ansible.*\n)(.*\n.*\n)/, '$2$1', 'a: edited hosts:4'],
+  ['hosts', /c ansible.*\n/, '', 'c: removed hosts:4'],
+  ['host_vars/b.yml', null, null, 'wait: removed host_vars/b.yml:1'],
+])('the gate names the line of a playbook: %s, %s', async (file, from, to, first) => {
+  const { [file]: text, ...rest } = PLAYBOOK;
+  const after = writeFiles(from === null ? rest : { ...rest, [file]: text.replace(from, to) });
+  expect((await compared(writeFiles(PLAYBOOK), after)).changed[0]).toBe(first);
+});
+
+test('a lone config file does not hide a playbook, not even in a saved run', () => {
+  const { scenario, path, reading } = prepare(writeFiles({ ...PLAYBOOK, 'dev/redis.conf': 'port 6379\n' }));
+  expect(scenario.deployment.sentinels).toHaveLength(3);
+  expect(prepare(path, { ...reading, isStored: true }).scenario.deployment.sentinels).toHaveLength(3);
+});
