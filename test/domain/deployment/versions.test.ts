@@ -267,7 +267,7 @@ describe('sentinel.conf', () => {
     const { config, problems } = parseSentinelConf('redis 8.0', ...lines);
     expect(config.masters[0]!.downAfterMs).toBe(30_000);
     expect(problems).toMatchObject([
-      { severity: 'warning', hint: 'add the prefix: sentinel down-after-milliseconds m 5000' },
+      { severity: 'warning', hint: 'add the prefix: sentinel down-after-milliseconds' },
     ]);
     for (const version of ['redis 7.4', 'valkey 9'])
       expect(parseSentinelConf(version, ...lines).problems).toMatchObject([{ severity: 'error' }]);

@@ -188,7 +188,7 @@ function reportForModule(
   const details = { found, source: line.text, hint: hintFor(line, BAD_DIRECTIVE) };
   if (isSentinel) {
     const isOwn = SENTINEL_DIRECTIVES.includes(name.toLowerCase());
-    const hint = isOwn ? `add the prefix: sentinel ${found}` : details.hint;
+    const hint = isOwn ? `add the prefix: sentinel ${name}` : details.hint;
     addWarning(problems, line.at, `Sentinel ignores the unknown directive ${name}`, {
       ...details,
       hint,

@@ -9,8 +9,9 @@ import { MASK, maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
 import type { ConfLine } from './confFile.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 
-/** `#`, a small number with its unit, or an IP address with its port or netmask. */
-const NUMBER = /^(?:#|-?\d{1,5}(?:\.\d)?(?:[kmgt]i?b?|m?s)?|\d+(?:\.\d+){3}(?:[:/]\d{1,5})?,?)$/i;
+/** `#`, a small number with its unit, or IP addresses with a port or netmask. */
+const NUMBER =
+  /^(?:#|-?\d{1,5}(?:\.\d)?(?:[kmgt]i?b?|m?s)?|(?:\d{1,3}(?:\.\d{1,3}){3}(?:[:/]\d{1,5})?(?:,|$))+)$/i;
 
 const configWords = lazy(
   () => new Set(`${JSON.stringify([MODELLED, UNMODELLED])} true false`.match(/[a-z]+/g)),
