@@ -5,9 +5,10 @@ import { isLoopback } from '../../../models/network/address.ts';
 import type { RenderedTask } from '../../domain/deployment/deploymentDraft.ts';
 import type { InputError, Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
-import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ModuleKind } from './coverage.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
+import { takeAssumptions } from './jinja/assumptions.ts';
 import type { Line } from './jinja/render.ts';
 import {
   type Dict,
@@ -23,7 +24,7 @@ import {
 import type { Project } from './project.ts';
 import { wayToGive, withYamlEndings } from './projectFiles.ts';
 import type { Task } from './taskSyntax.ts';
-import { dictFromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
+import { dictFromYaml, fromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
 
 export interface HostFile {
   readonly lines: readonly Line[];
@@ -157,6 +158,14 @@ export function omitUnknownFile(walk: Walk, at: Position, unknown: Unknown): voi
   });
 }
 
+/** Reports the values that were assumed since the last call. A play on the control node may set variables for all hosts. */
+export function doubtAssumptions({ doubts }: Walk, hosts: readonly string[] = ['localhost']): void {
+  const text =
+    'Ansible may fail on an expression or variable that is used here, or give it another value than is simulated';
+  for (const at of takeAssumptions())
+    for (const host of hosts) doubts.push(host === 'localhost' ? { at, text } : { at, text, host });
+}
+
 export function omitFirewall({ omissions }: Walk, { names }: Machine, at: Position): void {
   const text = 'the firewall is assumed to let the nodes reach each other';
   omissions.push({ at, item: 'firewall', text, hosts: [...names] });
@@ -185,7 +194,14 @@ export function variablesIn(walk: Walk, file: string): Layer {
   const { files } = walk.project;
   walk.usedFiles.add(file);
   if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'an encrypted file');
-  return dictFromYaml(files.yamlOf(file));
+  const root = files.yamlOf(file);
+  const other = itemsOf(root).find((each) => each.kind !== 'mapping' && fromYaml(each) !== null);
+  if (other !== undefined)
+    walk.doubts.push({
+      at: other.at,
+      text: 'Ansible expects variables as `name: value` here. This is left out',
+    });
+  return dictFromYaml(root);
 }
 
 /** Reads the folder `path`, or else the file of that name with any ending. In a role, the file comes first. */

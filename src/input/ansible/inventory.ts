@@ -43,6 +43,10 @@ function* expandRanges(pattern: string): Generator<string> {
 export class Inventory {
   readonly hosts = new Map<string, InventoryHost>();
   readonly groups = new Map<string, Group>();
+  /** The lines for which Ansible rejects the inventory. */
+  mistakes: { readonly at: Position; readonly text: string; readonly isVariable: boolean }[] = [];
+  /** The groups that have a section for hosts or children, and so may be named elsewhere. */
+  readonly declared = new Set(['all', 'ungrouped']);
 
   group(name: string): Group {
     if (!this.groups.has(name))
@@ -148,7 +152,16 @@ function variableOf(assignment: string): [string, Value] {
   return [key!.trim(), fromLiteral(value.trim())];
 }
 
-function readIni(inventory: Inventory, file: string, text: string): void {
+/** Null if Ansible accepts the line in a section of this kind. */
+function mistakeIn(line: string, kind: string): string | null {
+  if (kind === 'vars') return line.includes('=') ? null : 'is not NAME=VALUE';
+  if (/["']/.test(line.replace(/#.*|"(?:\\.|[^"\\])*"|'[^']*'|\\./g, ''))) return 'has an unclosed quote';
+  const isBare = (word: string): boolean => !word.includes('=');
+  return shellWords(line).slice(1).some(isBare) ? 'has a word that is not NAME=VALUE' : null;
+}
+
+/** `uses` gets the groups that must be declared. */
+function readIni(inventory: Inventory, file: string, text: string, uses: Map<string, Position>): void {
   let [group, kind] = ['ungrouped', 'hosts'];
   for (const [index, line] of text
     .split('\n')
@@ -160,19 +173,25 @@ function readIni(inventory: Inventory, file: string, text: string): void {
     for (const { children } of inventory.groups.has(group) ? [] : inventory.groups.values())
       if (children.delete(group)) children.add(group);
     const { variables, children } = inventory.group(group);
+    const at = { file, line: index + 1, column: 1 };
+    if (kind !== 'vars') inventory.declared.add(group);
+    else if (section !== null) uses.set(group, at);
     if (section !== null || /^(?:[#;]|$)/.test(line)) continue;
+    const mistake = mistakeIn(line, kind);
+    if (mistake !== null) inventory.mistakes.push({ at, text: mistake, isVariable: kind === 'vars' });
     const [name, ...rest] = shellWords(line);
     if (kind === 'vars') variables.set(...variableOf(line));
-    else if (kind === 'children') children.add(name!);
-    else {
-      inventory.add(name!, group, new Map(rest.map(variableOf)), { file, line: index + 1, column: 1 });
-    }
+    else if (kind === 'children') {
+      children.add(name!);
+      uses.set(name!, at);
+    } else inventory.add(name!, group, new Map(rest.map(variableOf)), at);
   }
 }
 
 function readYamlGroups(inventory: Inventory, groups: YamlNode | undefined): void {
   for (const [name, { value: node }] of entriesOf(groups)) {
     const { variables, children } = inventory.group(name);
+    inventory.declared.add(name);
     const hosts = child(node, 'hosts');
     if (hosts?.kind === 'scalar' && hosts.value !== null)
       inventory.add(hosts.text, name, new Map(), hosts.at);
@@ -209,10 +228,14 @@ export function inventoryFormatOf(text: string, isPart = false): 'ini' | 'yaml' 
 
 export function readInventory(files: ProjectFiles, sources: readonly string[]): Inventory {
   const inventory = new Inventory();
+  const uses = new Map<string, Position>();
   for (const file of sources) {
     const text = files.textOf(file);
     if (inventoryFormatOf(text, true) === 'yaml') readYamlGroups(inventory, files.yamlOf(file));
-    else readIni(inventory, file, text);
+    else readIni(inventory, file, text, uses);
   }
+  for (const [name, at] of uses)
+    if (!inventory.declared.has(name))
+      inventory.mistakes.push({ at, text: 'names a group that has no section', isVariable: false });
   return inventory;
 }

@@ -24,9 +24,9 @@ import {
   attempt,
   type Dict,
   dictOf,
-  isOmitted,
   isYes,
   LazyDict,
+  OMITTED,
   placeholderFor,
   toText,
   Unknown,
@@ -309,7 +309,7 @@ export function recordRun(task: Task, scope: Scope, machine: Machine): void {
     return;
   const lookup = lookupFor(scope, at);
   const rendered = names.map((name) => [name, resolve(task.args.get(name)!, lookup)] as const);
-  const args = new Map(rendered.filter(([, value]) => !isOmitted(value)));
+  const args = new Map(rendered.filter(([, value]) => value !== OMITTED));
   const { owners, condition, isHandler = false } = scope;
   scope.walk.runs.push({
     task,
@@ -388,7 +388,7 @@ export function applyModule(task: Task, scope: Scope, hosts: readonly Host[]): V
   const isGiven = (value: Value): boolean =>
     typeof value !== 'string' ||
     !value.includes('omit') ||
-    !isOmitted(resolve(value, lookupFor(scope, task.at)));
+    resolve(value, lookupFor(scope, task.at)) !== OMITTED;
   const args = new Map([...task.args].filter(([, value]) => isGiven(value)));
   const result = attempt(() => apply({ ...task, args }, scope, hosts));
   if (!(result instanceof Unknown)) return result;

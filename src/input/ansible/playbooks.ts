@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { Omission, Walk } from './hosts.ts';
+import { doubtAssumptions, type Omission, type Walk } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition } from './jinja/limits.ts';
 import {
@@ -96,6 +96,7 @@ function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): v
   const { project, omissions, usedFiles, playbookFolder } = walk;
   const [omissionCount, fileCount] = [omissions.length, usedFiles.size];
   const selected: string[] = [];
+  doubtAssumptions(walk);
   try {
     runPlay(walk, node, imports, selected);
   } catch (error) {
@@ -109,6 +110,7 @@ function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): v
       });
     else throw error;
   }
+  doubtAssumptions(walk, selected);
   const own = omissions.splice(omissionCount);
   if (own.length === 0) return;
   const roles = itemsOf(child(node, 'roles')).flatMap(

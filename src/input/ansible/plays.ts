@@ -175,11 +175,14 @@ function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readon
     const roleHosts = play.roleHosts.get(key) ?? new Set();
     play.roleHosts.set(key, roleHosts);
     const mayRepeat = isYes(fromYaml(child(roleFile(play.walk, role, 'meta'), 'allow_duplicates')));
+    // `port` is a keyword, and not checked. It is taken for the variable only if nothing else sets that.
+    const fallback = new Map([...parameters].filter(([name]) => name === 'port'));
     for (const keyword of ['vars', 'when', 'tags', 'port', 'timeout']) parameters.delete(keyword);
     const inner = scopes
       .filter(({ host }) => mayRepeat || !roleHosts.has(host))
       .map((scope) => ({
         ...enter(scope, entry),
+        defaults: [fallback, ...scope.defaults],
         taskVariables: scope.taskVariables,
         parameters: [...scope.parameters, parameters],
         roleHosts,

@@ -223,6 +223,7 @@ function replaceHosts(inventory: Inventory, hosts: Hosts, project: Project): voi
     [name, name.replace(/[-_]?\d+$/, '')].includes(group);
   const words = new Set(project.text.match(/[\w.-]+/g));
   inventory.hosts.clear();
+  inventory.mistakes = inventory.mistakes.filter(({ isVariable }) => isVariable);
   for (const group of inventory.groups.values()) group.hosts.clear();
   for (const group of ['all', ...groups.filter((each) => inventory.group(each).children.size === 0)]) {
     const members = [...hosts].filter(([name]) => isNamedAfter(name, group));

@@ -8,8 +8,9 @@ import { COPY_HINT } from '../waysOut.ts';
 import { readStartArguments } from './commands.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
-import { type Omission, type System, variablesIn, type Walk } from './hosts.ts';
+import { doubtAssumptions, type Omission, type System, variablesIn, type Walk } from './hosts.ts';
 import { isGroupVariables } from './inventory.ts';
+import { takeAssumptions } from './jinja/assumptions.ts';
 import { Unknown, unknownIn, type Value } from './jinja/values.ts';
 import { omissionFor, runPlaybook } from './playbooks.ts';
 import { runRolesOnAllHosts } from './plays.ts';
@@ -43,16 +44,22 @@ function renderOn(
 ): Rendering {
   const { root, roles, options, variableFiles } = project;
   const withHosts = inventoryFiles.find((file) => !isGroupVariables(project.files.textOf(file)));
+  // Those of a rendering that has failed.
+  takeAssumptions();
+  const inventory = inventoryOf(project, inventoryFiles);
   const walk: Walk = {
     project,
     system,
-    inventory: inventoryOf(project, inventoryFiles),
+    inventory,
     inventoryFolder: withHosts === undefined ? root : dirname(withHosts),
     playbookFolder: root,
     extraVariables: [],
     hosts: new Map(),
     omissions: [],
-    doubts: [],
+    doubts: inventory.mistakes.map(({ at, text }) => ({
+      at,
+      text: `this line ${text}, so Ansible rejects the inventory`,
+    })),
     runs: [],
     summaries: [],
     usedFiles: new Set([...inventoryFiles, ...project.settings.map(({ at }) => at.file)]),
@@ -68,6 +75,7 @@ function renderOn(
       refuse(fileStart(root), 'no playbook says which host has which role', 'pass your playbook with --file');
     runRolesOnAllHosts(walk, own);
   }
+  doubtAssumptions(walk);
   const machines = machinesOf(walk);
   for (const machine of machines)
     for (const { lines } of [...machine.files.values()]) readStartArguments(machine, lines);

@@ -12,11 +12,11 @@ import {
   type Callable,
   type Dict,
   dictOf,
-  isOmitted,
   isTrue,
   known,
   LazyDict,
   type Lookup,
+  OMITTED,
   storedValue,
   toDict,
   toList,
@@ -188,7 +188,7 @@ export function enter(scope: Scope, node: YamlNode): Scope {
 export function keywordOf(scope: Scope, name: string): Value | undefined {
   const node = scope.owners.map((owner) => child(owner, name)).findLast(Boolean);
   const value = node && resolve(fromYaml(node), lookupFor(scope, node.at));
-  return isOmitted(value) ? undefined : value;
+  return value === OMITTED ? undefined : value;
 }
 
 /** Empty if a condition is false. */
@@ -217,21 +217,23 @@ export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
   });
   const control = child(node, 'loop_control');
   const condition = items instanceof Unknown ? { text: items.subject, at, unknown: items } : scope.condition;
-  return (items instanceof Unknown ? [items] : items).flatMap((item, index) => {
-    countSteps(20);
-    const variables = dictOf({
-      [childText(control, 'loop_var') ?? 'item']: item,
-      [childText(control, 'index_var') ?? '']: index,
-    });
-    return withConditionsDecided({ ...scope, condition, parameters: [...scope.parameters, variables] });
-  });
+  return (items instanceof Unknown ? [items] : items.filter((item) => item !== OMITTED)).flatMap(
+    (item, index) => {
+      countSteps(20);
+      const variables = dictOf({
+        [childText(control, 'loop_var') ?? 'item']: item,
+        [childText(control, 'index_var') ?? '']: index,
+      });
+      return withConditionsDecided({ ...scope, condition, parameters: [...scope.parameters, variables] });
+    },
+  );
 }
 
 /** The rendered argument with one of the names. Empty if there is none. */
 export function argumentOf({ args, at }: Task, scope: Scope, ...names: string[]): string {
   const name = names.find((each) => args.has(each));
   const value = name === undefined ? null : resolve(args.get(name)!, lookupFor(scope, at));
-  return isOmitted(value) ? '' : toText(value ?? '');
+  return value === OMITTED ? '' : toText(value ?? '');
 }
 
 /** False within a role for something else. */

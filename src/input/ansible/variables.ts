@@ -1,14 +1,13 @@
 /** Reads variables, and renders the templates in them when they are used. */
 import { entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
+import { assume } from './jinja/assumptions.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import { renderValue } from './jinja/render.ts';
 import {
   attempt,
-  Blank,
   type Dict,
   Float,
-  isOmitted,
   type Lookup,
   placeholderFor,
   RECURSIVE_SOURCE,
@@ -36,8 +35,11 @@ function booleanOf(text: string): boolean | undefined {
 function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): Value {
   if (isEncrypted(text)) return storedValue('an encrypted value', text);
   if (tag === '!unsafe') return `{% raw %}${text}{% endraw %}`;
-  if (tag !== undefined) return tag.endsWith(':str') ? text : new Unknown('a YAML tag');
-  if (textColumn !== at.column || folded) return text;
+  if (tag?.endsWith(':str')) return text;
+  if (tag?.endsWith(':float')) return new Float(Number(text));
+  if (tag?.endsWith(':null')) return null;
+  if (tag !== undefined && !/:(?:int|bool)$/.test(tag)) return assume(text);
+  if (tag === undefined && (textColumn !== at.column || folded)) return text;
   if (booleanOf(text) !== undefined) return booleanOf(text)!;
   if (/^[-+]?0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
   if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
@@ -103,7 +105,7 @@ export function withoutPasswordPart(name: string, value: Value, written: Value):
 
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
 function withSecretHandled(name: string, value: Value, written: Value): Value {
-  if (!SECRET_NAME.test(name) || isOmitted(value)) return value;
+  if (!SECRET_NAME.test(name)) return value;
   if (value instanceof Undefined) return withoutPasswordPart(name, value, written);
   if (value instanceof Unknown)
     return placeholderFor((withoutPasswordPart(name, value, written) as Unknown).assignedTo(name));
@@ -133,7 +135,6 @@ export function lookupOf(layers: readonly Layer[]): Lookup {
     if (
       value instanceof Unknown &&
       value.variable === undefined &&
-      !(value instanceof Blank) &&
       !(value instanceof TaskResult && value === written)
     ) {
       value = value instanceof Undefined ? new Undefined(value.subject, name) : value.assignedTo(name);

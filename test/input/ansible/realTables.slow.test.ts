@@ -89,6 +89,11 @@ const CHOSEN = [
   "'a' + 'b' ~ 3",
   'computed * 2',
   'computed + 1',
+  ...['omit', 'optional.a', 'blank'].flatMap((value) =>
+    ['1 if X else 2', 'X is none', "X == ''", 'X or 5', 'X | trim', 'X | int', 'omit != X'].map((each) =>
+      each.replace('X', value),
+    ),
+  ),
 ];
 
 function expressions() {
@@ -124,7 +129,7 @@ def render(text):
 print(json.dumps([render(line) for line in open('redis.j2').read().splitlines()]))
 `;
 
-withAnsible('a value is that of Ansible, or unknown', () => {
+withAnsible('a value is that of Ansible, or else unknown or not checked', () => {
   const all = expressions();
   const folder = writeFiles({
     hosts: '[all]\nc1\n',
@@ -134,9 +139,13 @@ withAnsible('a value is that of Ansible, or unknown', () => {
   });
   const real = JSON.parse(run('python', ['-c', RENDER], folder));
   const project = findProject(folder, { file: [join(folder, 'site.yml')] }, filesOfRepository);
-  const { lines } = renderWithinLimits(project).walk.hosts.get('c1').machine.files.get('/sentinel/redis');
+  const { hosts, doubts } = renderWithinLimits(project).walk;
+  const { lines } = hosts.get('c1').machine.files.get('/sentinel/redis');
+  const assumed = new Set(doubts.map(({ at }) => at.line - 1));
   const known = all.flatMap((expression, index) =>
-    unknownIn(lines[index].text) ? [] : { expression, ours: lines[index].text, real: real[index] },
+    unknownIn(lines[index].text) || assumed.has(index)
+      ? []
+      : { expression, ours: lines[index].text, real: real[index] },
   );
   expect(known.length).toBeGreaterThan(all.length / 3);
   expect(known.filter((each) => each.ours !== each.real).map((each) => JSON.stringify(each))).toEqual([]);

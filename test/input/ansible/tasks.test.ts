@@ -211,3 +211,53 @@ test.each([
 test("a word in the place of the master's address is not repeated", () => {
   expect(JSON.stringify(refusalOf({ variables: 'first: Tulip7field' }))).not.toContain('Tulip');
 });
+
+test.each([
+  ['6380 if missing is none else 7000', 1],
+  ['6380 if missing is string else 7000', 1],
+  ['7000 + (1 if false) | int', 1],
+  ["'7000' + ('1' if false)", 1],
+  ["6999 + 1 ~ ''", 1],
+  ["(7000.5 | split('.'))[0]", 1],
+  ['(1 if false) or 7000', 0],
+  ['7000 + (1 if false) | length', 0],
+  ['7000 if missing | default(omit) else 6380', 0],
+  ["[1 + 1, (6999 + 1) ~ ''][1]", 0],
+  ['tagged', 0],
+])('the port %s loads, and is not checked if Ansible fails on it', (expression, count) => {
+  const loaded = load({ sentinel: `port {{ ${expression} }}`, variables: 'tagged: !!int "7000"' });
+  expect(loaded.sentinels[0].config.port).toBe(7000);
+  expect(loaded.notes.flatMap(({ notChecked, at }) => (notChecked ? at.line : []))).toEqual(
+    Array(count).fill(3),
+  );
+});
+
+test.each([
+  ['cache', ['ansible-task']],
+  ['web', []],
+])('a condition on which Ansible fails matters in a play on %s: %j', (hosts, items) => {
+  expect(uncheckedOf(load(withPlay(hosts, '- set_fact: a=1\n  when: missing is none')))).toEqual(items);
+});
+
+test('a port in the entry of a role loads, and is not checked', () => {
+  const files = { 'site.yml': '- hosts: cache\n  roles: [{ role: redis, port: 7000 }]' };
+  expect(doubtsOf(load({ sentinel: 'port {{ port }}', files }))).toEqual([
+    expect.stringContaining('keyword port'),
+  ]);
+});
+
+test.each([
+  ['hosts', `${INVENTORY}c3 note="tulip`, [5]],
+  ['hosts', `${INVENTORY}c3 note=a tulip`, [5]],
+  ['hosts', `${INVENTORY}[cache:vars]\ntulip`, [6]],
+  ['hosts', `${INVENTORY}c3 note="it's a # b" # it's\n[cache:vars]\nnote = it's`, []],
+  ['group_vars/cache.yml', '---\npassword:tulip', [2]],
+  ['hosts', `${INVENTORY}[cahce:vars]\na=1`, [5]],
+  ['hosts', `[site:children]\ncache\ncahce\n[site:vars]\na=1\n${INVENTORY}`, [3]],
+  ['group_vars/cache.yml', '- tulip', [1]],
+  ['group_vars/cache.yml', '---\n# nothing\n', []],
+])('%s with %j is not checked at the lines %j', (file, text, lines) => {
+  const notes = load({ files: { [file]: text } }).notes.filter(({ notChecked }) => notChecked);
+  expect(notes.map(({ at }) => at.line)).toEqual(lines);
+  expect(JSON.stringify(notes)).not.toContain('tulip');
+});

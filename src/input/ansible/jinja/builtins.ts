@@ -1,9 +1,10 @@
 /** The operators, tests, filters and Python methods that templates of config files use. Any other gives an unknown value. */
+import { assume } from './assumptions.ts';
 import { countLength } from './limits.ts';
 import {
   areEqual,
   attempt,
-  Blank,
+  BLANK,
   compare,
   contains,
   type Dict,
@@ -18,11 +19,14 @@ import {
   known,
   LazyDict,
   memberOf,
+  OMITTED,
+  onlyText,
   replaceMatches,
   toDict,
   toList,
   toNumber,
   toText,
+  Undefined,
   unsupported,
   type Value,
   withRegex,
@@ -67,8 +71,8 @@ function calculate(left: Value, right: Value, operation: (a: number, b: number) 
 function multiply(left: Value, right: Value): Value {
   if (isNumber(left))
     return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
-  if (right instanceof Float || left instanceof Map) unsupported('a calculation');
   const count = Math.max(0, toNumber(right));
+  if (right instanceof Float || left instanceof Map) assume(count);
   countLength(count * Math.max(1, lengthOf(left)));
   return typeof left === 'string' ? left.repeat(count) : Array(count).fill(toList(left)).flat();
 }
@@ -126,13 +130,13 @@ export const applyTest = table('test', {
   ...COMPARISONS,
   defined: isDefined,
   undefined: (value) => !isDefined(value),
-  none: (value) => known(value) === null,
-  string: (value) => typeof known(value) === 'string',
+  none: (value) => (value instanceof Undefined ? assume(false) : known(value) === null),
+  string: (value) => (value instanceof Undefined ? assume(false) : typeof known(value) === 'string'),
   boolean: (value) => typeof known(value) === 'boolean',
   integer: (value) => typeof known(value) === 'number',
   number: (value) => isNumber(known(value)),
   mapping: (value) => known(value) instanceof Map || value instanceof LazyDict,
-  'iterable sequence': (value) => known(value) !== null && !isNumber(value),
+  'iterable sequence': (value) => known(value) !== null && value !== OMITTED && !isNumber(value),
   sameas: (value, other) => known(value) === known(other),
   true: (value) => known(value) === true,
   false: (value) => known(value) === false,
@@ -147,7 +151,8 @@ export const applyTest = table('test', {
   changed: (result) => memberOf(result, 'changed'),
 });
 
-const lengthOf = (value: Value): number => (typeof value === 'string' ? value : toList(value)).length;
+const lengthOf = (value: Value): number =>
+  (typeof value === 'string' || value === BLANK ? toText(value) : toList(value)).length;
 const unique = (items: Value[]): Value[] =>
   items.filter((item, index) => !contains(items.slice(0, index), item));
 const pairsOf = (value: Value): Value[] => [...toDict(value)];
@@ -179,6 +184,7 @@ function sort(items: Value, reverse: Value = false, keepsCase: Value = false, pa
 
 function parseNumber(value: Value, fallback: Value = 0): number {
   if (isNumber(value)) return toNumber(value);
+  if (value === BLANK) return assume(toNumber(fallback));
   const text = toText(value).replace(/(?<=\d)_(?=\d)/g, '');
   return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?\s*$/i.test(text) ? Number(text) : toNumber(fallback);
 }
@@ -205,8 +211,6 @@ function combine(base: Value, added: Value, isRecursive: boolean): Dict {
   return result;
 }
 
-const onlyText = (value: Value): string => (typeof value === 'string' ? value : unsupported('a text'));
-
 function split(text: Value, separator: Value = null, limit: Value = null): string[] {
   if (separator === null) return limit === null ? (toText(text).match(/\S+/g) ?? []) : unsupported('a split');
   if (separator === '') unsupported('a split');
@@ -227,7 +231,7 @@ const applyPlainFilter = table('filter', {
   ...TEXT_FUNCTIONS,
   'default d(default_value boolean)': (value, fallback = '', ifFalse = false) => {
     if (typeof value === 'string' && value !== '') return value;
-    if (value instanceof Blank && !isTrue(ifFalse)) return value;
+    if (value === BLANK && !isTrue(ifFalse)) return value;
     return !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value;
   },
   'mandatory safe(msg)': known,

@@ -1,19 +1,20 @@
 /** Evaluates expressions. One that depends on an unknown value throws that value. */
+import { assume } from './assumptions.ts';
 import { applyFilter, applyMethod, applyOperator, GLOBALS } from './builtins.ts';
 import { countLength, countSteps, nested } from './limits.ts';
 import type { Call, Node } from './syntax.ts';
 import {
   attempt,
-  Blank,
+  BLANK,
   contains,
   type Dict,
   derived,
   Float,
-  isOmitted,
   isTrue,
   known,
   type Lookup,
   memberOf,
+  onlyText,
   toList,
   toNumber,
   toText,
@@ -85,17 +86,11 @@ function member({ object, property, computed }: Node & { type: 'MemberExpression
 function concatenate(sign: string, left: Node, right: Node, lookup: Lookup): Value {
   const [first, second] = [left, right].map((each) => tryEvaluate(each, lookup));
   const followsSum = sign !== '~' && left.type === 'BinaryExpression' && /^[-+]$/.test(left.operator.value);
-  if (followsSum && typeof known(first) !== 'string') unsupported('a ~ after a sum');
-  return toText(first) + toText(second);
+  return (followsSum ? onlyText(first!) : toText(first)) + toText(second);
 }
 
 function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, lookup: Lookup): Value {
   if (operator.value.startsWith('~')) return concatenate(operator.value, left, right, lookup);
-  if (/^[=!]=$/.test(operator.value) && right.type === 'Identifier' && right.value === 'omit') {
-    const value = tryEvaluate(left, lookup);
-    if (!isOmitted(value)) known(value);
-    return isOmitted(value) === (operator.value === '==');
-  }
   const first = evaluate(left, lookup);
   if (operator.value === 'and') return isTrue(first) ? evaluate(right, lookup) : first;
   if (operator.value === 'or') return isTrue(first) ? first : evaluate(right, lookup);
@@ -106,7 +101,9 @@ function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, 
     left.type === 'BinaryExpression' && [operator, left.operator].every(({ value }) => /[<=>]/.test(value));
   if (isChain && typeof second !== 'boolean')
     return first && applyOperator(operator.value, evaluate(left.right, lookup), [second]);
-  return applyOperator(operator.value, first, [second]);
+  const operandOf = (value: Value): Value =>
+    value === BLANK && /^[+*%]$/.test(operator.value) ? assume('') : value;
+  return applyOperator(operator.value, operandOf(first), [operandOf(second)]);
 }
 
 function compute(node: Node, lookup: Lookup): Value {
@@ -145,7 +142,7 @@ function compute(node: Node, lookup: Lookup): Value {
       return applyFilter(nameOf(callee), tryEvaluate(node.operand, lookup), ...argumentsOf(args, lookup));
     }
     case 'SelectExpression':
-      return isTrue(decide(node.test, lookup)) ? evaluate(node.lhs, lookup) : new Blank('an if without else');
+      return isTrue(decide(node.test, lookup)) ? evaluate(node.lhs, lookup) : BLANK;
     case 'Ternary':
       return evaluate(isTrue(decide(node.condition, lookup)) ? node.trueExpr : node.falseExpr, lookup);
     default:
@@ -153,20 +150,9 @@ function compute(node: Node, lookup: Lookup): Value {
   }
 }
 
-/** Whether its value may be one that prints as nothing. */
-function passesBlank(node: Node): boolean {
-  if (node.type !== 'FilterExpression')
-    return /^(?:Identifier|MemberExpression|SelectExpression|Ternary)$/.test(node.type);
-  return /^d(?:efault)?$/.test(
-    nameOf(node.filter.type === 'CallExpression' ? node.filter.callee : node.filter),
-  );
-}
-
 export function evaluate(node: Node, lookup: Lookup): Value {
   countSteps();
   const result = attempt(() => compute(node, lookup));
-  if ((result instanceof Blank || isOmitted(result)) && !passesBlank(node))
-    unsupported('a use of omit, or of an if without else,');
   const isStored = (node.type === 'CallExpression' ? node.callee : node).type === 'Identifier';
   const value = known(isStored ? result : derived(result));
   if (typeof value === 'string' || Array.isArray(value)) countLength(value.length);

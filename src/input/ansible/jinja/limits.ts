@@ -22,6 +22,8 @@ export function setPosition(at: Position): void {
   position = at;
 }
 
+export const currentPosition = (): Position => position;
+
 export function countSteps(count = 1): void {
   steps += count;
   if (steps > STEPS_MAX) throw new LimitError('rendering takes too many steps');

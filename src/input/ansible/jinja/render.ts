@@ -9,12 +9,12 @@ import {
   type Dict,
   derived,
   dictOf,
-  isOmitted,
   isTrue,
   joinTexts,
   known,
   type Lookup,
   memberOf,
+  OMITTED,
   placeholderFor,
   toDict,
   toList,
@@ -79,7 +79,7 @@ function write(value: Value, { output, dependsOn }: Frame, isSource = false): vo
     output.values.push(dependsOn === undefined ? value : derived(dependsOn));
     return;
   }
-  const written = isOmitted(value) ? '' : attempt(() => toText(value));
+  const written = value === OMITTED ? '' : attempt(() => toText(value));
   const text = written instanceof Unknown ? placeholderFor(written) : written;
   countLength(text.length);
   output.length += text.length;
@@ -102,7 +102,7 @@ function capture(body: readonly Node[], frame: Frame): Value {
   const values: Value[] = [];
   run(body, { ...frame, output: { ...newOutput(), values }, dependsOn: undefined });
   if (values.length <= 1) return known(values[0] ?? null);
-  return known(derived(attempt(() => joinTexts(values.filter((each) => !isOmitted(each)).map(toText), ''))));
+  return known(derived(attempt(() => joinTexts(values.filter((each) => each !== OMITTED).map(toText), ''))));
 }
 
 function assign(target: Node, value: Value, frame: Frame): void {

@@ -93,6 +93,8 @@ function withSumsMarked(tokens: Token[]): Token[] {
   return tokens.map((token) => {
     if (token.type.startsWith('Open')) hasSum.push(false);
     if (token.type.startsWith('Close')) hasSum.pop();
+    const isWord = token.type === 'Identifier' && /^(?:and|or|if|else|in)$/.test(String(token.value));
+    if (isWord || /^(?:Comma|Colon|Comparison)/.test(token.type)) hasSum[hasSum.length - 1] = false;
     if (token.type !== 'AdditiveBinaryOperator') return token;
     if (token.value !== '~') hasSum[hasSum.length - 1] = true;
     return token.value === '~' && hasSum.at(-1) ? { ...token, value: '~+' } : token;

@@ -1,5 +1,6 @@
 /** The values of templates, which behave like Python's. None gives access to a JavaScript object. */
 import { createHash } from 'node:crypto';
+import { assume } from './assumptions.ts';
 import { countLength, countSteps, withRegexLimit } from './limits.ts';
 
 /** A value that the files do not tell. It can be stored, and is thrown when it is used. */
@@ -37,13 +38,19 @@ export function derived(value: Value): Value {
 
 export class Undefined extends Unknown {}
 
-/** The value of an `if` without `else`, which prints as nothing. */
-export class Blank extends Undefined {}
+/** A value that equals only itself. */
+export class Marker {
+  readonly text: string;
 
-/** It removes an argument or an item. Any other use of it is unknown. */
-export const OMITTED = new Unknown('the variable omit');
-export const isOmitted = (value: Value | undefined): boolean =>
-  value instanceof Unknown && value.subject === OMITTED.subject;
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
+/** The value of an `if` without `else`. */
+export const BLANK = new Marker('');
+/** The value of `omit`, which removes an argument or an item. */
+export const OMITTED = new Marker('<<Omit>>');
 
 /** Python prints 2.0 and 2 differently. */
 export class Float {
@@ -67,7 +74,18 @@ export class LazyDict {
 
 export type Dict = Map<string, Value>;
 export type Callable = (args: Value[], named: Dict) => Value;
-export type Value = null | boolean | number | string | Float | Value[] | Dict | LazyDict | Callable | Unknown;
+export type Value =
+  | null
+  | boolean
+  | number
+  | string
+  | Float
+  | Value[]
+  | Dict
+  | LazyDict
+  | Callable
+  | Marker
+  | Unknown;
 
 export const dictOf = (fields: Record<string, Value>): Dict => new Map(Object.entries(fields));
 
@@ -108,7 +126,7 @@ export function unsupported(subject: string): never {
 export function isTrue(value: Value | undefined, variable?: string): boolean {
   if (typeof value === 'string' && /^false$/i.test(value))
     throw new Unknown('the text False, which older versions of Ansible may make a boolean', variable);
-  if (value instanceof Blank) return false;
+  if (value === BLANK) return false;
   if (Array.isArray(value)) return value.length > 0;
   if (value instanceof Map) return value.size > 0;
   return Boolean(value instanceof Float ? value.value : known(value ?? null));
@@ -142,15 +160,15 @@ export function joinTexts(texts: readonly string[], separator: string): string {
   return texts.join(separator);
 }
 
-/** Python would escape some characters. */
+/** Python would escape some characters, and Ansible drop an omitted item. */
 function quoted(value: Value): string {
-  if (typeof value !== 'string') return toText(known(value));
-  if (/['\\\n\t]/.test(value)) unsupported('a nested text');
-  return `'${value}'`;
+  if (value instanceof Marker) return assume(value.text);
+  if (typeof value !== 'string') return toText(value);
+  return /['\\\n\t]/.test(value) ? assume(`'${value}'`) : `'${value}'`;
 }
 
 export function toText(given: Value | undefined): string {
-  if (given instanceof Blank) return '';
+  if (given instanceof Marker) return given.text;
   const value = known(given);
   countSteps();
   if (value === null) return 'None';
@@ -159,10 +177,13 @@ export function toText(given: Value | undefined): string {
   if (value instanceof Float) return Number.isInteger(value.value) ? `${value.value}.0` : `${value.value}`;
   if (Array.isArray(value)) return `[${joinTexts(value.map(quoted), ', ')}]`;
   // Such a key may be a boolean or a number, which has no quotes.
-  if (toList(value).some((key) => /^(?:True|False|\d+)$/.test(String(key)))) unsupported('a mapping');
-  const entries = [...toDict(value)].map(([key, each]) => `${quoted(key)}: ${quoted(each)}`);
+  const keyOf = (key: string): string => (/^(?:True|False|\d+)$/.test(key) ? assume(key) : quoted(key));
+  const entries = [...toDict(value)].map(([key, each]) => `${keyOf(key)}: ${quoted(each)}`);
   return `{${joinTexts(entries, ', ')}}`;
 }
+
+/** For a place where Ansible takes nothing but a text. */
+export const onlyText = (value: Value): string => (typeof value === 'string' ? value : assume(toText(value)));
 
 export function areEqual(left: Value | undefined, right: Value | undefined): boolean {
   countSteps();
@@ -191,10 +212,7 @@ export function compare(left: Value, right: Value): number {
 }
 
 export function contains(container: Value | undefined, item: Value): boolean {
-  if (typeof container === 'string')
-    return typeof known(item) === 'string'
-      ? container.includes(toText(item))
-      : unsupported('a search in a text');
+  if (typeof container === 'string') return container.includes(onlyText(item));
   if (container instanceof Map) return container.has(toText(item));
   if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
   const items = toList(container);
@@ -255,7 +273,7 @@ export function replaceMatches(text: string, regex: RegExp, replacement: string)
 }
 
 export function isDefined(value: Value | undefined): boolean {
-  if (value === undefined || value instanceof Undefined) return false;
+  if (value === undefined || value === BLANK || value instanceof Undefined) return false;
   known(value);
   return true;
 }
