@@ -38,7 +38,8 @@ export const ANSIBLE_COVERAGE = coverageTable({
         callback_result_format callback_whitelist callbacks_enabled command_warnings cow_selection deprecation_warnings
         devel_warning display_args_to_stdout display_failed_stderr display_ok_hosts display_skipped_hosts duplicate_dict_key
         force_color local_tmp localhost_warning log_path no_log no_target_syslog nocolor nocows retry_files_enabled
-        retry_files_save_path show_custom_stats stdout_callback system_warnings verbosity`,
+        max_diff_size retry_files_save_path show_custom_stats show_per_host_start show_task_path_on_failure
+        stdout_callback system_warnings verbosity`,
       )}`,
     'it only decides how and when Ansible reaches a host': `
       become become_exe become_flags become_method become_user connection=paramiko connection=smart connection=ssh
@@ -51,7 +52,8 @@ export const ANSIBLE_COVERAGE = coverageTable({
         become_password_file become_user connection_password_file executable fact_caching fact_caching_connection
         fact_caching_prefix fact_caching_timeout forks host_key_checking internal_poll_interval interpreter_python pipelining
         poll_interval private_key_file remote_port remote_tmp remote_user strategy_plugins timeout transport=smart
-        transport=ssh vault_identity_list vault_password_file`,
+        transport=ssh vault_identity_list vault_password_file ansible_ssh_user ask_sudo_pass async_dir become_ask_pass
+        host_key_auto_add keep_remote_files scp_if_ssh ssh_args sudo_user use_persistent_connections vault_id_match`,
       )}`,
     'it only matters if a task fails, and tasks are assumed to succeed': `
       any_errors_fatal async delay failed_when force_handlers gather_timeout ignore_errors ignore_unreachable

@@ -5,13 +5,15 @@ import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Doubt, TaskRun } from './hosts.ts';
 import { textOfLines } from './jinja/render.ts';
 import { attempt, isYes, toText, type Value } from './jinja/values.ts';
-import { isPackagedPath } from './packagedConfigs.ts';
+import { isDebianPath, isPackagedPath } from './packagedConfigs.ts';
 
 const [READ, WRITE, ENTER] = [4, 2, 1];
 const PACKAGE =
   /(?<=^|[\s,'@])((redis|valkey)\d*(?:-server|-sentinel)?)(?:$|(?=[\s,'])|(?:[=:]|-(?=[\d\uE000]))([^\s,']+))/g;
 const SERVICE_FILE =
   /\/(?:systemd|init\.d|init|supervisor[^/]*|default|sysconfig)\/.*(?:redis|valkey|sentinel)/;
+
+const CHANGES_ACCESS = /\b(?:chattr|chmod|chown(?! +(?:-\w+ +)?(?:redis|valkey))|ln|rm|setfacl) /;
 
 /** Empty if the task has none of the arguments, and `?` for an unknown value. */
 export function textIn({ args }: TaskRun, ...names: string[]): string {
@@ -102,19 +104,22 @@ function accessDoubts(config: ConfigFile, runs: readonly TaskRun[]): Doubt[] {
 }
 
 /** Null if the task, which comes after the config is written, leaves the node able to run. */
-function laterDoubt(run: TaskRun, { paths, kind }: ConfigFile): string | null {
-  const isAbove = paths.some((path) => `${path}/`.startsWith(`${run.path}/`));
-  if (run.task.module === 'file' && isAbove && /^(?:absent|link|hard|\?)$/.test(textIn(run, 'state')))
-    return 'this task may replace or remove a config file, which is simulated as it was before';
-  const namesFile = paths.some((path) => run.target.includes(path));
+function laterDoubt(run: TaskRun, config: ConfigFile): string | null {
+  const { paths, kind } = config;
+  const needed = [...accessNeededBy(config).keys()];
+  const isAbove = (path: string): boolean => needed.some((each) => `${each}/`.startsWith(`${path}/`));
   if (
-    run.kind === 'command' &&
-    namesFile &&
-    /\b(?:chattr|chmod|chown(?! +(?:-\w+ +)?(?:redis|valkey))|ln|rm|setfacl) /.test(run.target)
+    run.task.module === 'file' &&
+    isAbove(run.path) &&
+    /^(?:absent|link|hard|\?)$/.test(textIn(run, 'state'))
   )
-    return `this command may keep ${kind} from using its config file`;
+    return 'this task may replace or remove a config file or folder, which is simulated as it was before';
+  const namesFile = run.target.match(/\/[^\s"';]*/g)?.some((path) => isAbove(path.replace(/\/\*?$/, '')));
+  if (run.kind === 'command' && namesFile && CHANGES_ACCESS.test(run.target))
+    return `this command may keep ${kind} from using its config file or folder`;
   const isEdit = /^(?:ini_file|patch|assemble)$/.test(run.task.module) || run.args.has('dest');
-  if (run.kind === 'other' && !isEdit && (paths.includes(run.path) || isRemoval(run)))
+  const isRemoved = isRemoval(run) && !/^(?:cron|pip|gem|npm)$/.test(run.task.module);
+  if (run.kind === 'other' && !isEdit && (paths.includes(run.path) || isRemoved))
     return 'the effect of this module on the files or the service of Redis is unknown';
   return null;
 }
@@ -140,7 +145,11 @@ export function installationDoubts(config: ConfigFile, runs: readonly TaskRun[])
     packagesOf(run).some(({ name }) => kind === 'sentinel' || !name.endsWith('sentinel')),
   );
   const isInstalled = packages.some((run) => !isRemoval(run));
-  const hasOwnService = [...machine.files.keys()].some((each) => SERVICE_FILE.test(each));
+  // A drop-in that only sets limits leaves the command of the package's service as it is.
+  const hasOwnService = [...machine.files].some(
+    ([each, { lines }]) =>
+      SERVICE_FILE.test(each) && (!/\.service\.d\//.test(each) || /ExecStart=/.test(textOfLines(lines))),
+  );
   if (!hasOwnService && packages.length > 0 && isRemoval(packages.at(-1)!))
     add(packages.at(-1), `this task may remove the package of ${kind}. It is assumed to be installed`);
   const isOtherPin = ({ version }: { version?: string | null }): boolean =>
@@ -172,10 +181,16 @@ export function installationDoubts(config: ConfigFile, runs: readonly TaskRun[])
     (run) =>
       !writes.includes(run) && (run.target.includes('@') || (run.path !== path && run.target.includes(path))),
   );
-  if (isInstalled && !hasOwnService && !isNamed && !isPackagedPath(path) && !paths.some(isPackagedPath))
+  const isRead = packages.some(({ task }) => task.module === 'apt') ? isDebianPath : isPackagedPath;
+  if (isInstalled && !hasOwnService && !isNamed && !paths.some(isRead))
     add(first, "the package's service does not read a config file at this path. It is assumed to");
 
   const isOwn = (run: TaskRun): boolean => /sentinel/i.test(run.target) === (kind === 'sentinel');
+  const command = runs.findLast(
+    (run) => isOwn(run) && run.kind === 'command' && /\bsystemctl .*mask /.test(run.target),
+  );
+  if (command !== undefined && !/ unmask /.test(command.target))
+    add(command, `this command masks the service of ${kind}. It is assumed to run`);
   const switches = runs.filter(
     (run) =>
       isOwn(run) &&

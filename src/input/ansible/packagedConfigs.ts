@@ -17,6 +17,9 @@ const SENTINEL_LINES = ['port 26379', 'sentinel monitor mymaster 127.0.0.1 6379 
 export const isPackagedPath = (path: string): boolean =>
   /^\/etc\/(?:(?:redis|valkey)\/)?(?:redis|valkey|(?:redis-)?sentinel)\.conf$/.test(path);
 
+export const isDebianPath = (path: string): boolean =>
+  /^\/etc\/(redis|valkey)\/(?:\1|sentinel)\.conf$/.test(path);
+
 /** The file at a path that no task has written. */
 export function existingFile(path: string, at: Position): HostFile {
   if (!isPackagedPath(path)) return { lines: [], at, isPartial: true };

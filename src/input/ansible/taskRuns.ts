@@ -8,6 +8,7 @@ import type { ConfigFile } from './configFiles.ts';
 import { coverageOf, doubtAbout } from './coverage.ts';
 import type { Doubt, TaskRun, Walk } from './hosts.ts';
 import { accessNeededBy, installationDoubts, packagesOf, pinnedVersionOf, textIn } from './installation.ts';
+import { textOfLines } from './jinja/render.ts';
 import { isYes } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { fromYaml } from './variables.ts';
@@ -96,7 +97,10 @@ export function judgeRuns(walk: Walk, configs: readonly ConfigFile[]): void {
     const reaches = (run: TaskRun): boolean => {
       if (run.kind === 'package' && !run.args.has('deb')) return packagesOf(run).length > 0;
       const isNeeded = needed.some((path) => path === run.path || posix.dirname(path) === run.path);
-      return isNeeded || (ABOUT_REDIS.test(run.target) && !/exporter/.test(run.target));
+      // A unit or a script of any name may start a node.
+      const text = textOfLines(machine.files.get(run.path)?.lines ?? []);
+      const namesConfig = configPaths.some((path) => text.includes(path));
+      return isNeeded || namesConfig || (ABOUT_REDIS.test(run.target) && !/exporter/.test(run.target));
     };
     const all = walk.runs.filter((run) => run.machine === machine);
     const controls = all.filter(({ kind }) => CONTROL_KINDS.includes(kind));

@@ -8,7 +8,8 @@ import { writeFiles } from '../../support/inputFiles.ts';
 import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
 
 const ORDINARY = {
-  'ansible.cfg': '[defaults]\nforks = 20\nhost_key_checking = False\n[ssh_connection]\npipelining = True\n',
+  'ansible.cfg':
+    '[defaults]\nforks = 20\nshow_task_path_on_failure = True\nhost_key_checking = False\n[ssh_connection]\npipelining = True\n',
   'site.yml': '- hosts: cache\n  become: true\n  serial: 1\n  roles: [redis]\n',
   'group_vars/cache.yml': 'account: redis\nfolder: /etc/redis\n',
   'roles/redis/handlers/main.yml':
@@ -67,6 +68,10 @@ test.each([
   [LAST, `${LAST}- include_vars: { dir: ../../group_vars, files_matching: prod }`, /files_matching/],
   [LAST, `${LAST}- file: { src: /opt/a, dest: /etc/redis/redis.conf, state: link }`, /replace or remove/],
   [LAST, `${LAST}- command: chown root /etc/redis/sentinel.conf`, /this command/],
+  [LAST, `${LAST}- command: chown -R root:root /etc/redis/`, /this command/],
+  [LAST, `${LAST}- file: path=/etc/redis state=absent`, /replace or remove/],
+  [LAST, `${LAST}- command: systemctl mask --now redis-sentinel`, /masks the service of sentinel/],
+  ['{{ folder }}/sentinel.conf', '/etc/redis/redis-sentinel.conf', /does not read/],
   [LAST, `${LAST}- acl: { path: /etc/redis/sentinel.conf, entity: redis }`, /this module/],
   [
     'service: { name: "{{ item }}", state: restarted }',
@@ -82,6 +87,34 @@ test.each([
 test('the same keywords and arguments on a task for something else are no concern', () => {
   const task = '- copy: { content: a, dest: /etc/motd, attributes: +i, owner: root }\n  check_mode: true';
   expect(doubtsOf(load(edited(LAST, LAST + task)))).toEqual([]);
+});
+
+test.each([
+  '- cron: { name: redis backup, state: absent }',
+  '- command: chown -R redis:redis /etc/redis',
+  '- command: rm -f /etc/redis/sentinel.conf.bak',
+])('%s is no concern', (task) => {
+  expect(doubtsOf(load(edited(LAST, LAST + task)))).toEqual([]);
+});
+
+test.each([
+  ['LimitNOFILE=65535', 1],
+  ['ExecStart=\\nExecStart=/usr/bin/redis-sentinel /opt/sentinel.conf', 0],
+])("a drop-in with %s leaves %i configs that the package's service does not read", (line, count) => {
+  const task = `- copy: { dest: /etc/systemd/system/redis-sentinel.service.d/a.conf, content: "[Service]\\n${line}" }`;
+  const { files } = edited(LAST, LAST + task);
+  expect(
+    doubtsOf(load({ files: { ...files, 'group_vars/cache.yml': 'account: redis\nfolder: /opt' } })),
+  ).toHaveLength(count);
+});
+
+test('the gate sees an edit of a unit whose name does not mention Redis', () => {
+  const versions = ['always', 'no'].map((restart) => {
+    const task = `- copy: { dest: /etc/systemd/system/cache.service, content: "Restart=${restart}\\nExecStart=/bin/redis-server /etc/redis/redis.conf" }`;
+    return prepare(project(edited(LAST, LAST + task)));
+  });
+  expect(isUnchanged(...versions, [], {})).toBe(false);
+  expect(uncheckedChangesOf(...versions, {})).toHaveLength(1);
 });
 
 test('ansible.cfg may have a byte order mark, comments and CRLF', () => {
