@@ -17,7 +17,7 @@ import {
   omitUnknownFile,
   variablesIn,
 } from './hosts.ts';
-import { countLength, countSteps } from './jinja/limits.ts';
+import { asRepetition, countLength, countSteps } from './jinja/limits.ts';
 import { decideCondition, type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
 import {
   areEqual,
@@ -363,7 +363,7 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
       text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
     });
   if (FIREWALL_MODULE.test(module)) omitFirewall(walk, machine, at);
-  recordRun(task, scope, machine);
+  asRepetition(() => recordRun(task, scope, machine));
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));

@@ -5,7 +5,7 @@ import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { doubtAssumptions, type Omission, type Walk } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
-import { countSteps, nested, setPosition } from './jinja/limits.ts';
+import { asRepetition, countSteps, nested, setPosition } from './jinja/limits.ts';
 import {
   attempt,
   type Dict,
@@ -73,11 +73,9 @@ function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[], selec
   const when = imports.flatMap((each) => itemsOf(child(each, 'when')));
   for (const batch of batches) {
     const [play, scopes] = startPlay(walk, names, batch, node);
-    runBatch(
-      play,
-      node,
-      scopes.map((scope) => ({ ...scope, when, variables: [...scope.variables, ...variables] })),
-    );
+    const inner = scopes.map((scope) => ({ ...scope, when, variables: [...scope.variables, ...variables] }));
+    if (batch === batches[0]) runBatch(play, node, inner);
+    else asRepetition(() => runBatch(play, node, inner));
     if (play.hasEnded === 'end_play') return;
   }
 }

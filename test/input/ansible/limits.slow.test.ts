@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
-import { load, project, refusalOf, uncheckedOf } from './project.ts';
+import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
 
 const doubling = (start, step) =>
   `{% set n = namespace(v=${start}) %}{% for i in range(99) %}{% set n.v = ${step} %}{% endfor %}{{ n.v }}`;
@@ -34,6 +34,17 @@ test.each(
   const { rule, message } = refusalOf(parts);
   expect(rule).toBe('unknown');
   expect(message).toMatch(/too (?:large|many|deeply)|expression takes too long|recursive|more than/);
+});
+
+test.each([0, 1])('a play of 60 tasks on 900 other hosts is within the limits with serial: %i', (serial) => {
+  const task =
+    '- file: { path: "/opt/{{ inventory_hostname }}", state: directory, owner: a, group: a, mode: "0755" }\n';
+  const files = {
+    hosts: `${INVENTORY}[web]\nw[1:900]`,
+    'site.yml': `- hosts: web\n  serial: ${serial}\n  roles: [web]\n- hosts: cache\n  roles: [redis]`,
+    'roles/web/tasks/main.yml': task.repeat(60),
+  };
+  expect(load({ files }).sentinels).toHaveLength(3);
 });
 
 test('no command runs, and no JavaScript object is reached', () => {

@@ -10,6 +10,8 @@ const REGEX_TIMEOUT_MS = 2000;
 const TOTAL_TIMEOUT_MS = 20_000;
 
 let steps = 0;
+/** The part of the steps that stands for memory. */
+let lengthSteps = 0;
 let depth = 0;
 let position: Position;
 
@@ -31,7 +33,16 @@ export function countSteps(count = 1): void {
 
 export function countLength(length: number): void {
   if (length > LENGTH_MAX) throw new LimitError('a text or a list grows too large');
-  if (length > 0) countSteps(length / CHARACTERS_PER_STEP);
+  if (!(length > 0)) return;
+  lengthSteps += length / CHARACTERS_PER_STEP;
+  countSteps(length / CHARACTERS_PER_STEP);
+}
+
+/** For work that repeats what is counted elsewhere. Once it has ended, only its lengths count. */
+export function asRepetition(work: () => void): void {
+  const otherSteps = steps - lengthSteps;
+  work();
+  steps = otherSteps + lengthSteps;
 }
 
 export function nested<Result>(work: () => Result): Result {
@@ -66,6 +77,7 @@ export function withRegexLimit<Result>(work: () => Result): Result {
 
 export function withLimits<Result>(at: Position, work: () => Result): Result {
   steps = 0;
+  lengthSteps = 0;
   depth = 0;
   position = at;
   return withTimeout(TOTAL_TIMEOUT_MS, 'rendering', work);
