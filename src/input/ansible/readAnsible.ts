@@ -63,25 +63,31 @@ function reportUnusedSettings({ options, text, root }: Project): Problems {
   );
 }
 
+/** The note comes first on a short screen, where the version alone must not displace the cause of a WARN. */
+function noteSources({ walk, playbooks, inventoryFiles }: Rendering, problems: Problems): void {
+  const at = fileStart(playbooks[0] ?? walk.project.root);
+  if (walk.project.playbooks.some((file) => !walk.usedFiles.has(file)))
+    addNote(
+      problems,
+      at,
+      `the configs are rendered from ${formatList([...playbooks, ...inventoryFiles])}, as by ansible-core 2.20`,
+      {
+        hint: 'to follow other playbooks, pass each with --file, in their order',
+        rule: CHOICE_RULE,
+      },
+    );
+  else if (problems.every(({ notChecked }) => notChecked === undefined))
+    addNote(problems, at, 'the configs are rendered as by ansible-core 2.20', { rule: CHOICE_RULE });
+}
+
 function draftOf(rendering: Rendering): DeploymentDraft {
-  const { walk, configs, playbooks, inventoryFiles } = rendering;
+  const { walk, configs } = rendering;
   const { root, options } = walk.project;
   const problems = reportUnusedSettings(walk.project);
   refuseUnknownFiles(rendering);
   const knownLines = knownLinesFor(configs, problems);
   refuseIncomplete(rendering);
   reportOmissions(rendering, problems);
-  const hasOthers = walk.project.playbooks.some((file) => !walk.usedFiles.has(file));
-  const sources = hasOthers ? ` from ${formatList([...playbooks, ...inventoryFiles])},` : '';
-  addNote(
-    problems,
-    fileStart(playbooks[0] ?? root),
-    `the configs are rendered${sources} as by ansible-core 2.20`,
-    {
-      ...(hasOthers && { hint: 'to follow other playbooks, pass each with --file, in their order' }),
-      rule: CHOICE_RULE,
-    },
-  );
   const server =
     changedServerOf(options.change) ??
     parseServerName(configs.find(({ machine }) => machine.version)?.machine.version ?? '') ??
@@ -105,7 +111,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
         );
         return { ...draft, node: { ...draft.node, at: config.at } };
       });
-  return {
+  const draft: Omit<DeploymentDraft, 'problems'> = {
     file: root,
     renderedBy: 'Ansible',
     renderedTasks: walk.summaries,
@@ -113,8 +119,9 @@ function draftOf(rendering: Rendering): DeploymentDraft {
     redis: nodesOf('redis', readRedis),
     sentinels: nodesOf('sentinel', readSentinel),
     ...placeNodes(rendering, problems),
-    problems: [...uniqueDiagnostics(problems)],
   };
+  noteSources(rendering, problems);
+  return { ...draft, problems: [...uniqueDiagnostics(problems)] };
 }
 
 export function renderWithinLimits(project: Project): Rendering {
