@@ -18,6 +18,10 @@ const FIXED = `${SECRET}{{ b64enc "Tulip1971" }}\n`;
 const DRAWN = CHART[SECRET_FILE];
 const KEPT = `{{ $old := lookup "v1" "Secret" .Release.Namespace "login" }}
 ${SECRET}{{ dig "data" "PASSWORD" (randAlphaNum 16 | b64enc) $old }}\n`;
+const OPTIONALLY_KEPT = KEPT.replace(
+  /.*/,
+  '{{ $old := dict }}{{ if .Values.keep }}\n{{ $old = lookup "v1" "Secret" "" "login" }}{{ end }}',
+);
 const POLICY = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: closed }
@@ -82,6 +86,37 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       {},
       ['api-versions'],
     ],
+    [
+      'a removed API as the alternative',
+      {
+        'chart/templates/a.yaml':
+          'apiVersion: {{ ternary "policy/v1" "policy/v1beta1" (.Capabilities.APIVersions.Has "policy/v1") }}\nkind: PodDisruptionBudget',
+      },
+      {},
+      [],
+    ],
+    [
+      'a removed API for an object that is turned off',
+      {
+        'chart/templates/a.yaml': guarded(
+          'and .Values.psp (.Capabilities.APIVersions.Has "policy/v1beta1")',
+          'kind: PodSecurityPolicy',
+        ),
+      },
+      {},
+      [],
+    ],
+    [
+      'a password that only the install draws, and that Helm keeps',
+      {
+        [SECRET_FILE]: guarded(
+          '.Release.IsInstall',
+          DRAWN.replace('login }', 'login, annotations: { helm.sh/resource-policy: keep } }'),
+        ),
+      },
+      {},
+      [],
+    ],
     ['a policy for a recent Kubernetes', versioned, {}, ['kube-version']],
     ['that, and the given version', versioned, { 'kube-version': '1.34' }, []],
     ['a drawn password', { [SECRET_FILE]: DRAWN }, {}, ['generated-password']],
@@ -129,6 +164,21 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       file: join(cwd, 'shop/charts/kv/templates/secret.yaml'),
       line: 5,
     });
+  });
+
+  test('sees an upgrade in a dependency that is packed in another', async () => {
+    const shopWith = (text) => {
+      const chartFiles = ['inner', 'outer'].map((name) => [
+        `${name}/Chart.yaml`,
+        `apiVersion: v2\nname: ${name}\nversion: 1.0.0`,
+      ]);
+      const cwd = writeFiles({ ...CHART, ...Object.fromEntries(chartFiles), 'inner/templates/a.yaml': text });
+      execFileSync('helm', ['package', 'inner', '-d', 'outer/charts'], { cwd });
+      execFileSync('helm', ['package', 'outer', '-d', 'chart/charts'], { cwd });
+      return join(cwd, 'chart');
+    };
+    const { notes } = await compared(shopWith(''), shopWith(guarded('.Release.IsUpgrade', POLICY)));
+    expect(notes).toContain('rendered as upgrades');
   });
 
   test('is not hidden by a config file in it, which still loads without helm', () => {
@@ -181,6 +231,27 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       { [SECRET_FILE]: KEPT },
       { [SECRET_FILE]: KEPT.replace('"login"', '"logins"') },
       /a lookup changes/,
+    ],
+    [
+      'a value that turns a lookup off',
+      { [SECRET_FILE]: OPTIONALLY_KEPT, [VALUES_FILE]: `${CHART[VALUES_FILE]}keep: true` },
+      { [SECRET_FILE]: OPTIONALLY_KEPT, [VALUES_FILE]: `${CHART[VALUES_FILE]}keep: false` },
+      /a lookup changes/,
+    ],
+    [
+      'an edit for later revisions',
+      { 'chart/templates/a.yaml': guarded('gt .Release.Revision 1', POLICY) },
+      { 'chart/templates/a.yaml': guarded('gt .Release.Revision 1', POLICY.replace('Ingress', 'Egress')) },
+      /revision of the release/,
+    ],
+    [
+      'an edit for upgrades in a file that tpl renders',
+      { 'chart/templates/a.yaml': '{{ tpl (.Files.Get "files/a") . }}', 'chart/files/a': '' },
+      {
+        'chart/templates/a.yaml': '{{ tpl (.Files.Get "files/a") . }}',
+        'chart/files/a': guarded('.Release.IsUpgrade', POLICY),
+      },
+      /rendered as upgrades/,
     ],
     ['a lost lookup', { [SECRET_FILE]: KEPT }, { [SECRET_FILE]: DRAWN }, /draw a new password/],
     [

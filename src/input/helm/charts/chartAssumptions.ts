@@ -66,16 +66,16 @@ function reportUnknownApis(release: ChartRelease, problems: Problems): void {
 }
 
 /** Helm claims the beta APIs that Kubernetes has removed, and no option takes them away. */
-function reportRemovedApis(used: readonly Template[], problems: Problems): void {
+function reportRemovedApis(release: ChartRelease, used: readonly Template[], problems: Problems): void {
+  const files = thatMayMatter(renderChart(release, [])).map(({ file }) => file);
+  const rendered = templatesUsedBy(files, used);
   for (const { api, text, at } of apisIn(used)) {
     const isClaimed = isOfKubernetes(api) && !CLUSTER_APIS.includes(api) && api.split('/').length === 2;
-    if (isClaimed && !/\belse if\b/.test(text))
-      addNotChecked(
-        problems,
-        at,
-        'api-versions',
-        `helm may find the API ${api}, which a current cluster lacks`,
-      );
+    const isAsked = new RegExp(`(?:Has|"version") +"${api}"`).test(text) && !/\belse if\b/.test(text);
+    // An object that is left out despite the API is also left out without it.
+    const mayDecide = /\bnot\b/.test(text) || rendered.some(({ file }) => file === at.file);
+    const message = `helm may find the API ${api}, which a current cluster lacks`;
+    if (isClaimed && isAsked && mayDecide) addNotChecked(problems, at, 'api-versions', message);
   }
 }
 
@@ -93,6 +93,9 @@ function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, prob
   // No upgrade runs this hook.
   if (/helm\.sh\/hook["']?: *["']?pre-install["']? *$/m.test(text)) return;
   const used = templatesUsedBy([file], templatesOf(release));
+  const isKept = /helm\.sh\/resource-policy["']?: *["']?keep/.test(text);
+  const upgraded = isKept ? unlessInputError(() => renderVariant(release, { isUpgrade: true })) : null;
+  if (upgraded?.every((each) => each.file !== file)) return;
   const at = linesMatching(used, /\b(?:rand[A-Z]|uuidv4)/)[0]?.at ?? fileStart(file);
   if (linesMatching(used, LOOKUP).length > 0) {
     const note = 'the password is drawn anew at each upgrade in which lookup finds nothing, as with Argo CD';
@@ -107,7 +110,7 @@ function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, prob
 export function reportAssumptions(release: ChartRelease, draft: DeploymentDraft, problems: Problems): void {
   const used = relevantTemplatesOf(release);
   reportUnknownApis(release, problems);
-  reportRemovedApis(used, problems);
+  reportRemovedApis(release, used, problems);
   const [comparison] = linesMatching(used, ASKS_FOR_RECENT_VERSION);
   if (comparison !== undefined && release.kubeVersion === undefined) {
     const message = 'the chart depends on the version of Kubernetes. Give yours with --set kube-version=1.34';

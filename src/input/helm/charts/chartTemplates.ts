@@ -9,7 +9,8 @@ import { readBytes } from '../../../util/parsing/readFiles.ts';
 import { filesOf } from './chartFiles.ts';
 
 export const TAR_BLOCK_BYTES = 512;
-const TEMPLATE = /(?:^|[\\/])(?:templates[\\/]|values\.yaml$)/;
+const MAX_PACKED_DEPTH = 3;
+const TEMPLATE = /(?:^|[\\/])templates[\\/]/;
 const PACKED_CHART = /(?:^|[\\/])charts[\\/][^\\/]+\.tgz$/;
 const COMMENT = /\{\{-? ?\/\*[\s\S]*?\*\/ ?-?\}\}|^[ \t]*#(?!.*\{\{).*/gm;
 const DEFINITION = /(?=\{\{-?\s*define\s)/;
@@ -27,16 +28,18 @@ export function bytesOf(file: string): Buffer {
 }
 
 /** Empty if the archive is broken, which Helm reports. */
-export function tarOf(archive: string): Buffer {
+export function tarOf(archive: Buffer): Buffer {
   try {
-    return gunzipSync(bytesOf(archive), { maxOutputLength: LIMITS.resultFileBytes });
+    return gunzipSync(archive, { maxOutputLength: LIMITS.resultFileBytes });
   } catch {
     return Buffer.alloc(0);
   }
 }
 
-function unpack(archive: string): [file: string, content: Buffer][] {
-  const tar = tarOf(archive);
+/** A packed chart gives its files, and those of the charts that are packed in it. */
+function unpack(archive: string, content: Buffer, depth = 0): [file: string, content: Buffer][] {
+  if (!PACKED_CHART.test(archive) || depth > MAX_PACKED_DEPTH) return [[archive, content]];
+  const tar = tarOf(content);
   const files: [string, Buffer][] = [];
   for (let start = 0; start < tar.length; ) {
     const fieldAt = (from: number, to: number): string =>
@@ -44,7 +47,7 @@ function unpack(archive: string): [file: string, content: Buffer][] {
     const size = Math.abs(Number.parseInt(fieldAt(124, 136), 8) || 0);
     const file = join(dirname(archive), fieldAt(345, 500), fieldAt(0, 100));
     start += TAR_BLOCK_BYTES;
-    files.push([file, tar.subarray(start, start + size)]);
+    files.push(...unpack(file, tar.subarray(start, start + size), depth + 1));
     start += Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES;
   }
   return files;
@@ -60,21 +63,23 @@ function partsOf(file: string, content: Buffer): Template[] {
   });
 }
 
-/** Values count too, because `tpl` renders them. */
+const mayBeRendered = (file: string, content: Buffer): boolean =>
+  !file.endsWith('.md') && content.includes('{{') && !content.includes(0);
+
+/** Values and other files count too, because `tpl` renders them. */
 export function templatesOf({ chart, valuesFiles }: ChartRelease): Template[] {
-  const own = filesOf(chart).flatMap((file): [string, Buffer][] =>
-    PACKED_CHART.test(file) ? unpack(file) : [[file, bytesOf(file)]],
-  );
-  return [
-    ...own.filter(([file]) => TEMPLATE.test(relative(chart, file))).flatMap((each) => partsOf(...each)),
-    ...valuesFiles.flatMap((file) => partsOf(file, bytesOf(file))),
-  ];
+  return [...filesOf(chart), ...valuesFiles]
+    .flatMap((file) => unpack(file, bytesOf(file)))
+    .filter(([file, content]) => TEMPLATE.test(relative(chart, file)) || mayBeRendered(file, content))
+    .flatMap((each) => partsOf(...each));
 }
 
-/** Without the values, which may be secret. */
+/** Without the values and other files, which may be secret. */
 export function templateTextOf(release: ChartRelease): string {
   const templates = templatesOf({ ...release, valuesFiles: [] });
-  return templates.flatMap(({ file, text }) => (basename(file) === 'values.yaml' ? [] : text)).join('\n');
+  return templates
+    .flatMap(({ file, text }) => (TEMPLATE.test(relative(release.chart, file)) ? text : []))
+    .join('\n');
 }
 
 export function linesMatching(
@@ -90,7 +95,7 @@ export function linesMatching(
   );
 }
 
-/** The templates of these files, and the definitions that they include. */
+/** The templates of these files, and the definitions and files that they include. */
 export function templatesUsedBy(files: readonly string[], templates: readonly Template[]): Template[] {
   const used = new Set(templates.filter(({ file }) => files.includes(file)));
   // The files of a dependency with an alias have another path.
@@ -99,6 +104,7 @@ export function templatesUsedBy(files: readonly string[], templates: readonly Te
     for (const each of templates) {
       const [, name] = /^\{\{-?\s*define\s+("[^"]+")/.exec(each.text) ?? [];
       if (name !== undefined && text.includes(name)) used.add(each);
+      if (text.includes('.Files.') && text.includes(`${basename(each.file)}"`)) used.add(each);
     }
   return [...used];
 }

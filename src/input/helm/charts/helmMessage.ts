@@ -6,7 +6,7 @@ import { MASK } from '../../../util/text/knownPasswords.ts';
 const MAX_LENGTH = 300;
 /** Those of the errors of Helm, Go's templates and its YAML parser. */
 const ERROR_WORDS = new Set(
-  `a action alias allowed an anchor and any apiversion args argument arguments array associated at bad be block bool
+  `a action alias allowed an anchor and any apiversion are args argument arguments array associated at bad be block bool
   but call calling can can't cannot character chart chart.metadata.name chart.metadata.version chart.yaml charts
   command comparison compatible context converting could decoding defined definition dependencies did directory
   document duplicate else empty end eof error escape evaluate evaluating executing execution expected failed field
@@ -33,8 +33,8 @@ export function quotedHelmMessage(message: string, templates: string): string {
     .split(/\s+/);
   const written = templates.replace(/\\n|\s+/g, ' ').replaceAll('\\"', '"');
   const isWritten = (token: string, index: number): boolean =>
-    [`${tokens[index - 1]} ${token}`, `${token} ${tokens[index + 1]}`, `${token} %`].some((pair) =>
-      written.includes(pair),
+    [`${tokens[index - 1]} ${token}`, `${token} ${tokens[index + 1]}`, `${token} %`, `fail "${token}"`].some(
+      (pair) => written.includes(pair),
     );
   const shown = tokens.map((token, index) => {
     const word = token.replace(/^["'<(]+|["'>),:;]+$/g, '');

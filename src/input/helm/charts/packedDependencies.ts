@@ -24,7 +24,7 @@ function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
 
 /** Helm packs values and templates unchanged, but for a byte order mark. Tar puts zeros around each. */
 function isPackedFrom(archive: string, source: string): boolean {
-  const tar = tarOf(archive);
+  const tar = tarOf(bytesOf(archive));
   return filesOf(source)
     .filter((file) => ['values.yaml', 'templates'].some((part) => isWithin(file, join(source, part))))
     .every((file) => {

@@ -10,6 +10,7 @@ import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
 import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
 import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
+import { clusterStateChanges } from './changes/clusterStateChanges.ts';
 import { type Comparison, changeOf, REASONS, type UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
@@ -103,6 +104,7 @@ export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFac
     pods: () => [
       ...manifestChanges(comparison),
       ...renderedChanges(comparison),
+      ...clusterStateChanges(comparison),
       ...budgetChanges(comparison),
       ...valueChanges(comparison),
       ...installerChanges(facts.files ?? []),
