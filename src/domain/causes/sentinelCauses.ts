@@ -33,14 +33,17 @@ export const majorityLost: Cause = {
   likelyIf: [['peers-stopped']],
 };
 
+/** Follows each advice to monitor a master anew. Without its password, a Sentinel marks the master as down. */
+export const RESTORE_SETTINGS =
+  'REMOVE drops the settings of that master, so restore auth-user, auth-pass and the timeouts with SENTINEL SET';
+
 export const savedAddressesOutdated: Cause = {
   id: 'saved-addresses-outdated',
   title: 'the addresses that Sentinel saved are outdated',
   meaning:
     'Sentinel learns new addresses only through a server that it reaches, so it cannot recover when all have changed.',
-  fix: 'Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. Give the nodes stable addresses.',
-  cautiousFix:
-    'Compare sentinel.conf with the present addresses. Only if all have changed, run SENTINEL REMOVE <name> and SENTINEL MONITOR on each Sentinel. Give the nodes stable addresses.',
+  fix: `Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. ${RESTORE_SETTINGS}. Give the nodes stable addresses.`,
+  cautiousFix: `Compare sentinel.conf with the present addresses. Only if all have changed, run SENTINEL REMOVE <name> and SENTINEL MONITOR on each Sentinel. ${RESTORE_SETTINGS}. Give the nodes stable addresses.`,
   prevention: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   symptoms: ['saved-nodes-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
@@ -93,7 +96,7 @@ export const sentinelStateLost: Cause = {
   title: 'Sentinel came back with a new ID, so it has lost its saved state',
   meaning:
     'It has forgotten the replicas, the other Sentinels and every failover. It learns of them only through the master in its file, so it cannot replace that master if it is down.',
-  fix: 'Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, run SENTINEL REMOVE <name> and SENTINEL MONITOR with a server that is a master.',
+  fix: `Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, run SENTINEL REMOVE <name> and SENTINEL MONITOR with a server that is a master. ${RESTORE_SETTINGS}.`,
   cautiousFix: 'Keep sentinel.conf on a volume, and create it only if it is missing.',
   sideEffects: ['no-agreement', 'master-silent', 'peers-unknown', 'replicas-unknown', 'no-good-replica'],
   notSimulated: 'it needs a start script that rewrites the file. The test uses logs that were written for it',

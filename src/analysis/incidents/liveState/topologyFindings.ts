@@ -2,7 +2,7 @@
 
 import { leadsBack } from '../../../../models/network/address.ts';
 import { masterIsReplica, replicationCycle } from '../../../domain/causes/replicationCauses.ts';
-import { duplicateId } from '../../../domain/causes/sentinelCauses.ts';
+import { duplicateId, RESTORE_SETTINGS } from '../../../domain/causes/sentinelCauses.ts';
 import {
   addressIn,
   hasFlag,
@@ -107,7 +107,7 @@ function disagreementFindings(views: readonly View[], state: LiveState): StateFi
           : [ask('which server has the newest writes', 'INFO replication on both', 'INFO', 2)]),
       ],
       fixes: [
-        `choose the master and one address for it. On each Sentinel that names another, run SENTINEL REMOVE ${name} and SENTINEL MONITOR`,
+        `choose the master and one address for it. On each Sentinel that names another, run SENTINEL REMOVE ${name} and SENTINEL MONITOR. ${RESTORE_SETTINGS}`,
       ],
     },
   ];
