@@ -68,3 +68,7 @@ export function fixFor({ fix, cautiousFix = fix }: Cause, isConfirmed: boolean):
 export function fixClauseOf({ fix }: Cause): string {
   return withNames(fix[0]!.toLowerCase() + fix.slice(1, -1));
 }
+
+/** Follows each advice to monitor a master anew. Without its password, a Sentinel marks the master as down. */
+export const RESTORE_SETTINGS =
+  'REMOVE drops the settings of that master, so restore auth-user, auth-pass and the timeouts with SENTINEL SET';

@@ -1,5 +1,7 @@
 /** Known causes in what the Sentinels know: addresses, names, peers and replicas. */
+
 import type { Cause } from './cause.ts';
+import { RESTORE_SETTINGS } from './cause.ts';
 
 export const noSentinel: Cause = {
   id: 'no-sentinel',
@@ -32,10 +34,6 @@ export const majorityLost: Cause = {
   excludedBy: ['quorum-reachable', 'peers-up', 'too-few-known', 'peers-give-errors', 'peers-replaced'],
   likelyIf: [['peers-stopped']],
 };
-
-/** Follows each advice to monitor a master anew. Without its password, a Sentinel marks the master as down. */
-export const RESTORE_SETTINGS =
-  'REMOVE drops the settings of that master, so restore auth-user, auth-pass and the timeouts with SENTINEL SET';
 
 export const savedAddressesOutdated: Cause = {
   id: 'saved-addresses-outdated',

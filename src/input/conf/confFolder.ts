@@ -12,7 +12,12 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { readNamingVersion } from '../../domain/deployment/versions/assumedVersion.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
-import { introducedIn, supportsName } from '../../domain/deployment/versions/versionSupport.ts';
+import type { NameKind } from '../../domain/deployment/versions/versionSupport.ts';
+import {
+  aclRuleNameOf,
+  introducedIn,
+  supportsName,
+} from '../../domain/deployment/versions/versionSupport.ts';
 import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
@@ -27,7 +32,7 @@ import { readAsIntended } from './intendedLines.ts';
 
 interface ConfFile {
   readonly path: string;
-  /** The first two words of each directive, as an editor shows them. Null if the file cannot be read. */
+  /** The first two words of each directive and all of a `user` line, as an editor shows them. Null if the file cannot be read. */
   readonly words: readonly (readonly string[])[] | null;
   /** The subfolder that holds the file. Empty for the root folder. */
   readonly folder: string;
@@ -50,7 +55,8 @@ function filesIn(root: string, folder: string): readonly ConfFile[] {
 export function leadingWords(text: string): readonly (readonly string[])[] {
   const directives: string[][] = [];
   for (const [line] of text.replace(/[\0\p{Cf}]/gu, '').matchAll(/^[^\S\n]*[^\s#].*/gm)) {
-    if (directives.push(line.trim().split(/\s+/, 2)) > LIMITS.confLines) break;
+    const words = line.trim().split(/\s+/, /^\s*user\s/i.test(line) ? undefined : 2);
+    if (directives.push(words) > LIMITS.confLines) break;
   }
   return directives;
 }
@@ -180,24 +186,33 @@ export function readSentinel(
   };
 }
 
+/** The words of a line that a version may lack. */
+function versionedNamesOf([first = '', ...rest]: readonly string[]): [NameKind, string][] {
+  const directive = first.toLowerCase();
+  if (directive === 'sentinel') return [['sentinel.conf', rest[0]?.toLowerCase() ?? '']];
+  if (directive !== 'user') return [['redis.conf', directive]];
+  const rules = rest.slice(1).map(aclRuleNameOf);
+  return rules.filter((name) => /^[a-z]+$/.test(name)).map((name) => ['acl-rule', name]);
+}
+
 /**
- * A config file does not say which version reads it. Returns the first version that has all its directives,
+ * A config file does not say which version reads it. Returns the first version that has all its words,
  * with a note, or undefined if the simulated version has them.
  */
 export function requiredServer(files: readonly ConfFile[], problems: Problems): ServerVersion | undefined {
   const newer = files.flatMap((file) =>
-    tokensAt(file, 0)
-      .map((word) => word.toLowerCase())
-      .filter((name) => supportsName(undefined, 'redis.conf', name) === false)
-      .map((name) => ({ file, name, since: introducedIn('redis.conf', name) ?? 'Redis 8.0' })),
+    (file.words ?? [])
+      .flatMap(versionedNamesOf)
+      .filter(([kind, name]) => supportsName(undefined, kind, name) === false)
+      .map(([kind, name]) => ({ file, kind, name, since: introducedIn(kind, name) ?? 'Redis 8.0' })),
   );
-  for (const { file, name, since } of newer) {
+  for (const { file, kind, name, since } of newer) {
     const server = parseServerName(since.toLowerCase().replace(' ', ':')) ?? undefined;
-    if (newer.some((each) => supportsName(server, 'redis.conf', each.name) === false)) continue;
+    if (newer.some((each) => supportsName(server, each.kind, each.name) === false)) continue;
     addNote(
       problems,
       fileStart(file.path),
-      `the files are read as ${since}, because of the directive ${name}`,
+      `the files are read as ${since}, because of the ${kind === 'acl-rule' ? 'ACL rule' : 'directive'} ${name}`,
       {
         hint: 'set the version with --change server=redis:8.0',
       },

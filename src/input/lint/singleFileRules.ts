@@ -26,6 +26,7 @@ import { noWriteFence } from './rules/noWriteFence.ts';
 import { openToNetwork } from './rules/openToNetwork.ts';
 import { quorumOne } from './rules/quorumOne.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
+import { sentinelsAnnounceWrongAddress } from './rules/sentinelsAnnounceWrongAddress.ts';
 import { sentinelsClosed } from './rules/sentinelsClosed.ts';
 import { settingWithoutEffect } from './rules/settingWithoutEffect.ts';
 import { slowDetection } from './rules/slowDetection.ts';
@@ -89,6 +90,32 @@ function findLocalOnlyReplica({ draft }: LintContext): Hit[] {
     }));
 }
 
+/** True if another host that connects to the announced address reaches itself. `peer` is an address that this node uses. */
+const announcesNoAddress = (announced: string | null | undefined, peer = ''): boolean =>
+  announced === '0.0.0.0' || (isLoopback(announced ?? '') && isRemote(peer));
+
+function findSentinelWithoutAddress({ draft }: LintContext): Hit[] {
+  return draft.sentinels
+    .filter(({ node: { config } }) => announcesNoAddress(config.announceIp, config.masters[0]?.host))
+    .map((sentinel) => ({
+      at: directivePosition(sentinel, 'announce-ip'),
+      message: `This Sentinel announces ${sentinel.node.config.announceIp}.`,
+      detail: 'That address does not lead a Sentinel on another host to it.',
+    }));
+}
+
+function findReplicaWithoutAddress({ draft }: LintContext): Hit[] {
+  return draft.redis
+    .filter(({ node: { config } }) => announcesNoAddress(config.replicaAnnounceIp, config.replicaof?.host))
+    .map((server) => ({
+      at: directivePosition(server, 'replica-announce-ip'),
+      severity: 'warning',
+      message: `As a replica, this server announces ${server.node.config.replicaAnnounceIp}.`,
+      detail: 'Sentinels on other hosts cannot reach or promote it there.',
+      fix: 'Announce the address of this host, or remove the line.',
+    }));
+}
+
 /** Sentinels usually share their users and passwords, so the file is tried against itself. */
 function findPeerRightsMissing({ draft }: LintContext): Hit[] {
   return draft.sentinels
@@ -143,7 +170,11 @@ export const PARTLY_JUDGED: readonly LintRule[] = [
   partOf(noWriteFence, findWritableReplica),
   partOf(masterNotFound, findNoMonitor),
   partOf(sentinelsClosed, findLocalOnlySentinel),
-  partOf(replicaUnusable, findLocalOnlyReplica),
+  partOf(sentinelsAnnounceWrongAddress, findSentinelWithoutAddress),
+  partOf(replicaUnusable, (context) => [
+    ...findLocalOnlyReplica(context),
+    ...findReplicaWithoutAddress(context),
+  ]),
   partOf(commandRenamed, findPeerRightsMissing),
   partOf(masterWithoutMasterauth, findMissingMasterauth),
   partOf(quorumOne, findQuorumOne),

@@ -223,3 +223,19 @@ test.each([
   expect(addresses.get('redis-2')).toBe('10.0.0.2');
   expect(aliases.get(announced) === 'redis-2').toBe(reachesIt);
 });
+
+describe('the ACL rules on databases of Valkey 9.1', () => {
+  const withRule = (rule) =>
+    load({ ...BASE_FILES, 'sentinel-1.conf': `${MONITOR}user default on nopass ~* &* ${rule} +@all\n` });
+  const uncheckedOf = ({ notes }) => notes.flatMap(({ notChecked }) => notChecked ?? []);
+
+  test.each(['alldbs', '(+ping ~a:* alldbs)'])('%s tells the version, and restricts nothing', (rule) => {
+    const deployment = withRule(rule);
+    expect(deployment.redis[0].server).toEqual({ product: 'valkey', version: [9, 1] });
+    expect(uncheckedOf(deployment)).toEqual([]);
+  });
+
+  test('a restriction is not checked', () => {
+    expect(uncheckedOf(withRule('resetdbs db=1'))).toContain('user');
+  });
+});

@@ -1,4 +1,5 @@
 /** Imported logs by node, and the queries that the signatures of known causes share. */
+
 import { type InstancePayload, parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
 import { EventCompleter } from '../../../input/logs/cutEvents.ts';
@@ -8,6 +9,7 @@ import {
   type LoggedSpan,
   PROMOTED,
   type SentinelEvent,
+  STARTING,
   SYNCED,
   spansOf,
 } from '../history/history.ts';
@@ -30,9 +32,28 @@ export interface NodeLog {
   readonly gaps: readonly (readonly [number, number])[];
 }
 
+/** A server logs its warnings about the host within this time before its banner. */
+const BEFORE_BANNER_MS = 100;
+
+/** Those warnings are of the new process, and no sign that the old one has run until then. */
+function withBannersFirst(lines: readonly ImportedLine[]): ImportedLine[] {
+  const result: ImportedLine[] = [];
+  for (const line of lines) {
+    const isEarlyWarning = ({ t, text }: ImportedLine): boolean =>
+      line.t - t <= BEFORE_BANNER_MS && /^warning/i.test(text);
+    const start = STARTING.test(line.text)
+      ? result.findLastIndex((each) => !isEarlyWarning(each)) + 1
+      : result.length;
+    const warnings = result.splice(start);
+    result.push(line, ...warnings.map((each) => ({ ...each, t: line.t })));
+  }
+  return result;
+}
+
 export function nodeLogsOf({ nodes, lines }: ImportedLogs): NodeLog[] {
   const infoByName = new Map(nodes.map((info) => [info.name, info]));
-  return [...groupBy(lines, ({ node }) => node)].map(([node, own]) => {
+  return [...groupBy(lines, ({ node }) => node)].map(([node, logged]) => {
+    const own = withBannersFirst(logged);
     const info = infoByName.get(node);
     const completer = new EventCompleter();
     const events = own.flatMap((line) => eventOf(line, completer));

@@ -1,8 +1,9 @@
 /** What the replies of several nodes show together about who is master and who follows whom. */
 
 import { leadsBack } from '../../../../models/network/address.ts';
+import { RESTORE_SETTINGS } from '../../../domain/causes/cause.ts';
 import { masterIsReplica, replicationCycle } from '../../../domain/causes/replicationCauses.ts';
-import { duplicateId, RESTORE_SETTINGS } from '../../../domain/causes/sentinelCauses.ts';
+import { duplicateId } from '../../../domain/causes/sentinelCauses.ts';
 import {
   addressIn,
   hasFlag,

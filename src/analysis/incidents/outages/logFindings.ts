@@ -14,6 +14,7 @@ import { failoverFinding } from '../../explain/failoverFinding.ts';
 import type { NodeLog } from '../causes/nodeLogs.ts';
 import type { Facts } from '../diagnosis/fact.ts';
 import { ask, type DraftFinding } from '../diagnosis/requests.ts';
+import { differentMasterFindings } from '../logs/differentMasters.ts';
 import { type LogIncident, logIncidentsOf } from '../logs/episodes.ts';
 import { eventStep, eventSteps, hostOf, timesText } from '../logs/eventSteps.ts';
 import { pingAdvice } from '../logs/incidentContext.ts';
@@ -221,6 +222,7 @@ export function logFindings(
     steps.every(({ node }) => view.sentinels.includes(node ?? ''));
   const told: DraftFinding[] = [
     ...periods.map((each): Finding => (hasHarm && isBareRestart(each) ? { ...each, isMinor: true } : each)),
+    ...differentMasterFindings(logs),
     ...repeatedFailoverFindings(view, all),
     ...findings,
     ...resyncs,

@@ -8,9 +8,10 @@ import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts
 import { addError, addLimit, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { MASK } from '../../../util/text/knownPasswords.ts';
+import { addNotChecked } from '../coverage.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
-import { supportsName } from '../versions/versionSupport.ts';
+import { aclRuleNameOf, supportsName } from '../versions/versionSupport.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 
@@ -43,12 +44,21 @@ interface UserDeclaration {
   readonly duplicateError: string;
 }
 
+/** The simulation has one database, so a rule on databases becomes the empty rule. One that restricts them is not checked. */
+function rulesOf({ at, words }: ConfLine, { problems, version }: ParseContext): string[] {
+  return words.slice(2).map(({ text, column }) => {
+    const name = aclRuleNameOf(text);
+    if (!/^[a-z]+$/.test(name) || !supportsName(version, 'acl-rule', name)) return text;
+    if (name !== 'alldbs')
+      addNotChecked(problems, { ...at, column }, 'user', 'the databases that this ACL user may use');
+    return text.replace(/[^()]/g, '');
+  });
+}
+
 /** A version whose commands are not all known is taken to have those that the line names. */
-function userOf(
-  line: ConfLine,
-  { ruleContext, problems, version }: ParseContext,
-): ReturnType<typeof readUser> {
-  const [, name, ...rules] = line.words.map(({ text }) => text);
+function userOf(line: ConfLine, context: ParseContext): ReturnType<typeof readUser> {
+  const { ruleContext, problems, version } = context;
+  const [name, rules] = [line.words[1]?.text, rulesOf(line, context)];
   const user = readUser(name!, rules, ruleContext);
   if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
   const lenient = readUser(name!, rules, {
@@ -75,7 +85,7 @@ function addUser(
   const user = userOf(line, context);
   const isDuplicate = users.some((known) => known.name === name);
   if (!('error' in user) && !isDuplicate) {
-    users.push(user);
+    users.push({ ...user, rules: user.rules.filter(Boolean) });
     userLines.set(`user ${name}`, line);
     return;
   }

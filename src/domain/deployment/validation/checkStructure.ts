@@ -15,7 +15,7 @@ import {
 } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { nodesOnSameMachine } from '../addressResolution.ts';
+import { nodesOnSameMachine, resolveNode } from '../addressResolution.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from '../config/hostPlaceholders.ts';
 import { suggestMonitorLine } from '../config/monitorLine.ts';
 import {
@@ -126,13 +126,25 @@ function reportCycles(draft: DeploymentDraft, masterByReplica: MasterByReplica):
   return seen.size > 0;
 }
 
-/** Suggests a `sentinel monitor` line that points to a master. Empty if there is no master. */
+/** The one master that replicas follow, or else the only server that is a master. */
+function intendedMasterOf(draft: DeploymentDraft): RedisDraft | undefined {
+  const nodes = draft.redis.map(({ node }) => node);
+  const followed = nodes.map(
+    ({ name, config }) => config.replicaof && resolveNode(config.replicaof, name, nodes, draft),
+  );
+  const masters = draft.redis.filter(({ node }) => node.config.replicaof === null);
+  const candidates =
+    masters.length === 1 ? masters : masters.filter(({ node }) => followed.includes(node.name));
+  return candidates.length === 1 ? candidates[0] : undefined;
+}
+
+/** Suggests a `sentinel monitor` line that points to the master. Empty if that is not known. */
 function correctMonitorLine(
   draft: DeploymentDraft,
   { node }: SentinelDraft,
   monitoredMaster: MonitoredMaster,
 ): string {
-  const master = draft.redis.find((server) => server.node.config.replicaof === null);
+  const master = intendedMasterOf(draft);
   return master === undefined ? '' : `use ${suggestMonitorLine(node, monitoredMaster, master.node, draft)}`;
 }
 

@@ -142,6 +142,12 @@ const SENTINEL_DIRECTIVES: readonly Row[] = [
   { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
 ];
 
+/** The ACL rules on databases. `db` stands for `db=0,1`. */
+const ACL_RULES: readonly Row[] = [{ redis: '', valkey: '9.1', words: 'alldbs resetdbs db' }];
+
+/** The word under which the tables list an ACL rule, also at the edge of a selector. */
+export const aclRuleNameOf = (rule: string): string => rule.toLowerCase().replace(/^\(|\)$|=.*/g, '');
+
 type Table = ReadonlyMap<string, Row>;
 
 function tableOf(rows: readonly Row[]): Table {
@@ -152,7 +158,10 @@ const TABLES = {
   'redis.conf': tableOf(DIRECTIVES),
   'sentinel.conf': tableOf(SENTINEL_DIRECTIVES),
   acl: tableOf(NEWER_COMMANDS),
+  'acl-rule': tableOf(ACL_RULES),
 };
+
+export type NameKind = keyof typeof TABLES;
 
 export const VERSIONED_DIRECTIVES: readonly string[] = [...TABLES['redis.conf'].keys()];
 
