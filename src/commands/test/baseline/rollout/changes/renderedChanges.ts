@@ -4,13 +4,10 @@ import type { ChartRelease } from '../../../../../domain/deployment/chartRelease
 import type { DeploymentDraft } from '../../../../../domain/deployment/deploymentDraft.ts';
 import {
   DRAWN_PASSWORD,
-  LOOKUP,
   mayMatter,
   OTHER_RELEASE,
-  relevantTemplatesOf,
   unknownApisOf,
 } from '../../../../../input/helm/charts/chartAssumptions.ts';
-import { linesMatching, templatesOf } from '../../../../../input/helm/charts/chartTemplates.ts';
 import { renderVariant } from '../../../../../input/helm/charts/renderChart.ts';
 import { labelsAt } from '../../../../../input/kubernetes/fields.ts';
 import { type KubernetesObject, parseManifests } from '../../../../../input/kubernetes/objects.ts';
@@ -20,9 +17,6 @@ import type { Comparison, UncheckedChange } from './comparison.ts';
 import { treeEditsOf } from './treeEdits.ts';
 
 type Releases = readonly [old: ChartRelease, next: ChartRelease];
-
-/** The lines beside a `lookup` that may use its result. */
-const USES_LOOKUP = /\blookup\b|\$\w|\.data\b|\{\{-?\s*(?:if|else|end|with)\b/;
 
 function objectsOf(release: ChartRelease, change: Partial<ChartRelease>): KubernetesObject[] | null {
   const manifests = unlessInputError(() => renderVariant(release, change));
@@ -50,7 +44,12 @@ function editsIn(releases: Releases, change: Partial<ChartRelease>): Map<string,
       continue;
     }
     for (const { path, before = '', after = '', at: place } of treeEditsOf(old.root, next.root)) {
-      const [removed, added] = [before.split('\n'), after.split('\n')];
+      const isBase64 = kind === 'Secret' && path.startsWith('data.');
+      const linesOf = (text: string): string[] =>
+        Buffer.from(text, isBase64 ? 'base64' : 'utf8')
+          .toString()
+          .split('\n');
+      const [removed, added] = [linesOf(before), linesOf(after)];
       const lines = [...removed, ...added].filter((line) => removed.includes(line) !== added.includes(line));
       if (!path.includes('checksum')) add([path, ...lines], `${path} of the ${kind} ${name} changes`, place);
     }
@@ -68,18 +67,14 @@ function editsOnlyIn(releases: Releases, change: Partial<ChartRelease>): Uncheck
   return [...edits].flatMap(([key, edit]) => (simulated.has(key) ? [] : edit));
 }
 
-/** Only such a chart is worth the time of rendering it both ways. */
-const asksForUpgrade = (release: ChartRelease): boolean =>
-  templatesOf(release).some(({ text }) => /IsUpgrade|IsInstall/.test(text));
-
 export const differsOnlyAsUpgrade = (releases: Releases): boolean =>
-  releases.some(asksForUpgrade) && editsOnlyIn(releases, { isUpgrade: true }).length > 0;
+  editsOnlyIn(releases, { isUpgrade: true }).length > 0;
 
 export const failsAsUpgrade = (release: ChartRelease): boolean =>
-  asksForUpgrade(release) && objectsOf(release, { isUpgrade: true }) === null;
+  objectsOf(release, { isUpgrade: true }) === null;
 
 export function objectsOnlyInInstall(release: ChartRelease): KubernetesObject[] {
-  const upgraded = asksForUpgrade(release) ? objectsOf(release, { isUpgrade: true }) : null;
+  const upgraded = objectsOf(release, { isUpgrade: true });
   if (upgraded === null) return [];
   return (objectsOf(release, { isUpgrade: false }) ?? []).filter(
     ({ kind, name }) => kind !== 'Job' && upgraded.every((each) => each.kind !== kind || each.name !== name),
@@ -95,8 +90,7 @@ function variantChanges(releases: Releases): UncheckedChange[] {
   const { isUpgrade, isNameGiven } = releases[1];
   const apiVersions = releases.flatMap(unknownApisOf).map(({ api }) => api);
   const variants = new Map<string, Partial<ChartRelease>>();
-  if (releases.some(asksForUpgrade))
-    variants.set(isUpgrade ? 'in an install' : 'in an upgrade', { isUpgrade: !isUpgrade });
+  variants.set(isUpgrade ? 'in an install' : 'in an upgrade', { isUpgrade: !isUpgrade });
   if (!isNameGiven)
     variants.set('under another release name (give yours with --set release=NAME)', { name: OTHER_RELEASE });
   if (apiVersions.length > 0)
@@ -108,27 +102,10 @@ function variantChanges(releases: Releases): UncheckedChange[] {
   );
 }
 
-/** Without a cluster `lookup` finds nothing, so no rendering shows what a template does with the result. */
-function lookupChanges(releases: Releases): UncheckedChange[] {
-  const [olds = [], nexts = []] = releases.map((release) =>
-    linesMatching(
-      relevantTemplatesOf(release).filter(({ text }) => LOOKUP.test(text)),
-      USES_LOOKUP,
-    ),
-  );
-  const at = [...nexts, ...olds].flatMap(({ text, at: place }) =>
-    [olds, nexts].every((all) => all.some((each) => each.text === text)) ? [] : place,
-  );
-  return at.length === 0 ? [] : [{ text: 'a lookup changes, whose result only a cluster has', at }];
-}
-
 export const drawsPassword = ({ problems }: DeploymentDraft): boolean =>
   problems.some(({ notChecked }) => notChecked === DRAWN_PASSWORD);
 
 export function renderedChanges({ old, next }: Comparison): UncheckedChange[] {
   if (old.draft.release === undefined || next.draft.release === undefined) return [];
-  const releases = [old.draft.release, next.draft.release] as const;
-  // A lookup that is added or removed for the password has its own warning, in one revision.
-  const isAboutPassword = drawsPassword(old.draft) !== drawsPassword(next.draft);
-  return [...variantChanges(releases), ...(isAboutPassword ? [] : lookupChanges(releases))];
+  return variantChanges([old.draft.release, next.draft.release]);
 }
