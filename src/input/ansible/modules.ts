@@ -1,6 +1,8 @@
 /** What the modules do to variables, groups and files. Other modules are taken to leave the nodes alone. */
 
 import { basename, join, posix } from 'node:path';
+import { memoize } from '../../util/memoize.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf, toPlain } from '../../util/parsing/yamlTree.ts';
@@ -35,6 +37,7 @@ import {
   withRegex,
 } from './jinja/values.ts';
 import { existingFile } from './packagedConfigs.ts';
+import type { Project } from './project.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { argumentOf, findFile, keywordOf, lookupFor, mayConcernRedis, openFile, type Scope } from './task.ts';
 import type { Task } from './taskSyntax.ts';
@@ -44,11 +47,21 @@ const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
 const CONFIG_TEXT =
   /redis|valkey|sentinel|replicaof|slaveof|requirepass|masterauth|appendonly|maxmemory|^port /im;
 
+const blocksOf = memoize((_: Project) => new WeakMap<Position, boolean>());
+
+/** True for a scalar that begins with `|`, whose lines are those of the file. */
+function isBlockAt(at: Position, project: Project): boolean {
+  const known = blocksOf(project);
+  if (!known.has(at))
+    known.set(at, project.files.textOf(at.file).split('\n')[at.line - 1]?.[at.column - 1] === '|');
+  return known.get(at)!;
+}
+
 function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
   const name = names.find((each) => task.args.has(each)) ?? names[0]!;
   const source = [task.args.get(name) ?? ''].flat().map(toText).join(' ');
   const { at } = child(task.body, name) ?? task.body;
-  const isBlock = scope.walk.project.files.textOf(at.file).split('\n')[at.line - 1]?.[at.column - 1] === '|';
+  const isBlock = isBlockAt(at, scope.walk.project);
   const open = (included: string): SourceFile => openFile(scope, at, 'templates', included);
   const lines = renderLines(source, { ...at, line: at.line + 1, column: 1 }, lookupFor(scope, at), open, {
     keepsBackslashes: true,

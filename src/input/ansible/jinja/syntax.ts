@@ -101,6 +101,10 @@ function withSumsMarked(tokens: Token[]): Token[] {
   });
 }
 
+/** Each host renders the same templates. */
+const parsed = new Map<string, Node[]>();
+const PARSED_MAX = 500;
+
 const NUMBERS = new RegExp(String.raw`${STRING}|\b(\d+[_a-z]\w*)`, 'gis');
 
 /** The library would read 10_000 or 1e3 as a number and a name. */
@@ -156,10 +160,14 @@ function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
 
 export function parseTemplate(source: string, options: SyntaxOptions): Node[] {
   countLength(source.length);
+  const key = JSON.stringify(options) + source;
+  if (parsed.has(key)) return parsed.get(key)!;
+  if (parsed.size >= PARSED_MAX) parsed.clear();
   const { parse } = loadLibrary();
   try {
-    return parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[];
+    parsed.set(key, parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[]);
   } catch {
     return unsupported('Jinja syntax');
   }
+  return parsed.get(key)!;
 }
