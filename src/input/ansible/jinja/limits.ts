@@ -31,6 +31,9 @@ export function countSteps(count = 1): void {
   if (steps > STEPS_MAX) throw new LimitError('rendering takes too many steps');
 }
 
+/** Of the last rendering. */
+export const usedShareOfSteps = (): number => steps / STEPS_MAX;
+
 export function countLength(length: number): void {
   if (length > LENGTH_MAX) throw new LimitError('a text or a list grows too large');
   if (!(length > 0)) return;
