@@ -17,7 +17,9 @@ export const SHARED_SCRIPTS = {
 
 /** A script that gives the page the code as a string, to evaluate in a worker. */
 export function codeScript(code: string): string {
-  return `globalThis.sentinelsimScript = ${JSON.stringify(code)};\n`;
+  // Minified code is full of double quotes, whose escapes would add 1.5 kB to the first download.
+  const literal = JSON.stringify(code).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
+  return `globalThis.sentinelsimScript = '${literal}';\n`;
 }
 
 const BUILD_SCRIPT = 'scripts/build/lab.ts';
