@@ -37,9 +37,11 @@ function observedTexts(
   return texts;
 }
 
-/** Undefined if no line of the files has the setting. */
-const lineOf = ({ node, at }: Shortage): Position | undefined =>
-  typeof at === 'string' ? node.lines?.get(at) : at;
+/** Undefined if the node has files, and none of their lines has the setting. */
+function lineOf({ node, at }: Shortage): Position | undefined {
+  if (typeof at !== 'string') return at;
+  return node.lines === undefined ? node.at : node.lines.get(at);
+}
 
 export function shortageText(shortage: Shortage): string {
   const at = lineOf(shortage);

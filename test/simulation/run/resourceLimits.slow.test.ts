@@ -119,6 +119,8 @@ test('run names a refusal, with its figures and place', async () => {
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
     /a refuses writes with OOM: it needs 189 MB .* maxmemory is 50 MB \(.*s.yaml:\d+\)/,
   );
+  // No failover would end this outage.
+  expect(out).not.toContain('Sentinel');
 });
 
 test.each([

@@ -10,6 +10,7 @@ import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import { directivePosition, nameOf, serversOf } from '../../../input/lint/lintContext.ts';
 import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
+import { FAILOVER_CONDITIONS } from '../../../simulation/conditions/failoverConditions.ts';
 import { isSameLine } from '../../../util/parsing/diagnostic.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
 import type { PermanentProblem } from '../../explain/explanation.ts';
@@ -101,8 +102,10 @@ function sentinelLoginDefects(run: Replay): FittingDefect[] {
   return problem ? [proven({ cause: `the client ${client.name} ${problem.text}`, fix: problem.fix })] : [];
 }
 
-function noSentinelDefects({ prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
-  if (prepared.scenario.deployment.sentinels.length > 0) return [];
+/** Only for an outage that a failover would end. */
+function noSentinelDefects(run: Replay, suspects: FileSuspects): FittingDefect[] {
+  if (run.prepared.scenario.deployment.sentinels.length > 0) return [];
+  if (!FAILOVER_CONDITIONS.some(({ name }) => name === mainConditionOf(run))) return [];
   const finding = suspects.findings().find(({ rule }) => rule.id === NO_SENTINEL_RULE);
   return finding ? [proven(defectOfFinding(finding), finding)] : [];
 }
