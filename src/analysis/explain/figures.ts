@@ -16,7 +16,14 @@ import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
-import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../util/text/format.ts';
+import {
+  asLowerBound,
+  formatBytes,
+  formatDowntime,
+  formatNumber,
+  formatSeconds,
+  MINUTES_FROM_MS,
+} from '../../util/text/format.ts';
 
 /** The most important first. */
 const FIGURES = {
@@ -194,6 +201,10 @@ function valueText(name: FigureName, figure: Figure): string {
   return unit === 'ms' && figure.value === 0 ? 'none' : asLowerBound(format(figure.value), figure.isOpen);
 }
 
+function isInSeconds(name: FigureName, { value, isOpen }: Figure): boolean {
+  return FIGURES[name].unit === 'ms' && !isOpen && value > 0 && value < MINUTES_FROM_MS;
+}
+
 /** Such as "lost writes 448 → 0; write downtime 91.3 → 95.0 s". */
 export function effectsText(effects: readonly Effect[]): string {
   const isCompared = ({ before, after }: Effect) => Number(before !== null && after !== null);
@@ -205,8 +216,9 @@ export function effectsText(effects: readonly Effect[]): string {
       if (before === null) return `${label} ${valueText(figure, after)} afterwards`;
       if (valueText(figure, before) === valueText(figure, after))
         return `${label} ${valueText(figure, after)}, as before`;
-      const values = `${valueText(figure, before)} → ${valueText(figure, after)}`;
-      return `${label} ${values.replace(/^([\d.]+) s( → [\d.]+ s)$/, '$1$2')}`;
+      const sharesUnit = isInSeconds(figure, before) && isInSeconds(figure, after);
+      const first = sharesUnit ? formatSeconds(before.value) : valueText(figure, before);
+      return `${label} ${first} → ${valueText(figure, after)}`;
     });
   return texts.join('; ');
 }

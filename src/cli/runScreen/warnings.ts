@@ -28,8 +28,8 @@ export function isLoadNote(diagnostic: Diagnostic): boolean {
   return isAboutReading(diagnostic) || diagnostic.severity === 'note';
 }
 
-function sentenceOf({ message, at, rule }: Diagnostic): string {
-  return `${message.replace(` (${rule})`, '').replace(/\.$/, '')} (${lineText(at)}).`;
+function sentenceOf({ message, at }: Diagnostic): string {
+  return `${message.replace(/\.$/, '')} (${lineText(at)}).`;
 }
 
 function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): boolean {

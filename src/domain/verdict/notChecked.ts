@@ -103,13 +103,12 @@ function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment
       : [{ source: 'input', code: notCheckedId(item), ...details }];
   }
   if (severity === 'note' || allow.includes(rule)) return [];
-  const problem = message.replace(` (${rule})`, '');
   if (note.code === 'never-starts')
-    return [{ source: 'check', code: rule, text: `${problem}.`, at, allow: rule, outcome: 'cannot-start' }];
+    return [{ source: 'check', code: rule, text: `${message}.`, at, allow: rule, outcome: 'cannot-start' }];
   if (!ASSUMED_AWAY_RULES.includes(rule)) return [];
   if (rule === 'one-machine' && kubernetes !== undefined)
-    return [{ source: 'check', code: rule, text: `${problem}.`, at, allow: rule }];
-  return [{ source: 'input', code: rule, text: notCheckedText({ at, message: problem }), at, allow: rule }];
+    return [{ source: 'check', code: rule, text: `${message}.`, at, allow: rule }];
+  return [{ source: 'input', code: rule, text: notCheckedText(note), at, allow: rule }];
 }
 
 /** `scriptAssumptions` are what runs assumed about scripts that they could not simulate. */

@@ -70,7 +70,7 @@ export function reportLoadTimeFindings(
     if (severity === 'note') continue;
     const hint = [fix, ...advice.slice(0, 1).map(describeTradeOff)].join(' ');
     const add = finding.preventsSimulation ? addError : addWarning;
-    add(draft.problems, at, `${message.replace(/\.$/, '')} (${rule.id})`, {
+    add(draft.problems, at, message.replace(/\.$/, ''), {
       hint,
       rule: rule.id,
       code: finding.stoppedNodes ? 'never-starts' : 'lint-finding',

@@ -22,7 +22,7 @@ import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments, HELM_VALUES } from './findDeployments.ts';
-import { CONF_FOLDER, type FoundDeployment } from './foundDeployment.ts';
+import type { FoundDeployment } from './foundDeployment.ts';
 import { listRepository } from './repositoryFiles.ts';
 import { rejectSetupFiles, setupFilesIn } from './setupFiles.ts';
 
@@ -107,9 +107,7 @@ function withOthersNamed(own: DeploymentSource, folder: string): DeploymentSourc
   const { containers, compose, draft } = own;
   if (containers || compose !== undefined || listFolder(folder).some((name) => name.endsWith('.conf')))
     return own;
-  const others = findDeployments(folder).deployments.filter(
-    ({ summary }) => !summary.startsWith(CONF_FOLDER),
-  );
+  const others = findDeployments(folder).deployments.filter(({ isConfFolder }) => !isConfFolder);
   if (others.length === 0) return own;
   const folders = [...new Set(draft.sentinels.map(({ node }) => dirname(node.at.file)))];
   const names = formatList(others.slice(0, NAMED_MAX).map(argumentsOf));

@@ -13,7 +13,7 @@ import { findReleases } from '../helm/releases.ts';
 import { scalarsBelow } from '../kubernetes/fields.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
-import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';
+import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { dockerfilesOf } from './imageFiles.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
@@ -109,7 +109,8 @@ function confFoldersIn(folders: readonly RepositoryFolder[]): readonly FoundDepl
     );
     // A lone redis.conf and sentinel.conf are usually the templates of an image or a package.
     const isPartial = !hasReplica || !isMonitored || dockerfilesOf(draft).length > 0;
-    return [{ path, overrides: [], summary: `${CONF_FOLDER} of ${describeNodes(draft)}`, parts, isPartial }];
+    const summary = `config files of ${describeNodes(draft)}`;
+    return [{ path, overrides: [], summary, parts, isPartial, isConfFolder: true }];
   });
   // A parent folder counts only if its subfolders are the hosts of one deployment, not deployments themselves.
   const standsAlone = (one: FoundDeployment) =>
@@ -135,7 +136,8 @@ function sentinelFoldersIn(folders: readonly RepositoryFolder[]): readonly Found
     const draft = hasFile ? unlessInputError(() => readConfFolder(path, new Map(), [])) : null;
     if (draft === null || draft.sentinels.length < 2) return [];
     const parts = draft.sentinels.map(({ node }) => resolve(node.at.file));
-    return [{ path, overrides: [], summary: `${CONF_FOLDER} of Sentinels only`, parts, isPartial: true }];
+    const summary = 'config files of Sentinels only';
+    return [{ path, overrides: [], summary, parts, isPartial: true, isConfFolder: true }];
   });
 }
 

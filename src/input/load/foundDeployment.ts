@@ -13,10 +13,8 @@ export interface FoundDeployment {
   readonly parts: readonly string[];
   /** True if it has only Sentinels, whose servers are defined elsewhere. */
   readonly isPartial: boolean;
+  readonly isConfFolder?: boolean;
 }
-
-/** How the summary of a folder of config files begins. */
-export const CONF_FOLDER = 'config files';
 
 export function describeNodes({ redis, sentinels }: DeploymentDraft): string {
   return `${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}`;

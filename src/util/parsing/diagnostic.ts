@@ -117,10 +117,11 @@ export function readOrError<Result>(read: () => Result): Result | InputError {
 
 /** Formats `file:line:column: severity: message`, followed by lines for found, expected and the hint. */
 export function formatDiagnostic(diagnostic: Diagnostic): string {
-  const { at, severity, message, found, expected, hint } = diagnostic;
+  const { at, severity, message, found, expected, hint, code, rule } = diagnostic;
   // A deployment that was sent to a worker process has no file names.
   const place = at.file === '' ? '' : `${withExampleNames(at.file)}:${at.line}:${at.column}: `;
-  const lines = [`${place}${severity}: ${message}`];
+  const id = code === 'lint-finding' ? ` (${rule})` : '';
+  const lines = [`${place}${severity}: ${message}${id}`];
   if (found !== '') lines.push(`  found     ${found}`);
   if (expected !== '') lines.push(`  expected  ${expected}`);
   if (hint !== '') lines.push(`  try       ${hint}`);

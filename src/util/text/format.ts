@@ -11,12 +11,15 @@ export function pluralize(value: number, singular: string, plural = `${singular}
   return `${formatNumber(value)} ${value === 1 ? singular : plural}`;
 }
 
+/** The duration that is rounded to two minutes. Shorter ones are shown in seconds. */
+export const MINUTES_FROM_MS = 119_950;
+
 /** Formats a measured duration, rounded: `42 ms`, `0.85 s`, `10.1 s`, `3 min 20 s`. */
 export function formatMs(ms: number): string {
   if (ms < 0.95) return `${ms.toFixed(1)} ms`;
   if (ms < 100) return `${Math.round(ms)} ms`;
   if (ms < 9_995) return `${(ms / 1000).toFixed(2)} s`;
-  if (ms < 119_950) return `${(ms / 1000).toFixed(1)} s`;
+  if (ms < MINUTES_FROM_MS) return `${(ms / 1000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1000);
   const rest = seconds % 60;
   return rest === 0 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 60)} min ${rest} s`;
@@ -37,10 +40,15 @@ export function formatTime(ms: number): string {
   return `${ms <= -0.5 ? '-' : ''}${formatNumber(Number(text.slice(0, point)))}${text.slice(point)} s`;
 }
 
+/** The seconds to a tenth, without the unit: `6.2`. */
+export function formatSeconds(ms: number): string {
+  const text = (ms / 1000).toFixed(1);
+  return text === '-0.0' ? '0.0' : text;
+}
+
 /** Formats a time to a tenth of a second: `6.2 s`. */
 export function formatRoughTime(ms: number): string {
-  const text = (ms / 1000).toFixed(1);
-  return `${text === '-0.0' ? '0.0' : text} s`;
+  return `${formatSeconds(ms)} s`;
 }
 
 /** Formats write downtime, and durations shown next to it: `6.2 s`, `75.0 s`, `3 min 20 s`. */
@@ -55,7 +63,7 @@ export function asLowerBound(duration: string, isOpen = false): string {
 
 /** Formats a time range: `0.0 to 6.2 s`. */
 export function formatTimeRange(fromMs: number, toMs: number): string {
-  return `${formatRoughTime(fromMs).slice(0, -2)} to ${formatRoughTime(toMs)}`;
+  return `${formatSeconds(fromMs)} to ${formatRoughTime(toMs)}`;
 }
 
 /** Joins items as in a sentence: `a`, `a and b`, `a, b and c`. */

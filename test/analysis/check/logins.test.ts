@@ -24,7 +24,9 @@ function warnings({ version, r1 = [], r2 = [], s1 = [], s2 = [] }: ExtraLines): 
   const text = JSON.stringify({ name: 'x', topology, timeline: [], duration: '1s' }, null, 1);
   const { notes } = parseScenario(text, 'x.yaml').deployment;
   const lines = text.split('\n');
-  return notes.map(({ at, message }) => `${lines[at.line - 1]!.trim().replace(/,$/, '')} → ${message}`);
+  return notes.map(
+    ({ at, message, rule }) => `${lines[at.line - 1]!.trim().replace(/,$/, '')} → ${message} (${rule})`,
+  );
 }
 
 const LOGIN_AS_S = ['sentinel auth-user m s', 'sentinel auth-pass m pw'];

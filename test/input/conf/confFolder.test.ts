@@ -156,8 +156,8 @@ test('servers that refuse remote connections get a warning', () => {
   };
   const warnings = load(files).notes.filter(({ rule }) => rule === 'replica-unusable');
   expect(warnings.map(({ message }) => message)).toEqual([
-    'redis-3 accepts only local connections (bind 127.0.0.1). Replicas and Sentinels at other addresses cannot reach it (replica-unusable)',
-    'redis-1 and redis-2 accept only local connections (protected mode without a password). Replicas and Sentinels at other addresses cannot reach them (replica-unusable)',
+    'redis-3 accepts only local connections (bind 127.0.0.1). Replicas and Sentinels at other addresses cannot reach it',
+    'redis-1 and redis-2 accept only local connections (protected mode without a password). Replicas and Sentinels at other addresses cannot reach them',
   ]);
 });
 

@@ -454,7 +454,7 @@ const COMPOSE: readonly Case[] = [
     expect: [
       [
         'docker-compose.yml:2:66',
-        'The Sentinel config file is mounted read-only. Sentinel must be able to write it, so s9 exits at startup (sentinel-config-not-writable)',
+        'The Sentinel config file is mounted read-only. Sentinel must be able to write it, so s9 exits at startup',
       ],
     ],
   },

@@ -120,21 +120,19 @@ test.each([
   [
     ['CONFIG'],
     [],
-    [
-      's1 sends CONFIG under a name that r1 and r2 do not recognize. It cannot promote a replica (command-renamed)',
-    ],
+    ['s1 sends CONFIG under a name that r1 and r2 do not recognize. It cannot promote a replica'],
   ],
   [
     ['SUBSCRIBE'],
     ['SUBSCRIBE'],
-    ['s1 renames SUBSCRIBE. It crashes on the first hello message from another Sentinel (command-renamed)'],
+    ['s1 renames SUBSCRIBE. It crashes on the first hello message from another Sentinel'],
   ],
   [['PUBLISH', 'MULTI'], [], []],
 ])('servers rename %j, the Sentinel %j: the warnings are %j', (servers, sentinel, warnings) => {
   const { notes } = scenarioOf(serverLines(servers), sentinelLines(sentinel)).deployment;
-  expect(
-    notes.map(({ message }) => message).filter((message) => message.endsWith(' (command-renamed)')),
-  ).toEqual(warnings);
+  expect(notes.filter(({ rule }) => rule === 'command-renamed').map(({ message }) => message)).toEqual(
+    warnings,
+  );
 });
 
 test('a disabled command is not said to have another name', () => {

@@ -1,5 +1,7 @@
 /** The screen of `explain` for logs, replies and stored runs: the findings, then what they rest on and what to run next. */
+
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
+import { rankFindings } from '../../../analysis/explain/ranking.ts';
 import { explanationText, summaryLines } from '../../../cli/explanation/explanationText.ts';
 import { coverageRows } from '../../../cli/explanation/logCoverageText.ts';
 import { labelledRow, nextRow } from '../../../cli/footer.ts';
@@ -35,10 +37,10 @@ export function explainScreen(
   const head = told.flatMap((each) => [...wrap(ineffectiveActionText(each), PAGE_WIDTH), '']);
   if (isVerbose) {
     const text = explanationText(explanation, paint);
-    const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, text, true)];
+    const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, true)];
     return [...head, text, '', ...footer].join('\n');
   }
-  const footer = footerOf(explanation, input, '');
+  const footer = footerOf(explanation, input, false);
   const lines = summaryLines(explanation, maxLines - head.length - footer.length - 1, paint);
   return [...head, ...lines, '', ...footer].join('\n');
 }
@@ -53,20 +55,16 @@ export function scenarioRow({ scenario, about, source, basis }: Explanation): st
 
 export const LAB_HINT = '--lab (view in the browser)';
 
-/** The first rule ID in a report serves as the example to look up. */
-export function glossaryHints(text: string): string[] {
-  const rule = /\[([RS]-[A-Z]+-\d+)\]/.exec(text)?.[1];
-  return rule === undefined ? [] : [`sentinelsim explain --glossary ${rule} (look up a rule ID)`];
+/** The first rule ID of the verbose report serves as the example to look up. */
+export function glossaryHints({ findings, durationMs }: Explanation): string[] {
+  const steps = rankFindings(findings, durationMs).flatMap((finding) => finding.steps);
+  const step = steps.find(({ rule }) => rule !== null);
+  return step === undefined ? [] : [`sentinelsim explain --glossary ${step.rule} (look up a rule ID)`];
 }
 
-function footerOf(
-  explanation: Explanation,
-  input: ExplainedInput,
-  text: string,
-  isVerbose = false,
-): string[] {
+function footerOf(explanation: Explanation, input: ExplainedInput, isVerbose: boolean): string[] {
   const { seed, source, durationMs } = explanation;
-  const next = [...glossaryHints(text), LAB_HINT];
+  const next = isVerbose ? [...glossaryHints(explanation), LAB_HINT] : [LAB_HINT];
   if (explanation.logs !== undefined) return [...coverageRows(explanation, isVerbose), ...nextRow(next)];
   if (explanation.replies !== undefined) return coverageRows(explanation, isVerbose);
   const seedItems = seed === null ? [] : [`seed ${seed}`];

@@ -93,7 +93,7 @@ export function verboseSimulationText(
     otherSeedsLines(diagnosis),
     [
       ...scenarioRow(explanation),
-      ...footerLines({ ...footer, next: [...glossaryHints(text), ...footer.next] }),
+      ...footerLines({ ...footer, next: [...glossaryHints(explanation), ...footer.next] }),
     ],
   ];
   return paragraphs

@@ -41,14 +41,18 @@ function clientText(client: RunClient, waits: readonly string[], labelWidth: num
       ),
     );
   }
-  const lost = (client.lost?.count ?? 0) > 0;
+
   // A name that is too long for the label column gets its own line.
   const isLong = client.name.length >= labelWidth;
   const text = withLabelColumn(isLong ? '' : client.name, lines, labelWidth);
-  return [...(isLong ? [client.name] : []), ...text].map((line) =>
-    lost && line.includes(' lost ') ? line.replace(/[\d,]+ lost /, (text) => paint.red(text)) : line,
-  );
+  const all = isLong ? [client.name, ...text] : text;
+  if (!client.lost?.count) return all;
+  // Colour codes have no width, so they are added after wrapping.
+  const loss = lossText(client.lost.count);
+  return all.map((line) => line.replace(loss, paint.red));
 }
+
+const lossText = (count: number): string => `${formatNumber(count)} lost`;
 
 /** Describes why writes were lost, with the rule id. */
 export function lossReasonText(reason: string): string {
@@ -106,12 +110,8 @@ function gapPieces(gaps: RunClient['gaps']): string[] {
 function lostPiece(client: RunClient): string {
   const { lost } = client;
   if (lost === null) return 'lost writes unknown: no single master at the end';
-  if (lost.count === 0) return '0 lost';
-  const when =
-    lost.first === null || lost.last === null
-      ? ''
-      : `, acknowledged ${formatTimeRange(lost.first, lost.last)}`;
-  return `${formatNumber(lost.count)} lost${when === '' ? ' ' : when}`;
+  if (lost.count === 0 || lost.first === null || lost.last === null) return lossText(lost.count);
+  return `${lossText(lost.count)}, acknowledged ${formatTimeRange(lost.first, lost.last)}`;
 }
 
 function refusalPieces(client: RunClient): string[] {
