@@ -1,7 +1,6 @@
 /** Known causes in what the Sentinels know: addresses, names, peers and replicas. */
 
-import type { Cause } from './cause.ts';
-import { RESTORE_SETTINGS } from './cause.ts';
+import { type Cause, RESTORE_SETTINGS } from './cause.ts';
 
 export const noSentinel: Cause = {
   id: 'no-sentinel',

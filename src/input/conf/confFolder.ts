@@ -12,10 +12,10 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { readNamingVersion } from '../../domain/deployment/versions/assumedVersion.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
-import type { NameKind } from '../../domain/deployment/versions/versionSupport.ts';
 import {
   aclRuleNameOf,
   introducedIn,
+  type NameKind,
   supportsName,
 } from '../../domain/deployment/versions/versionSupport.ts';
 import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';

@@ -1,5 +1,13 @@
 /** A small chart with three pods, each with a server and a Sentinel. */
 
+const shellContainer = (name) => `        - name: ${name}
+          image: redis:7.2.5
+          envFrom: [{ secretRef: { name: login } }]
+          command:
+            - sh
+            - -c
+            - |`;
+
 export const PODS = `{{- $name := .Release.Name }}
 apiVersion: v1
 kind: Service
@@ -20,23 +28,11 @@ spec:
         checksum: {{ include (print .Template.BasePath "/secret.yaml") . | sha256sum }}
     spec:
       containers:
-        - name: server
-          image: redis:7.2.5
-          envFrom: [{ secretRef: { name: login } }]
-          command:
-            - sh
-            - -c
-            - |
+${shellContainer('server')}
               [ "$HOSTNAME" = {{ $name }}-0 ] || set -- --replicaof {{ $name }}-0.{{ $name }} 6379
               exec redis-server --requirepass "$PASSWORD" --masterauth "$PASSWORD" "$@"
         {{- if .Values.watch }}
-        - name: sentinel
-          image: redis:7.2.5
-          envFrom: [{ secretRef: { name: login } }]
-          command:
-            - sh
-            - -c
-            - |
+${shellContainer('sentinel')}
               cat >/data/s.conf <<END
               sentinel resolve-hostnames yes
               sentinel monitor m {{ tpl .Values.master . }} 6379 2

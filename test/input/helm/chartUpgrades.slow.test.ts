@@ -107,6 +107,12 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       [],
     ],
     [
+      'a policy for clusters without a removed API',
+      ifApi('policy/v1beta1', `{{- else }}\n${POLICY}`),
+      {},
+      ['api-versions'],
+    ],
+    [
       'a password that only the install draws, and that Helm keeps',
       {
         [SECRET_FILE]: guarded(
@@ -230,13 +236,13 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       'another lookup',
       { [SECRET_FILE]: KEPT },
       { [SECRET_FILE]: KEPT.replace('"login"', '"logins"') },
-      /a lookup changes/,
+      /result of a lookup/,
     ],
     [
       'a value that turns a lookup off',
       { [SECRET_FILE]: OPTIONALLY_KEPT, [VALUES_FILE]: `${CHART[VALUES_FILE]}keep: true` },
       { [SECRET_FILE]: OPTIONALLY_KEPT, [VALUES_FILE]: `${CHART[VALUES_FILE]}keep: false` },
-      /a lookup changes/,
+      /result of a lookup/,
     ],
     [
       'an edit for later revisions',
@@ -270,6 +276,52 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     const { isSame, unchecked, notes } = await gate(before, after);
     expect(isSame).toBe(false);
     expect(`${unchecked} ${notes}`).toMatch(text);
+  });
+
+  const KEEPER = `{{ define "kv.old" }}{{ dig "data" "PASSWORD" "" (lookup "v1" "Secret" "" "login") }}{{ end }}
+{{ define "kv.keeps" }}{{ if .keep }}yes{{ end }}{{ end }}`;
+  const keptIf = (condition, keep, downAfter = '4700') => ({
+    'chart/templates/_a.tpl': KEEPER,
+    [SECRET_FILE]: `{{ $old := "" }}\n${guarded(condition, '{{ $old = include "kv.old" . }}')}\n${SECRET}{{ $old | default (randAlphaNum 16 | b64enc) }}`,
+    [VALUES_FILE]: `${CHART[VALUES_FILE].replace('4700', downAfter)}auth: { keep: ${keep} }\n`,
+  });
+  test.each([
+    ['.Values.auth.keep', '4700'],
+    ['.Values.auth.keep', '4600'],
+    ['include "kv.keeps" .Values.auth', '4600'],
+    ['index .Values "auth" "keep"', '4600'],
+    ['contains "keep: true" (toYaml .Values)', '4700'],
+  ])(
+    'the gate sees a value that guards an included lookup as %s, with downAfter %s',
+    async (condition, downAfter) => {
+      const { isSame, unchecked } = await gate(keptIf(condition, true), keptIf(condition, false, downAfter));
+      expect(isSame).toBe(false);
+      expect(unchecked).toMatch(/result of a lookup/);
+    },
+  );
+
+  test('the gate sees an edited guard of an included lookup', async () => {
+    const { unchecked } = await gate(keptIf('.Values.auth.keep', true), keptIf('.Values.keep', true, '4600'));
+    expect(unchecked).toMatch(/result of a lookup/);
+  });
+
+  test('the gate sees the default of a dependency that turns its lookup off', async () => {
+    const withDefault = (keep) => ({
+      [SECRET_FILE]: '',
+      'chart/charts/login/Chart.yaml': 'apiVersion: v2\nname: login\nversion: 1.0.0',
+      'chart/charts/login/values.yaml': `keep: ${keep}`,
+      'chart/charts/login/templates/secret.yaml': OPTIONALLY_KEPT,
+    });
+    expect((await gate(withDefault(true), withDefault(false))).unchecked).toMatch(/result of a lookup/);
+  });
+
+  test('beside a lookup, the gate checks the edits that the rendering shows', async () => {
+    const pods = `{{ $old := lookup "v1" "Secret" "" "login" }}\n${PODS}`;
+    const after = {
+      [PODS_FILE]: pods.replace('sentinel resolve', 'sentinel announce-hostnames no\n              $&'),
+      [VALUES_FILE]: CHART[VALUES_FILE].replace('4700', '4600'),
+    };
+    expect((await gate({ [PODS_FILE]: pods }, after)).unchecked).toBe('');
   });
 
   test('the gate simulates a setting that only upgrades get', async () => {

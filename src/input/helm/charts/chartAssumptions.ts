@@ -5,10 +5,16 @@ import { addNotChecked } from '../../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { decodedTextsIn } from '../../../domain/secrets/containerTexts.ts';
 import { secretsOf } from '../../../domain/secrets/withoutSecrets.ts';
-import { type Position, unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addNote, CHOICE_RULE, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { KIND_COVERAGE } from '../../kubernetes/otherObjects.ts';
-import { linesMatching, type Template, templatesOf, templatesUsedBy } from './chartTemplates.ts';
+import {
+  linesMatching,
+  type Template,
+  type TemplateLine,
+  templatesOf,
+  templatesUsedBy,
+} from './chartTemplates.ts';
 import { CLUSTER_APIS, isOfKubernetes } from './clusterApis.ts';
 import { renderChart, renderingOf, renderVariant } from './renderChart.ts';
 
@@ -19,24 +25,17 @@ const ASKS_FOR_RECENT_VERSION = /\b1\.(?:3[1-9]|[4-9]\d)\b.*kubeVersion|kubeVers
 /** Unlike our default, it does not contain the chart's name, so the usual `fullname` differs from both. */
 export const OTHER_RELEASE = 'other';
 export const DRAWN_PASSWORD = 'generated-password';
-export const LOOKUP = /\blookup +["$.(]/;
+export const LOOKUP = /\blookup +["`$.(]/;
 
 export const mayMatter = (kind: string): boolean => KIND_COVERAGE.get(kind)?.class !== 'irrelevant';
 
+export const kindsIn = (text: string): string[] => text.match(/(?<=^kind: *["']?)\w+/gm) ?? [];
+
 function thatMayMatter<File extends { readonly text: string }>(files: readonly File[]): File[] {
-  return files.filter(({ text }) => text.match(/(?<=^kind: *["']?)\w+/gm)?.some(mayMatter));
+  return files.filter(({ text }) => kindsIn(text).some(mayMatter));
 }
 
-/** The templates of the objects that may act on the pods, even if a condition leaves them out. */
-export function relevantTemplatesOf(release: ChartRelease): Template[] {
-  const templates = templatesOf(release);
-  return templatesUsedBy(
-    thatMayMatter(templates).map(({ file }) => file),
-    templates,
-  );
-}
-
-function apisIn(templates: readonly Template[]): { api: string; text: string; at: Position }[] {
+function apisIn(templates: readonly Template[]): (TemplateLine & { readonly api: string })[] {
   return linesMatching(templates, ASKS_FOR_API).flatMap((line) =>
     (line.text.match(QUOTED_API) ?? []).map((api) => ({ ...line, api })),
   );
@@ -67,13 +66,13 @@ function reportUnknownApis(release: ChartRelease, problems: Problems): void {
 
 /** Helm claims the beta APIs that Kubernetes has removed, and no option takes them away. */
 function reportRemovedApis(release: ChartRelease, used: readonly Template[], problems: Problems): void {
-  const files = thatMayMatter(renderChart(release, [])).map(({ file }) => file);
-  const rendered = templatesUsedBy(files, used);
+  const rendered = templatesUsedBy(thatMayMatter(renderChart(release, [])), used);
+  const withElse = used.filter(({ text }) => /\{\{-?\s*else\b/.test(text));
   for (const { api, text, at } of apisIn(used)) {
     const isClaimed = isOfKubernetes(api) && !CLUSTER_APIS.includes(api) && api.split('/').length === 2;
     const isAsked = new RegExp(`(?:Has|"version") +"${api}"`).test(text) && !/\belse if\b/.test(text);
-    // An object that is left out despite the API is also left out without it.
-    const mayDecide = /\bnot\b/.test(text) || rendered.some(({ file }) => file === at.file);
+    // An object that is left out despite the API is also left out without it, unless it is in an `else`.
+    const mayDecide = /\bnot\b/.test(text) || [...rendered, ...withElse].some(({ file }) => file === at.file);
     const message = `helm may find the API ${api}, which a current cluster lacks`;
     if (isClaimed && isAsked && mayDecide) addNotChecked(problems, at, 'api-versions', message);
   }
@@ -92,7 +91,7 @@ function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, prob
   const { file, text } = manifests.find((each) => holdsPassword(each.text)) ?? manifests[0]!;
   // No upgrade runs this hook.
   if (/helm\.sh\/hook["']?: *["']?pre-install["']? *$/m.test(text)) return;
-  const used = templatesUsedBy([file], templatesOf(release));
+  const used = templatesUsedBy([{ file }], templatesOf(release));
   const isKept = /helm\.sh\/resource-policy["']?: *["']?keep/.test(text);
   const upgraded = isKept ? unlessInputError(() => renderVariant(release, { isUpgrade: true })) : null;
   if (upgraded?.every((each) => each.file !== file)) return;
@@ -108,7 +107,9 @@ function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, prob
 }
 
 export function reportAssumptions(release: ChartRelease, draft: DeploymentDraft, problems: Problems): void {
-  const used = relevantTemplatesOf(release);
+  const templates = templatesOf(release);
+  // An object counts even if a condition leaves it out.
+  const used = templatesUsedBy(thatMayMatter(templates), templates);
   reportUnknownApis(release, problems);
   reportRemovedApis(release, used, problems);
   const [comparison] = linesMatching(used, ASKS_FOR_RECENT_VERSION);

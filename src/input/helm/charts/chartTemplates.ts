@@ -8,10 +8,11 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { readBytes } from '../../../util/parsing/readFiles.ts';
 import { filesOf } from './chartFiles.ts';
 
-export const TAR_BLOCK_BYTES = 512;
+const TAR_BLOCK_BYTES = 512;
 const MAX_PACKED_DEPTH = 3;
 const TEMPLATE = /(?:^|[\\/])templates[\\/]/;
 const PACKED_CHART = /(?:^|[\\/])charts[\\/][^\\/]+\.tgz$/;
+export const DEPENDENCY_VALUES = /(?:^|[\\/])charts[\\/][^\\/]+[\\/]values\.yaml$/;
 const COMMENT = /\{\{-? ?\/\*[\s\S]*?\*\/ ?-?\}\}|^[ \t]*#(?!.*\{\{).*/gm;
 const DEFINITION = /(?=\{\{-?\s*define\s)/;
 
@@ -22,13 +23,18 @@ export interface Template {
   readonly text: string;
 }
 
+export interface TemplateLine {
+  readonly text: string;
+  readonly at: Position;
+}
+
 export function bytesOf(file: string): Buffer {
   const opened = readBytes(file, LIMITS.resultFileBytes);
   return Buffer.from('bytes' in opened ? opened.bytes : []);
 }
 
 /** Empty if the archive is broken, which Helm reports. */
-export function tarOf(archive: Buffer): Buffer {
+function tarOf(archive: Buffer): Buffer {
   try {
     return gunzipSync(archive, { maxOutputLength: LIMITS.resultFileBytes });
   } catch {
@@ -37,7 +43,7 @@ export function tarOf(archive: Buffer): Buffer {
 }
 
 /** A packed chart gives its files, and those of the charts that are packed in it. */
-function unpack(archive: string, content: Buffer, depth = 0): [file: string, content: Buffer][] {
+export function unpack(archive: string, content: Buffer, depth = 0): [file: string, content: Buffer][] {
   if (!PACKED_CHART.test(archive) || depth > MAX_PACKED_DEPTH) return [[archive, content]];
   const tar = tarOf(content);
   const files: [string, Buffer][] = [];
@@ -63,14 +69,16 @@ function partsOf(file: string, content: Buffer): Template[] {
   });
 }
 
+const isOfTemplates = (path: string): boolean => TEMPLATE.test(path) || DEPENDENCY_VALUES.test(path);
+
 const mayBeRendered = (file: string, content: Buffer): boolean =>
   !file.endsWith('.md') && content.includes('{{') && !content.includes(0);
 
-/** Values and other files count too, because `tpl` renders them. */
+/** With the defaults of the dependencies. Values and other files count too if `tpl` can render them. */
 export function templatesOf({ chart, valuesFiles }: ChartRelease): Template[] {
   return [...filesOf(chart), ...valuesFiles]
     .flatMap((file) => unpack(file, bytesOf(file)))
-    .filter(([file, content]) => TEMPLATE.test(relative(chart, file)) || mayBeRendered(file, content))
+    .filter(([file, content]) => isOfTemplates(relative(chart, file)) || mayBeRendered(file, content))
     .flatMap((each) => partsOf(...each));
 }
 
@@ -82,10 +90,7 @@ export function templateTextOf(release: ChartRelease): string {
     .join('\n');
 }
 
-export function linesMatching(
-  templates: readonly Template[],
-  pattern: RegExp,
-): { readonly text: string; readonly at: Position }[] {
+export function linesMatching(templates: readonly Template[], pattern: RegExp): TemplateLine[] {
   return templates.flatMap(({ file, firstLine, text: whole }) =>
     whole
       .split('\n')
@@ -96,7 +101,11 @@ export function linesMatching(
 }
 
 /** The templates of these files, and the definitions and files that they include. */
-export function templatesUsedBy(files: readonly string[], templates: readonly Template[]): Template[] {
+export function templatesUsedBy(
+  users: readonly { readonly file: string }[],
+  templates: readonly Template[],
+): Template[] {
+  const files = users.map(({ file }) => file);
   const used = new Set(templates.filter(({ file }) => files.includes(file)));
   // The files of a dependency with an alias have another path.
   if (files.some((each) => templates.every(({ file }) => file !== each))) return [...templates];

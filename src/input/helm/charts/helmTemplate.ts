@@ -25,6 +25,9 @@ export function refuseChart(at: Position, reason: string, hint: string): never {
   throw toInputError(problems);
 }
 
+export const buildHint = (chart: string): string =>
+  `run ${shellCommand(['helm', 'dependency', 'build', chart])}`;
+
 /** Helm starts the path of a template with the chart's name, which may differ from that of its folder. */
 export const templatePathOf = (chart: string, source: string): string =>
   join(chart, ...source.split('/').slice(1));
@@ -65,7 +68,7 @@ function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, 
     refuseChart(
       start,
       'its dependencies are not in charts/, and sentinelsim downloads nothing',
-      `run ${shellCommand(['helm', 'dependency', 'build', chart])}`,
+      buildHint(chart),
     );
   const [, text = stderr] = /^Error: (.*?)(?:\n\n|$(?!\n.))/ms.exec(stderr) ?? [];
   const [, source, line = '1', column = '1'] =

@@ -7,10 +7,9 @@ import { join } from 'node:path';
 import { listFolder, pathFrom, readText } from '../../../util/parsing/readFiles.ts';
 import { child, childText, itemsOf, readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isWithin } from '../../../util/paths.ts';
-import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { filesOf } from './chartFiles.ts';
-import { bytesOf, TAR_BLOCK_BYTES, tarOf } from './chartTemplates.ts';
-import { refuseChart } from './helmTemplate.ts';
+import { bytesOf, unpack } from './chartTemplates.ts';
+import { buildHint, refuseChart } from './helmTemplate.ts';
 
 const EXACT_VERSION = /^v?(\d+\.\d+\.\d+(?:[-+]\S+)?)$/;
 
@@ -22,18 +21,13 @@ function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
   });
 }
 
-/** Helm packs values and templates unchanged, but for a byte order mark. Tar puts zeros around each. */
+/** Helm packs values and templates unchanged, but for a byte order mark. */
 function isPackedFrom(archive: string, source: string): boolean {
-  const tar = tarOf(bytesOf(archive));
+  const textOf = (content: Buffer): string => content.toString('latin1').replace(/^\xEF\xBB\xBF/, '');
+  const packed = new Set(unpack(archive, bytesOf(archive)).map(([, content]) => textOf(content)));
   return filesOf(source)
     .filter((file) => ['values.yaml', 'templates'].some((part) => isWithin(file, join(source, part))))
-    .every((file) => {
-      const content = bytesOf(file)
-        .toString('latin1')
-        .replace(/^\xEF\xBB\xBF/, '');
-      const padding = content.length % TAR_BLOCK_BYTES === 0 ? '' : '\0';
-      return tar.includes(`\0${content}${padding}`, 0, 'latin1');
-    });
+    .every((file) => packed.has(textOf(bytesOf(file))));
 }
 
 /** Says how the archive differs from what the chart asks for. */
@@ -64,7 +58,6 @@ export function refuseOutdatedDependencies(chart: string, templates: readonly st
     if (!names.some((name) => templates.some((file) => isWithin(file, join(chart, 'charts', name)))))
       continue;
     const difference = differenceOf(chart, dependency);
-    if (difference !== null)
-      refuseChart(dependency.at, difference, `run ${shellCommand(['helm', 'dependency', 'build', chart])}`);
+    if (difference !== null) refuseChart(dependency.at, difference, buildHint(chart));
   }
 }

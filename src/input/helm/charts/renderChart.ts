@@ -4,12 +4,11 @@ import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../../domain/deployment/coverage.ts';
-import { LIMITS } from '../../../util/limits.ts';
 import { fileStart, type Problems } from '../../../util/parsing/problems.ts';
-import { readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import { readText } from '../../../util/parsing/readFiles.ts';
 import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
 import { filesOf } from './chartFiles.ts';
-import { templateTextOf } from './chartTemplates.ts';
+import { bytesOf, templateTextOf } from './chartTemplates.ts';
 import { helmTemplate, templatePathOf } from './helmTemplate.ts';
 import { withFixedValues } from './randomValues.ts';
 import { templateLinesOf } from './templateLines.ts';
@@ -30,10 +29,8 @@ const renderings = new Map<string, Rendering>();
 /** Reading the files also tells `--watch` and the gate about them. */
 function fingerprintOf(release: ChartRelease): string {
   const hash = createHash('sha256').update(JSON.stringify([release, resolve('.')]));
-  for (const file of [...filesOf(release.chart), ...release.valuesFiles]) {
-    const opened = readBytes(file, LIMITS.resultFileBytes);
-    hash.update(file).update('bytes' in opened ? opened.bytes : opened.error);
-  }
+  for (const file of [...filesOf(release.chart), ...release.valuesFiles])
+    hash.update(file).update(bytesOf(file));
   return hash.digest('hex');
 }
 

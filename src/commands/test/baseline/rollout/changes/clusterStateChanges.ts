@@ -1,59 +1,92 @@
-/** Without a cluster, `lookup` finds nothing and `.Release.Revision` is 1, so no rendering shows what depends on them. */
+/**
+ * Without a cluster, `lookup` finds nothing and `.Release.Revision` is 1, so no rendering shows what depends on them.
+ * Around such a template, an edit is checked only if the rendering shows it.
+ */
 
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
+import { diffArrays } from 'diff';
 import type { ChartRelease } from '../../../../../domain/deployment/chartRelease.ts';
-import { LOOKUP, relevantTemplatesOf } from '../../../../../input/helm/charts/chartAssumptions.ts';
-import { linesMatching } from '../../../../../input/helm/charts/chartTemplates.ts';
+import { kindsIn, LOOKUP, mayMatter } from '../../../../../input/helm/charts/chartAssumptions.ts';
+import {
+  DEPENDENCY_VALUES,
+  linesMatching,
+  type TemplateLine,
+  templatesOf,
+  templatesUsedBy,
+} from '../../../../../input/helm/charts/chartTemplates.ts';
 import { renderingOf } from '../../../../../input/helm/charts/renderChart.ts';
 import { mergeValues } from '../../../../../input/helm/valuesFiles.ts';
-import { field } from '../../../../../input/kubernetes/fields.ts';
+import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../../../../util/parsing/readFiles.ts';
-import { toPlain } from '../../../../../util/parsing/yamlTree.ts';
+import type { YamlNode } from '../../../../../util/parsing/yamlTree.ts';
+import { firstOfEach } from '../../../../../util/sorted.ts';
 import type { Comparison, UncheckedChange } from './comparison.ts';
-import { drawsPassword } from './renderedChanges.ts';
+import { drawsPassword, type Releases } from './renderedChanges.ts';
+import { treeEditsOf } from './treeEdits.ts';
 
 /** A revision that is only printed, as in an annotation, decides nothing. */
 const TESTS_REVISION =
   /(?:\b(?:eq|ne|[gl][et])\b|:=).*\.Release\.Revision|\.Release\.Revision.*\b(?:eq|ne|[gl][et])\b/;
-const CONDITION = /\{\{-?\s*(?:if|else|end|with)\b|\bternary\b/;
-const MAY_USE_STATE = new RegExp(`${CONDITION.source}|\\blookup\\b|\\$\\w|\\.data\\b|\\.Revision\\b`);
-const VALUE = /\.Values\.(\w+(?:\.\w+)*)/g;
-const DEPENDENCY = /(?<=(?:^|[\\/])charts[\\/])[^\\/]+/g;
+const NOT_RENDERED = /^_|^NOTES\.txt$/;
+/** A line that does more with a value than print it. */
+const DECIDES = /\b(?:if|with|range|ternary|lookup|include|template|Revision)\b|\$\w+ :?=/;
+/** The keys of `.Values.auth.keep`, of `.keep` within `with`, or of `index . "keep"`. */
+const KEYS = /(?<=\.)(?!Values\b)\w+(?:\.\w+)*|(?<=")[\w-]+(?=")/g;
+/** A longer comparison would take seconds. */
+const MAX_EDITS = 2000;
 
-/** The lines of the templates that ask, with the values that decide whether and what they ask. */
-function linesOf(release: ChartRelease, asks: RegExp, pattern: RegExp): ReturnType<typeof linesMatching> {
-  const templates = relevantTemplatesOf(release).filter(({ text }) => asks.test(text));
-  if (templates.length === 0) return [];
-  const files = [join(release.chart, 'values.yaml'), ...release.valuesFiles];
-  const values = mergeValues(
-    files.filter((file) => pathKind(file) !== 'missing'),
-    [],
-  );
-  return linesMatching(templates, pattern).map(({ text, at }) => {
-    const parents = relative(release.chart, at.file).match(DEPENDENCY) ?? [];
-    const given = [...text.matchAll(VALUE)].map(([, path]) => {
-      const node = field(values, ...parents, ...path!.split('.'));
-      return node && toPlain(node);
-    });
-    if (asks.test(text) || /\b(?:eq|ne)\b/.test(text)) return { text: text + JSON.stringify(given), at };
-    return { text: CONDITION.test(text) ? text + given.map(Boolean).join() : text, at };
+/** Those of each file that asks, itself or through an `include`, and of all that it uses. */
+function linesAround(release: ChartRelease, asks: RegExp): TemplateLine[] {
+  const templates = templatesOf(release);
+  if (!templates.some(({ text }) => asks.test(text))) return [];
+  const files = firstOfEach(templates, ({ file }) => file).filter((each) => {
+    if (NOT_RENDERED.test(basename(each.file))) return false;
+    const used = templatesUsedBy([each], templates);
+    const kinds = used.flatMap(({ text }) => kindsIn(text));
+    return used.some(({ text }) => asks.test(text)) && (kinds.length === 0 || kinds.some(mayMatter));
   });
+  if (files.length === 0) return [];
+  const defaults = templates.filter(({ file }) => DEPENDENCY_VALUES.test(relative(release.chart, file)));
+  return linesMatching([...templatesUsedBy(files, templates), ...defaults], /\S/);
+}
+
+function valuesOf({ chart, valuesFiles }: ChartRelease): YamlNode | undefined {
+  const files = [join(chart, 'values.yaml'), ...valuesFiles].filter((file) => pathKind(file) !== 'missing');
+  return mergeValues(files, []);
+}
+
+function hiddenEditsOf(releases: Releases, asks: RegExp): Position[] {
+  const [olds = [], nexts = []] = releases.map((release) => linesAround(release, asks));
+  const lines = [...nexts, ...olds];
+  if (lines.length === 0) return [];
+  const [before = '', after = ''] = releases.map((release) => renderingOf(release).text);
+  const isShown = (text: string): boolean => before.split(text).length !== after.split(text).length;
+  const values = treeEditsOf(valuesOf(releases[0]), valuesOf(releases[1])).filter((edit) => {
+    const uses = lines.filter(({ text }) =>
+      text.match(KEYS)?.some((keys) => `.${edit.path}.`.includes(`.${keys}.`)),
+    );
+    if (before === after || uses.some(({ text }) => DECIDES.test(text))) return true;
+    return uses.length > 0 && !isShown(edit.after ?? edit.before!);
+  });
+  const parts = diffArrays(olds, nexts, {
+    comparator: (a, b) => a.text === b.text,
+    maxEditLength: MAX_EDITS,
+  });
+  const edited = parts?.flatMap(({ added, removed, value }) => (added || removed ? value : [])) ?? lines;
+  return [...values, ...edited.filter(({ text }) => !isShown(text))].map(({ at }) => at);
 }
 
 export function clusterStateChanges({ old, next }: Comparison): UncheckedChange[] {
   if (old.draft.release === undefined || next.draft.release === undefined) return [];
   const releases = [old.draft.release, next.draft.release] as const;
-  // An edit that no rendering shows may be in a branch that only a cluster takes.
-  const pattern = renderingOf(releases[0]).text === renderingOf(releases[1]).text ? /\S/ : MAY_USE_STATE;
-  const changesOf = (asks: RegExp, text: string): UncheckedChange[] => {
-    const [olds = [], nexts = []] = releases.map((release) => linesOf(release, asks, pattern));
-    const edited = [...nexts, ...olds].filter((line) =>
-      [olds, nexts].some((all) => all.every((each) => each.text !== line.text)),
-    );
-    return edited.length === 0 ? [] : [{ text, at: edited.map(({ at }) => at) }];
+  const changesOf = (asks: RegExp, subject: string): UncheckedChange[] => {
+    const at = hiddenEditsOf(releases, asks);
+    return at.length === 0
+      ? []
+      : [{ text: `an edit may act through ${subject}, which only a cluster has`, at }];
   };
-  const changes = changesOf(TESTS_REVISION, 'a template changes that depends on the revision of the release');
+  const changes = changesOf(TESTS_REVISION, 'the revision of the release');
   // A lookup that is added or removed for the password has its own warning, in one revision.
   if (drawsPassword(old.draft) !== drawsPassword(next.draft)) return changes;
-  return [...changes, ...changesOf(LOOKUP, 'a lookup changes, whose result only a cluster has')];
+  return [...changes, ...changesOf(LOOKUP, 'the result of a lookup')];
 }

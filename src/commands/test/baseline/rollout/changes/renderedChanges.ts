@@ -16,7 +16,7 @@ import { fileStart } from '../../../../../util/parsing/problems.ts';
 import type { Comparison, UncheckedChange } from './comparison.ts';
 import { treeEditsOf } from './treeEdits.ts';
 
-type Releases = readonly [old: ChartRelease, next: ChartRelease];
+export type Releases = readonly [old: ChartRelease, next: ChartRelease];
 
 function objectsOf(release: ChartRelease, change: Partial<ChartRelease>): KubernetesObject[] | null {
   const manifests = unlessInputError(() => renderVariant(release, change));
