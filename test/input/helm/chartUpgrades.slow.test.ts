@@ -162,6 +162,13 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(uncheckedIn(deploymentOf(files, set))).toEqual(items);
   });
 
+  test('names the line of a syntax error in Chart.yaml', () => {
+    const at = expect.objectContaining({ file: expect.stringMatching(/Chart\.yaml$/), line: 2 });
+    expect(() =>
+      deploymentOf({ 'chart/Chart.yaml': 'apiVersion: v2\nname: kv: a\nversion: 1.0.0\n' }),
+    ).toThrow(expect.objectContaining({ diagnostics: [expect.objectContaining({ at })] }));
+  });
+
   test('says that a packed dependency draws its password', () => {
     const cwd = writeFiles({ ...CHART, 'shop/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0' });
     execFileSync('helm', ['package', 'chart', '-d', 'shop/charts'], { cwd });

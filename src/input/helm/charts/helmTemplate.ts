@@ -81,11 +81,17 @@ function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, 
   const values = [...valuesFiles, join(chart, 'values.yaml')].find(
     (file) => text.includes(resolve(file)) || text.includes(`load ${basename(file)}`),
   );
-  let hint = 'add your values files with -f, or correct this';
+  const isOwnSyntax = text.startsWith('cannot load Chart.yaml');
+  let hint = isOwnSyntax ? 'correct this file' : 'add your values files with -f, or correct this';
   if (text.includes('larger than the maximum')) hint = 'list what is no part of the chart in .helmignore';
   if (text.includes('unknown anchor')) hint = 'put a value that begins with * in quotes';
   const place = at || (values === undefined ? start : fileStart(values));
-  refuseChart(place, `helm template fails: ${quotedHelmMessage(text, templates)}`, hint);
+  const yamlLine = isOwnSyntax ? Number(/yaml: line (\d+)/.exec(text)?.[1] ?? 1) : place.line;
+  refuseChart(
+    { ...place, line: yamlLine },
+    `helm template fails: ${quotedHelmMessage(text, templates)}`,
+    hint,
+  );
 }
 
 /**
