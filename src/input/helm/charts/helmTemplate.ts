@@ -85,6 +85,7 @@ function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, 
   let hint = isOwnSyntax ? 'correct this file' : 'add your values files with -f, or correct this';
   if (text.includes('larger than the maximum')) hint = 'list what is no part of the chart in .helmignore';
   if (text.includes('unknown anchor')) hint = 'put a value that begins with * in quotes';
+  if (text.includes('UTF-16')) hint = 'save the file as UTF-8';
   const place = at || (values === undefined ? start : fileStart(values));
   const yamlLine = isOwnSyntax ? Number(/yaml: line (\d+)/.exec(text)?.[1] ?? 1) : place.line;
   refuseChart(
