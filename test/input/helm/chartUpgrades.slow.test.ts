@@ -307,6 +307,14 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     },
   );
 
+  test('the gate sees a guard that gets quotes, of a lookup whose name is computed', async () => {
+    const computed = (keep) => {
+      const files = keptIf('.Values.auth.keep', keep);
+      return { ...files, [SECRET_FILE]: files[SECRET_FILE].replace('"kv.old"', '(print "kv." "old")') };
+    };
+    expect((await gate(computed('"false"'), computed('false'))).unchecked).toMatch(/result of a lookup/);
+  });
+
   test('the gate sees an edited guard of an included lookup', async () => {
     const { unchecked } = await gate(keptIf('.Values.auth.keep', true), keptIf('.Values.keep', true, '4600'));
     expect(unchecked).toMatch(/result of a lookup/);

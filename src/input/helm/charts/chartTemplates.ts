@@ -14,6 +14,8 @@ const TEMPLATE = /(?:^|[\\/])templates[\\/]/;
 const PACKED_CHART = /(?:^|[\\/])charts[\\/][^\\/]+\.tgz$/;
 export const DEPENDENCY_VALUES = /(?:^|[\\/])charts[\\/][^\\/]+[\\/]values\.yaml$/;
 const COMMENT = /\{\{-? ?\/\*[\s\S]*?\*\/ ?-?\}\}|^[ \t]*#(?!.*\{\{).*/gm;
+/** It may name any definition, unless it names a file. */
+const COMPUTED_INCLUDE = /\binclude +[$.(](?!.*\.BasePath)/;
 const DEFINITION = /(?=\{\{-?\s*define\s)/;
 
 /** A template without its comments, or one `define` of it. */
@@ -109,11 +111,13 @@ export function templatesUsedBy(
   const used = new Set(templates.filter(({ file }) => files.includes(file)));
   // The files of a dependency with an alias have another path.
   if (files.some((each) => templates.every(({ file }) => file !== each))) return [...templates];
-  for (const { text } of used)
+  for (const { text } of used) {
+    const isComputed = COMPUTED_INCLUDE.test(text);
     for (const each of templates) {
       const [, name] = /^\{\{-?\s*define\s+("[^"]+")/.exec(each.text) ?? [];
-      if (name !== undefined && text.includes(name)) used.add(each);
+      if (name !== undefined && (isComputed || text.includes(name))) used.add(each);
       if (text.includes('.Files.') && text.includes(`${basename(each.file)}"`)) used.add(each);
     }
+  }
   return [...used];
 }

@@ -61,7 +61,8 @@ function hiddenEditsOf(releases: Releases, asks: RegExp): Position[] {
   if (lines.length === 0) return [];
   const [before = '', after = ''] = releases.map((release) => renderingOf(release).text);
   const isShown = (text: string): boolean => before.split(text).length !== after.split(text).length;
-  const values = treeEditsOf(valuesOf(releases[0]), valuesOf(releases[1])).filter((edit) => {
+  const edits = treeEditsOf(valuesOf(releases[0]), valuesOf(releases[1]), { comparesTypes: true });
+  const values = edits.filter((edit) => {
     const uses = lines.filter(({ text }) =>
       text.match(KEYS)?.some((keys) => `.${edit.path}.`.includes(`.${keys}.`)),
     );

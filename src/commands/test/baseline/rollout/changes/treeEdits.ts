@@ -20,7 +20,7 @@ export interface TreeEdit extends Place {
   readonly after: string | undefined;
 }
 
-type Leaf = readonly [id: string, Place & { readonly text: string }];
+type Leaf = readonly [id: string, Place & { readonly text: string; readonly type: string }];
 
 const ITEM_KEYS = ['mountPath', 'target', 'name', 'key'];
 const ORDERED_LIST = /^(?:command|args|entrypoint|test)$/;
@@ -39,7 +39,7 @@ export function leavesOf(
   if (node.kind === 'scalar')
     return node.text === '' && !MAY_BE_EMPTY.test(keys.join('.'))
       ? []
-      : [[id, { keys, items, at: node.at, text: node.text }]];
+      : [[id, { keys, items, at: node.at, text: node.text, type: typeof node.value }]];
   if (node.kind === 'mapping')
     return entriesOf(node).flatMap(([key, { value }]) =>
       leavesOf(value, `${id}\n${key}`, [...keys, key], items),
@@ -58,7 +58,8 @@ export function leavesOf(
 export const withoutComments = (text = ''): string =>
   text.replace(/^[ \t]*(?:#(?!!).*)?(?:\n|$)/gm, '').trimEnd();
 
-export function treeEditsOf(old: Field, next: Field): TreeEdit[] {
+/** With `comparesTypes`, `false` differs from `"false"`, as it does in a template. */
+export function treeEditsOf(old: Field, next: Field, { comparesTypes = false } = {}): TreeEdit[] {
   const [olds, nexts] = [new Map(leavesOf(old)), new Map(leavesOf(next))];
   return [...new Set([...nexts.keys(), ...olds.keys()])].flatMap((id) => {
     const { keys, items, at, text } = (nexts.get(id) ?? olds.get(id))!;
@@ -66,6 +67,7 @@ export function treeEditsOf(old: Field, next: Field): TreeEdit[] {
     const isSame = text.includes('\n')
       ? withoutComments(before) === withoutComments(after)
       : before === after;
-    return isSame ? [] : { keys, items, at, path: keys.join('.'), before, after };
+    const isRetyped = comparesTypes && olds.get(id)?.type !== nexts.get(id)?.type;
+    return isSame && !isRetyped ? [] : { keys, items, at, path: keys.join('.'), before, after };
   });
 }
