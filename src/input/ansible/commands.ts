@@ -1,10 +1,11 @@
 /** Finds what the commands in tasks, scripts and service files may change about the nodes. None is run. */
+
 import { posix } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { SENTINEL_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
-import { type Machine, omitFirewall, type Walk } from './hosts.ts';
+import { type Machine, omitFirewall, omitTask, type Walk } from './hosts.ts';
 import type { Line } from './jinja/render.ts';
 import { PLACEHOLDERS, placeholderFor, Unknown, unknownIn } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
@@ -78,11 +79,9 @@ function readSentCommands(walk: Walk, own: Machine, line: Line): void {
           .map((text) => ({ text, at: line.at, dependsOn })),
       );
     }
-    walk.omissions.push({
-      at: line.at,
-      item: 'ansible-task',
-      text: 'this task changes a running node. The change is simulated as if it were in the config file, but a restart may undo it',
-    });
+    const text =
+      'this task changes a running node. The change is simulated as if it were in the config file, but a restart may undo it';
+    omitTask(walk, line.at, text);
   }
 }
 
@@ -152,17 +151,9 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
     if (from !== undefined) copyFile(machine, unquote(from), unquote(to!));
     readSentCommands(walk, machine, line);
     if (OTHER_CHANGE.test(line.text))
-      walk.omissions.push({
-        at: line.at,
-        item: 'ansible-task',
-        text: 'this task changes what Sentinel monitors or the roles, and is not simulated',
-      });
+      omitTask(walk, line.at, 'this task changes what Sentinel monitors or the roles, and is not simulated');
     if (SENDS_INPUT.test(line.text.replace(PLACEHOLDERS, '?')))
-      walk.omissions.push({
-        at: line.at,
-        item: 'ansible-task',
-        text: 'the commands that this task pipes to a node are not read',
-      });
+      omitTask(walk, line.at, 'the commands that this task pipes to a node are not read');
     if (FIREWALL_COMMAND.test(line.text.replace(PACKAGE_LIST, ''))) omitFirewall(walk, machine, line.at);
     readServiceCommands(machine, line);
     readFileChange(machine, line);

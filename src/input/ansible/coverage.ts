@@ -1,6 +1,7 @@
 /** What becomes of Ansible's keywords, the options of ansible.cfg and the arguments of modules. Any other is not checked. */
+
 import { type Coverage, coverageTable } from '../../domain/deployment/coverage.ts';
-import { attempt, toText, Unknown, type Value } from './jinja/values.ts';
+import { attempt, toDict, toText, Unknown, type Value } from './jinja/values.ts';
 
 const within = (owner: string, names: string): string => ` ${names.trim().replace(/\S+/g, `${owner}.$&`)} `;
 
@@ -8,9 +9,9 @@ const within = (owner: string, names: string): string => ` ${names.trim().replac
 export const ANSIBLE_COVERAGE = coverageTable({
   simulated: {
     'it decides which tasks run, where, and with which variables': `
-      action always args block changed_when check_mode=false delegate_facts delegate_to gather_facts handlers hosts listen
-      loop loop_control notify order=inventory post_tasks pre_tasks register roles run_once serial strategy=linear tags
-      tasks vars vars_files vars_prompt when with_
+      action always args block changed_when check_mode=false delegate_facts delegate_to gather_facts gather_subset handlers
+      hosts listen loop loop_control notify order=inventory post_tasks pre_tasks register roles run_once serial strategy=linear
+      strategy=mitogen_linear tags tasks vars vars_files vars_prompt when with_
       ${within('include', 'allow_duplicates=true apply defaults_from file free_form name public role tasks_from vars_from')}
       ${within('include_vars', 'dir file free_form hash_behaviour=replace name')}
       ${within('meta', 'free_form=end_batch free_form=end_host free_form=end_play free_form=flush_handlers')}
@@ -73,6 +74,10 @@ export const ANSIBLE_COVERAGE = coverageTable({
       `access_time access_time_format append_newline directory_mode modification_time modification_time_format
       newline_sequence prepend_newline`,
     ),
+    'the file gets the label that SELinux would give it anyway': within(
+      'file',
+      'selevel=_default serole=_default setype=_default seuser=_default',
+    ),
     'a command that changes a node is not checked, however it is run': within(
       'command',
       'chdir creates decrypt executable expand_argument_vars removes stdin_add_newline',
@@ -90,7 +95,7 @@ export const ANSIBLE_COVERAGE = coverageTable({
   },
   'not-checked': {
     'it may change which tasks run, where, or with which values': `
-      check_mode connection gather_subset module_defaults order port strategy meta.free_form tags.run tags.skip
+      check_mode connection module_defaults order port strategy meta.free_form tags.run tags.skip
       ${within('include', 'allow_duplicates handlers_from')}
       ${within('include_vars', 'depth extensions files_matching hash_behaviour ignore_files ignore_unknown_extensions')}
       ${within('defaults', 'action_plugins gathering hash_behaviour inject_facts_as_vars precedence private_role_vars')}
@@ -135,8 +140,20 @@ export function coverageOf(written: string, value: Value = null): Coverage | und
   );
 }
 
+/** Whether `module_defaults` has only arguments that are irrelevant. */
+function areDefaultsIrrelevant(defaults: Value): boolean {
+  const isIrrelevant = ([module, args]: [Value, Value]): boolean => {
+    const kind = kindOfModule(toText(module).split('.').at(-1)!);
+    return [...toDict(args)].every(
+      ([name, value]) => coverageOf(`${kind}.${toText(name)}`, value)?.class === 'irrelevant',
+    );
+  };
+  return attempt(() => [defaults].flat().every((each) => [...toDict(each)].every(isIrrelevant))) === true;
+}
+
 /** Null if it is simulated or irrelevant. A name that the table lacks may be a part of a password, and is not quoted. */
 export function doubtAbout(noun: string, name: string, value: Value): string | null {
+  if (name === 'module_defaults' && areDefaultsIrrelevant(value)) return null;
   const coverage = coverageOf(name, value);
   if (coverage === undefined) return `the effect of this ${noun} is unknown`;
   if (coverage.class !== 'not-checked') return null;

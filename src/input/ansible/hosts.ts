@@ -1,4 +1,5 @@
 /** The hosts during a walk through the plays: their variables, facts and files. */
+
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
@@ -8,7 +9,8 @@ import { fileStart } from '../../util/parsing/problems.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ModuleKind } from './coverage.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
-import { takeAssumptions } from './jinja/assumptions.ts';
+import { noteMistake, takeAssumptions } from './jinja/assumptions.ts';
+import { flatten } from './jinja/builtins.ts';
 import type { Line } from './jinja/render.ts';
 import {
   type Dict,
@@ -73,7 +75,7 @@ export interface Host {
   /** From `set_fact` and `register`. */
   readonly setFacts: Dict;
   readonly notified: Set<string>;
-  hasFacts?: true;
+  readonly gathered: Set<'min' | 'network'>;
 }
 
 /** One run of a task that may concern Redis. */
@@ -106,7 +108,7 @@ export interface Omission {
   readonly at: Position;
   readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables' | 'firewall';
   readonly text: string;
-  readonly wayOut?: string;
+  readonly wayOut?: string | undefined;
   /** Set if it can refute any finding. */
   readonly isDecisive?: boolean;
   /** The hosts that it can affect, if they are known. */
@@ -146,24 +148,30 @@ export const isPlaceholder = (host: string): boolean =>
     host,
   );
 
+export function omitTask({ omissions }: Walk, at: Position, text: string, wayOut?: string): void {
+  omissions.push({ at, item: 'ansible-task', text, wayOut });
+}
+
 /** A file that is chosen by the version of the system usually names packages. Any other choice can change the configs. */
-export function omitUnknownFile(walk: Walk, at: Position, unknown: Unknown): void {
+export function omitIncludedFile({ omissions }: Walk, at: Position, noun: string, unknown?: Unknown): void {
+  const item = 'ansible-file';
+  if (unknown === undefined) {
+    omissions.push({ at, item, text: `the included ${noun} are not in the project` });
+    return;
+  }
+  const text = `the included file depends on ${unknown.subject}`;
   const isDecisive = !unknown.variable?.startsWith('ansible_');
-  walk.omissions.push({
-    at,
-    item: 'ansible-file',
-    text: `the included file depends on ${unknown.subject}`,
-    wayOut: wayToGive(unknown),
-    isDecisive,
-  });
+  omissions.push({ at, item, text, wayOut: wayToGive(unknown), isDecisive });
 }
 
 /** Reports the values that were assumed since the last call. A play on the control node may set variables for all hosts. */
 export function doubtAssumptions({ doubts }: Walk, hosts: readonly string[] = ['localhost']): void {
   const text =
-    'Ansible may fail on an expression or variable that is used here, or give it another value than is simulated';
-  for (const at of takeAssumptions())
-    for (const host of hosts) doubts.push(host === 'localhost' ? { at, text } : { at, text, host });
+    'an expression or variable that is used here may fail in Ansible, or have another value than is simulated';
+  for (const [at, mistake] of takeAssumptions()) {
+    if (mistake !== null || hosts.includes('localhost')) doubts.push({ at, text: mistake ?? text });
+    else for (const host of hosts) doubts.push({ at, text, host });
+  }
 }
 
 export function omitFirewall({ omissions }: Walk, { names }: Machine, at: Position): void {
@@ -190,18 +198,17 @@ export function unreadVariables(walk: Walk, at: Position, subject: string): Laye
   return { get: (name) => (mayHave(name) ? valueNamed(name) : undefined) };
 }
 
-export function variablesIn(walk: Walk, file: string): Layer {
+/** Only `vars_files` takes a list of mappings. */
+export function variablesIn(walk: Walk, file: string, takesList = false): Layer {
   const { files } = walk.project;
   walk.usedFiles.add(file);
   if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'an encrypted file');
   const root = files.yamlOf(file);
-  const other = itemsOf(root).find((each) => each.kind !== 'mapping' && fromYaml(each) !== null);
+  const parts = takesList || root?.kind !== 'list' ? itemsOf(root) : [];
+  const other = parts.find((each) => each.kind !== 'mapping' && (each !== root || fromYaml(each) !== null));
   if (other !== undefined)
-    walk.doubts.push({
-      at: other.at,
-      text: 'Ansible expects variables as `name: value` here. This is left out',
-    });
-  return dictFromYaml(root);
+    noteMistake(other.at, 'this is left out, because Ansible expects `name: value` here');
+  return takesList ? new Map(parts.flatMap((each) => [...dictFromYaml(each)])) : dictFromYaml(root);
 }
 
 /** Reads the folder `path`, or else the file of that name with any ending. In a role, the file comes first. */
@@ -293,20 +300,39 @@ export function hostNamed(walk: Walk, name: string): Host {
     };
     const machine = machineOf(walk, entry);
     machine.names.add(name);
-    walk.hosts.set(name, { entry, machine, includedVariables: [], setFacts: new Map(), notified: new Set() });
+    walk.hosts.set(name, {
+      entry,
+      machine,
+      includedVariables: [],
+      setFacts: new Map(),
+      notified: new Set(),
+      gathered: new Set(),
+    });
   }
   return walk.hosts.get(name)!;
+}
+
+const NETWORK_FACT = /^(?:default_ipv4$|all_ipv4_addresses$|(?:eth|en[a-z]|bond)\d)/;
+
+/** Each fact that has a value here is in the subset `min` or `network`. */
+export function gatherFacts({ gathered }: Host, subset: Value | undefined): void {
+  const names = flatten([subset ?? 'all']).flatMap((each) =>
+    typeof each === 'string' ? each.split(/, */) : '?',
+  );
+  const has = (pattern: RegExp): boolean => names.some((name) => pattern.test(name));
+  if (has(/[{?]/)) return;
+  if (!has(/^!(?:min|platform|distribution|pkg_mgr|service_mgr)$/)) gathered.add('min');
+  if (has(/^network$/) || (has(/^all$/) && !has(/^!(?:all|network)$/))) gathered.add('network');
 }
 
 function gatheredFact(walk: Walk, { entry, machine }: Host, name: string): Value {
   const unknown = new Unknown(`the fact ansible_${name}`, `ansible_${name}`);
   const partly = (key: string, value: Value): Value =>
     new LazyDict((each) => (each === key ? value : unknown));
-  const isInterface = /^(?:eth|en[a-z]|bond)\d/.test(name);
-  if (isInterface || name === 'default_ipv4') machine.interfaces.add(name);
-  if (name === 'default_ipv4') return partly('address', machine.address);
   if (name === 'all_ipv4_addresses') return [machine.address];
-  if (isInterface) return partly('ipv4', partly('address', machine.address));
+  if (NETWORK_FACT.test(name)) machine.interfaces.add(name);
+  if (name === 'default_ipv4') return partly('address', machine.address);
+  if (NETWORK_FACT.test(name)) return partly('ipv4', partly('address', machine.address));
   if (name === 'system') return 'Linux';
   if (name === 'service_mgr') return 'systemd';
   if (Object.hasOwn(walk.system, name)) {
@@ -325,8 +351,8 @@ function factOf(walk: Walk, host: Host, name: string): Value {
   const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
   if (given !== undefined) return given;
   const fact = gatheredFact(walk, host, name);
-  const text = `facts of ${host.machine.label} are used before a play has gathered them, as can happen under serial. They are assumed to be cached`;
-  if (!host.hasFacts && !(fact instanceof Unknown))
+  const text = `some facts of ${host.machine.label} are used before a play has gathered them, as can happen under serial or gather_subset. They are assumed to be cached`;
+  if (!host.gathered.has(NETWORK_FACT.test(name) ? 'network' : 'min') && !(fact instanceof Unknown))
     walk.doubts.push({ at: host.entry.at, text, host: host.entry.name });
   return fact;
 }

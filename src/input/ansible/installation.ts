@@ -1,10 +1,11 @@
 /** Finds what may keep a node from running with the config that was rendered for it. */
+
 import { posix } from 'node:path';
 import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
 import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Doubt, TaskRun } from './hosts.ts';
 import { textOfLines } from './jinja/render.ts';
-import { attempt, isYes, toText, type Value } from './jinja/values.ts';
+import { attempt, dictOf, isYes, toText, type Value } from './jinja/values.ts';
 import { isDebianPath, isPackagedPath } from './packagedConfigs.ts';
 
 const [READ, WRITE, ENTER] = [4, 2, 1];
@@ -19,6 +20,26 @@ const CHANGES_ACCESS = /\b(?:chattr|chmod|chown(?! +(?:-\w+ +)?(?:redis|valkey))
 export function textIn({ args }: TaskRun, ...names: string[]): string {
   const text = attempt(() => toText(args.get(names.find((name) => args.has(name))!) ?? ''));
   return typeof text === 'string' ? text : '?';
+}
+
+/** The absolute paths in a command. */
+export function pathsIn({ kind, target }: TaskRun): string[] {
+  const paths = kind === 'command' ? (target.match(/\/[^\s"';]*/g) ?? []) : [];
+  return paths.map((path) => path.replace(/\/\*?$/, ''));
+}
+
+/** A lone `chmod` or `chown` that is sure to run does what the module `file` does. Any other run stays as it is. */
+export function asFileRuns(run: TaskRun): TaskRun[] {
+  const [, program, recursion, value] =
+    /^(chmod|chown) +(-R +)?(\w[\w:,=+-]*)(?: +\/[\w./-]+)+\s*$/.exec(run.target) ?? [];
+  const isCertain =
+    run.condition === '' && !run.isHandler && !run.args.has('creates') && !run.args.has('removes');
+  if (value === undefined || run.kind !== 'command' || !isCertain) return [run];
+  const [owner = '', group = ''] = value.split(':');
+  const args = dictOf(program === 'chmod' ? { mode: value } : { owner, group });
+  args.set('recurse', recursion !== undefined);
+  const task = { ...run.task, module: 'file' };
+  return pathsIn(run).map((path) => ({ ...run, task, kind: 'file', args, path, target: path }));
 }
 
 /** `version` is null for a pin that names none. */
@@ -49,6 +70,8 @@ export function accessNeededBy({ kind, path, paths, allLines }: ConfigFile): Map
 /** The permissions of `u`, `g` or `o` after a `mode`. None if that is not understood. */
 function permissionsAfter(old: number, mode: Value | undefined, who: string): number {
   if (mode === undefined || mode === null || mode === '') return old;
+  // The owner of a file in a checkout can read and write it. The rest depends on the umask.
+  if (mode === 'preserve') return who === 'u' ? READ | WRITE : 0;
   const number =
     typeof mode === 'string' && /^(?:0o)?[0-7]+$/.test(mode)
       ? Number.parseInt(mode.replace('o', ''), 8)
@@ -98,7 +121,7 @@ function accessDoubts(config: ConfigFile, runs: readonly TaskRun[]): Doubt[] {
     if ((granted & needed) === needed) return [];
     const subject =
       needed & ENTER ? 'write to this folder' : `${needed & WRITE ? 'write' : 'read'} this config file`;
-    const text = `with this owner and mode, ${config.kind} may be unable to ${subject}. It is assumed to be able to`;
+    const text = `the owner and mode may leave ${config.kind} unable to ${subject}. It is assumed to be able to`;
     return { at: (last('owner') ?? last('mode'))?.task.at ?? config.at, text };
   });
 }
@@ -114,8 +137,7 @@ function laterDoubt(run: TaskRun, config: ConfigFile): string | null {
     /^(?:absent|link|hard|\?)$/.test(textIn(run, 'state'))
   )
     return 'this task may replace or remove a config file or folder, which is simulated as it was before';
-  const namesFile = run.target.match(/\/[^\s"';]*/g)?.some((path) => isAbove(path.replace(/\/\*?$/, '')));
-  if (run.kind === 'command' && namesFile && CHANGES_ACCESS.test(run.target))
+  if (pathsIn(run).some(isAbove) && CHANGES_ACCESS.test(run.target))
     return `this command may keep ${kind} from using its config file or folder`;
   const isEdit = /^(?:ini_file|patch|assemble)$/.test(run.task.module) || run.args.has('dest');
   const isRemoved = isRemoval(run) && !/^(?:cron|pip|gem|npm)$/.test(run.task.module);

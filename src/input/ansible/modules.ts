@@ -1,25 +1,26 @@
 /** What the modules do to variables, groups and files. Other modules are taken to leave the nodes alone. */
 
 import { basename, join, posix } from 'node:path';
-import { memoize } from '../../util/memoize.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
+import { memoizeText } from '../../util/memoize.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
-import { child, itemsOf, toPlain } from '../../util/parsing/yamlTree.ts';
+import { child, toPlain } from '../../util/parsing/yamlTree.ts';
 import { copyFile, readCommands } from './commands.ts';
 import { configFilesOn } from './configFiles.ts';
 import { kindOfModule } from './coverage.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
 import {
+  gatherFacts,
   type Host,
   type HostFile,
   hostNamed,
   type Machine,
   omitFirewall,
-  omitUnknownFile,
+  omitIncludedFile,
+  omitTask,
   variablesIn,
 } from './hosts.ts';
-import { asRepetition, countLength, countSteps } from './jinja/limits.ts';
+import { countLength, countSteps } from './jinja/limits.ts';
 import { decideCondition, type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
 import {
   areEqual,
@@ -37,31 +38,25 @@ import {
   withRegex,
 } from './jinja/values.ts';
 import { existingFile } from './packagedConfigs.ts';
-import type { Project } from './project.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { argumentOf, findFile, keywordOf, lookupFor, mayConcernRedis, openFile, type Scope } from './task.ts';
 import type { Task } from './taskSyntax.ts';
-import { fromYaml, resolve, withoutPasswordPart } from './variables.ts';
+import { resolve, withoutPasswordPart } from './variables.ts';
 
 const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
+const ALWAYS_MATTERS =
+  /^(?:template|copy|set_fact|include_vars|add_host|group_by|script|redis|file|assert|fail|setup|gather_facts)$/;
 const CONFIG_TEXT =
   /redis|valkey|sentinel|replicaof|slaveof|requirepass|masterauth|appendonly|maxmemory|^port /im;
 
-const blocksOf = memoize((_: Project) => new WeakMap<Position, boolean>());
-
-/** True for a scalar that begins with `|`, whose lines are those of the file. */
-function isBlockAt(at: Position, project: Project): boolean {
-  const known = blocksOf(project);
-  if (!known.has(at))
-    known.set(at, project.files.textOf(at.file).split('\n')[at.line - 1]?.[at.column - 1] === '|');
-  return known.get(at)!;
-}
+const splitLines = memoizeText((text) => text.split('\n'));
 
 function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
   const name = names.find((each) => task.args.has(each)) ?? names[0]!;
   const source = [task.args.get(name) ?? ''].flat().map(toText).join(' ');
   const { at } = child(task.body, name) ?? task.body;
-  const isBlock = isBlockAt(at, scope.walk.project);
+  // The lines of a scalar that begins with `|` are those of the file.
+  const isBlock = splitLines(scope.walk.project.files.textOf(at.file))[at.line - 1]?.[at.column - 1] === '|';
   const open = (included: string): SourceFile => openFile(scope, at, 'templates', included);
   const lines = renderLines(source, { ...at, line: at.line + 1, column: 1 }, lookupFor(scope, at), open, {
     keepsBackslashes: true,
@@ -198,14 +193,8 @@ function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): voi
     );
   });
   if (found instanceof Unknown || found.length === 0) {
-    if (!mayConcernRedis(scope)) return;
-    if (found instanceof Unknown) omitUnknownFile(walk, task.at, found);
-    else
-      walk.omissions.push({
-        at: task.at,
-        item: 'ansible-file',
-        text: 'the included variables are not in the project',
-      });
+    const unknown = found instanceof Unknown ? found : undefined;
+    if (mayConcernRedis(scope)) omitIncludedFile(walk, task.at, 'variables', unknown);
     return;
   }
   const name = argumentOf(task, scope, 'name');
@@ -275,19 +264,20 @@ function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
   const mayReplace = (path: string): boolean =>
     [dest, posix.join(dest, basename(url ?? path))].includes(path);
   if (!configFilesOn(machine).some(({ path }) => mayReplace(path))) return;
-  const text = `${task.module} may replace a config file, which is simulated as it was before`;
-  scope.walk.omissions.push({ at: task.at, item: 'ansible-task', text });
+  omitTask(
+    scope.walk,
+    task.at,
+    `${task.module} may replace a config file, which is simulated as it was before`,
+  );
 }
 
 /** A check whose result is unknown is assumed to pass. */
-function noteFailure({ module, body, args, at }: Task, scope: Scope): void {
+function noteFailure({ module, args, at }: Task, scope: Scope): void {
   if (scope.condition !== undefined || attempt(() => isYes(keywordOf(scope, 'ignore_errors'))) === true)
     return;
-  const conditions =
-    body.kind === 'mapping' ? itemsOf(child(body, 'that')).map(fromYaml) : [args.get('that')];
   const isFalse = (each: Value | undefined): boolean =>
     attempt(() => decideCondition(toText(each), lookupFor(scope, at))) === false;
-  if (module === 'assert' && !conditions.some(isFalse)) return;
+  if (module === 'assert' && ![args.get('that')].flat().some(isFalse)) return;
   const text =
     'this task fails, which ends the play on its host. The later tasks are simulated as if it passed';
   scope.walk.doubts.push({ at, text, host: scope.host.entry.name, stopsAnsible: true });
@@ -314,27 +304,14 @@ export function recordRun(task: Task, scope: Scope, machine: Machine): void {
   if (module === 'template' || module === 'copy') path = destinationOf(task, scope);
   else if (kind === 'file' || task.args.has('path'))
     path = pathOf(task, scope, 'path', 'dest', 'name', 'destfile').replace(/(?<=.)\/$/, '');
-  if (
-    !ABOUT_REDIS.test(target + path) &&
-    !machine.files.has(path) &&
-    !/^(?:file|meta|include.*|import.*)$/.test(module)
-  )
-    return;
+  const isAlwaysKept = module === 'file' || /^(?:command|meta|include|include_vars)$/.test(kind);
+  if (!isAlwaysKept && !ABOUT_REDIS.test(target + path) && !machine.files.has(path)) return;
   const lookup = lookupFor(scope, at);
   const rendered = names.map((name) => [name, resolve(task.args.get(name)!, lookup)] as const);
   const args = new Map(rendered.filter(([, value]) => value !== OMITTED));
   const { owners, condition, isHandler = false } = scope;
-  scope.walk.runs.push({
-    task,
-    kind,
-    machine,
-    args,
-    target: target || path,
-    path,
-    owners,
-    condition: condition?.text ?? '',
-    isHandler,
-  });
+  const run = { task, kind, machine, args, path, owners, isHandler };
+  scope.walk.runs.push({ ...run, target: target || path, condition: condition?.text ?? '' });
 }
 
 function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
@@ -348,14 +325,14 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
   else if (EDITS.has(module) || /^(?:ini_file|patch|assemble)$/.test(module)) editFile(task, scope, machine);
   else if (module === 'set_fact') setFacts(task, scope, factHosts);
   else if (module === 'setup' || module === 'gather_facts')
-    for (const host of factHosts) host.hasFacts = true;
+    for (const host of factHosts) gatherFacts(host, task.args.get('gather_subset'));
   else if (module === 'assert' || module === 'fail') noteFailure(task, scope);
   else if (module === 'include_vars') includeVariables(task, scope, hosts);
   else if (module === 'add_host' || module === 'group_by') addToGroups(task, scope);
   else if (module === 'file' && task.args.get('state') === 'absent' && condition === undefined)
     machine.files.delete(pathOf(task, scope, 'path', 'dest', 'name'));
   else if (kindOfModule(module) === 'service') changeService(task, scope, machine);
-  else if (/^(?:command|shell|raw|script|redis|\w+_container)$/.test(module))
+  else if (kindOfModule(module) === 'command' || /^(?:redis|\w+_container)$/.test(module))
     readCommands(
       walk,
       machine,
@@ -370,13 +347,13 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
     /^(?:docker|podman)_(?:container|compose|compose_v2|stack|swarm_service)$/.test(module) &&
     mayConcernRedis(scope)
   )
-    walk.omissions.push({
+    omitTask(
+      walk,
       at,
-      item: 'ansible-task',
-      text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
-    });
+      'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
+    );
   if (FIREWALL_MODULE.test(module)) omitFirewall(walk, machine, at);
-  asRepetition(() => recordRun(task, scope, machine));
+  recordRun(task, scope, machine);
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));
@@ -385,13 +362,7 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
 
 /** False of most tasks of a large project, whose conditions then need no evaluation. */
 export function mayMatter({ module, node }: Task): (host: Host) => boolean {
-  if (
-    /^(?:template|copy|set_fact|include_vars|add_host|group_by|meta|script|redis|file|assert|fail|setup|gather_facts)$/.test(
-      module,
-    )
-  )
-    return () => true;
-  if (FIREWALL_MODULE.test(module)) return () => true;
+  if (ALWAYS_MATTERS.test(module) || FIREWALL_MODULE.test(module)) return () => true;
   const mayNameRedis = /\{\{|redis|valkey|sentinel/i.test(JSON.stringify(toPlain(node)));
   return ({ machine }) => mayNameRedis || machine.files.size > 0;
 }
@@ -405,11 +376,6 @@ export function applyModule(task: Task, scope: Scope, hosts: readonly Host[]): V
   const args = new Map([...task.args].filter(([, value]) => isGiven(value)));
   const result = attempt(() => apply({ ...task, args }, scope, hosts));
   if (!(result instanceof Unknown)) return result;
-  if (mayConcernRedis(scope))
-    scope.walk.omissions.push({
-      at: task.at,
-      item: 'ansible-task',
-      text: `this task depends on ${result.subject}`,
-    });
+  if (mayConcernRedis(scope)) omitTask(scope.walk, task.at, `this task depends on ${result.subject}`);
   return undefined;
 }

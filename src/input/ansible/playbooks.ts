@@ -1,11 +1,12 @@
 /** Walks through the plays of a playbook, and the batches of their hosts. */
+
 import { dirname } from 'node:path';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { doubtAssumptions, type Omission, type Walk } from './hosts.ts';
+import { doubtAssumptions, type Omission, omitTask, type Walk } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
-import { asRepetition, countSteps, nested, setPosition } from './jinja/limits.ts';
+import { countSteps, nested, setPosition, withOwnSteps } from './jinja/limits.ts';
 import {
   attempt,
   type Dict,
@@ -55,12 +56,7 @@ function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[], selec
   const names = pattern === 'localhost' ? [pattern] : walk.inventory.select(pattern);
   if (names.length === 0) {
     if (/master|slave|replica|redis|sentinel/i.test(pattern))
-      walk.omissions.push({
-        at: node.at,
-        item: 'ansible-task',
-        text: `no host of the inventory matches ${pattern}`,
-        wayOut: hostsHint(walk.project),
-      });
+      omitTask(walk, node.at, `no host of the inventory matches ${pattern}`, hostsHint(walk.project));
     return;
   }
   selected.push(...names);
@@ -74,8 +70,7 @@ function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[], selec
   for (const batch of batches) {
     const [play, scopes] = startPlay(walk, names, batch, node);
     const inner = scopes.map((scope) => ({ ...scope, when, variables: [...scope.variables, ...variables] }));
-    if (batch === batches[0]) runBatch(play, node, inner);
-    else asRepetition(() => runBatch(play, node, inner));
+    withOwnSteps(() => runBatch(play, node, inner));
     if (play.hasEnded === 'end_play') return;
   }
 }
@@ -100,15 +95,11 @@ function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): v
   } catch (error) {
     if (error instanceof InputError) omissions.push(omissionFor(error));
     else if (error instanceof Unknown)
-      omissions.push({
-        at: node.at,
-        item: 'ansible-task',
-        text: `the play depends on ${error.subject}`,
-        wayOut: wayToGive(error),
-      });
+      omitTask(walk, node.at, `the play depends on ${error.subject}`, wayToGive(error));
     else throw error;
   }
-  doubtAssumptions(walk, selected);
+  const hosts = selected.length > 0 ? selected : undefined;
+  doubtAssumptions(walk, hosts);
   const own = omissions.splice(omissionCount);
   if (own.length === 0) return;
   const roles = itemsOf(child(node, 'roles')).flatMap(
@@ -120,7 +111,6 @@ function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): v
     !/master|replica|slave/i.test(childText(node, 'hosts') ?? '') &&
     !texts.some((text) => ABOUT_REDIS.test(text)) &&
     !roles.some((role) => mayConcernRedis({ walk, roles: [role] }));
-  const hosts = selected.length > 0 ? selected : undefined;
   for (const omission of own) omissions.push({ hosts, ...omission, isAside });
 }
 

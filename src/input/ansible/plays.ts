@@ -1,20 +1,22 @@
 /** Walks through a play's roles and included tasks in Ansible's order: each task on all hosts, then the next. */
+
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { kindOfModule } from './coverage.ts';
 import {
+  gatherFacts,
   type Host,
   hostNamed,
-  omitUnknownFile,
+  omitIncludedFile,
   unreadVariables,
   variablesAt,
   variablesIn,
   type Walk,
 } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
-import { countSteps, nested, setPosition } from './jinja/limits.ts';
+import { countSteps, nested, setPosition, withOwnSteps } from './jinja/limits.ts';
 import { attempt, dictOf, isYes, toText, Unknown, type Value } from './jinja/values.ts';
 import { applyModule, mayMatter, recordRun } from './modules.ts';
 import { findRole } from './project.ts';
@@ -30,7 +32,7 @@ import {
   type Scope,
 } from './task.ts';
 import { parseTask, type Task } from './taskSyntax.ts';
-import { dictFromYaml, fromYaml, type Layer, resolve, TaskResult } from './variables.ts';
+import { dictFromYaml, fromYaml, type Layer, merged, resolve, TaskResult } from './variables.ts';
 
 interface Play {
   readonly walk: Walk;
@@ -45,15 +47,13 @@ interface Play {
   readonly variables: Layer[];
 }
 
-const merged = (layers: readonly Layer[]): Layer => ({
-  get: (name) => layers.findLast((layer) => layer.get(name) !== undefined)?.get(name),
-});
-const textsAt = (node: YamlNode, key: string): string[] =>
-  itemsOf(child(node, key)).flatMap((each) => (each.kind === 'scalar' ? each.text : []));
-export const isNeverRun = (node: YamlNode): boolean => {
-  const tags = textsAt(node, 'tags').flatMap((each) => each.split(/\s*,\s*/));
+export function isNeverRun(node: YamlNode): boolean {
+  const tags = itemsOf(child(node, 'tags')).flatMap((each) =>
+    each.kind === 'scalar' ? each.text.split(/\s*,\s*/) : [],
+  );
   return tags.includes('never') && !tags.includes('always');
-};
+}
+
 export const roleNameOf = (entry: YamlNode): string =>
   entry.kind === 'scalar' ? entry.text : (childText(entry, 'role') ?? childText(entry, 'name') ?? '');
 
@@ -138,10 +138,8 @@ function addHandlers(play: Play, list: YamlNode | undefined, scopes: readonly Sc
     play.handlers.set(node, inner);
 }
 
-/** `source` is the entry or the task that names the role. */
-function runRole(play: Play, role: string, scopes: readonly Scope[], source?: Task | YamlNode): void {
-  const task = source !== undefined && 'module' in source ? source : undefined;
-  const entry = source !== undefined && 'kind' in source ? source : undefined;
+/** `task` is the one that includes the role, and `entry` the item of `roles` or `dependencies`. */
+function runRole(play: Play, role: string, scopes: readonly Scope[], task?: Task, entry?: YamlNode): void {
   const { walk } = play;
   const nameIn = (part: string): string => (task && argumentOf(task, scopes[0]!, `${part}_from`)) || 'main';
   const layersIn = (part: string): Layer[] => [
@@ -187,7 +185,7 @@ function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readon
         parameters: [...scope.parameters, parameters],
         roleHosts,
       }));
-    if (inner.length > 0) runRole(play, role, inner, entry);
+    if (inner.length > 0) runRole(play, role, inner, undefined, entry);
   }
 }
 
@@ -197,14 +195,7 @@ function includedPathOf(task: Task, scope: Scope): string | undefined {
     return locateRole(scope, toText(args.get('name') ?? args.get('role') ?? ''), at);
   const file = attempt(() => findFile(scope, at, 'tasks', argumentOf(task, scope, 'file', '')));
   if (typeof file === 'string') return file;
-  if (!mayConcernRedis(scope)) return undefined;
-  if (file instanceof Unknown) omitUnknownFile(scope.walk, at, file);
-  else
-    scope.walk.omissions.push({
-      at,
-      item: 'ansible-file',
-      text: 'the included tasks are not in the project',
-    });
+  if (mayConcernRedis(scope)) omitIncludedFile(scope.walk, at, 'tasks', file);
   return undefined;
 }
 
@@ -231,7 +222,7 @@ function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
       const path = includedPathOf(task, scope);
       if (path === undefined) continue;
       const batch = batches.get(`${index} ${path}`) ?? { path, scopes: [] };
-      attempt(() => recordRun(task, scope, scope.host.machine));
+      withOwnSteps(() => attempt(() => recordRun(task, scope, scope.host.machine)));
       // The tasks of an include inherit its `apply`, and not its keywords.
       const outside = isStatic ? scope : { ...scope, owners: scope.owners.slice(0, -1) };
       const applied = child(task.body, 'apply') ?? child(child(node, 'args'), 'apply');
@@ -283,11 +274,12 @@ function runModule(task: Task, scopes: readonly Scope[]): void {
     const hosts = (isOnce ? scopes : [outer]).map(({ host }) => host);
     let result: Value | undefined;
     const isFirstOfRole = outer.roleHosts?.has(outer.host) === false;
-    for (const scope of matters(outer.host) || isFirstOfRole ? iterationsOf(task, outer) : []) {
-      result = applyModule(task, scope, hosts);
+    const mayRun = matters(outer.host) || isFirstOfRole;
+    for (const scope of mayRun ? withOwnSteps(() => iterationsOf(task, outer)) : []) {
+      result = withOwnSteps(() => applyModule(task, scope, hosts));
       if (scope.condition === undefined) scope.roleHosts?.add(scope.host);
       const notifier = mayNotify ? scope.owners.findLast((each) => child(each, 'notify')) : undefined;
-      for (const name of notifier ? renderedTextsAt(notifier, 'notify', scope) : [])
+      for (const name of notifier ? withOwnSteps(() => renderedTextsAt(notifier, 'notify', scope)) : [])
         for (const host of hosts) host.notified.add(name.replace(/^\S+ : /, ''));
     }
     if (register !== undefined)
@@ -317,7 +309,7 @@ function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
   const { walk } = scope;
   const { at } = entry;
   const names = flatten([resolve(fromYaml(entry), lookupFor(scope, at))]);
-  if (names[0] instanceof Unknown) omitUnknownFile(walk, at, names[0]);
+  if (names[0] instanceof Unknown) omitIncludedFile(walk, at, 'variables', names[0]);
   const written = names.filter((name) => typeof name === 'string');
   const examples = written.flatMap((name) => [
     `${name}.example`,
@@ -333,7 +325,7 @@ function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
         item: 'ansible-variables',
         text: `${written[0]} is missing, so ${name} is read`,
       });
-    return variablesIn(walk, file);
+    return variablesIn(walk, file, true);
   }
   return unreadVariables(walk, at, 'a missing file');
 }
@@ -375,7 +367,7 @@ export function startPlay(walk: Walk, names: string[], batch = names, node?: Yam
   const gathers =
     attempt(() => isYes(fromYaml(child(node, 'gather_facts')) ?? true)) === true ||
     /\{\{/.test(childText(node, 'gather_facts') ?? '');
-  for (const { host } of gathers ? scopes : []) host.hasFacts = true;
+  for (const { host } of gathers ? scopes : []) gatherFacts(host, fromYaml(child(node, 'gather_subset')));
   return [play, scopes];
 }
 
@@ -388,7 +380,8 @@ function runHandlers(play: Play, on: readonly Scope[]): void {
       ['name', 'listen'].some((key) =>
         renderedTextsAt(handler, key, scope).some((name) => scope.host.notified.has(name)),
       );
-    runTasks(play, handler, scopes.filter(isNotified));
+    const notified = scopes.filter((scope) => withOwnSteps(() => isNotified(scope)));
+    runTasks(play, handler, notified);
   }
   for (const { notified } of hosts) notified.clear();
 }

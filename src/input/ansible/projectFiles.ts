@@ -7,6 +7,7 @@ import { listFolder, pathKind, readText, requireText } from '../../util/parsing/
 import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { isWithin, realPathOf } from '../../util/paths.ts';
 import { COPY_HINT } from '../waysOut.ts';
+import { noteMistake } from './jinja/assumptions.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import type { Unknown } from './jinja/values.ts';
 
@@ -27,7 +28,7 @@ export const withYamlEndings = (path: string): string[] =>
 export class ProjectFiles {
   readonly #roots: readonly string[];
   readonly #texts = new Map<string, string>();
-  readonly #documents = new Map<string, YamlNode | undefined>();
+  readonly #documents = new Map<string, readonly YamlNode[]>();
 
   /** `roots` are the project's folder and what the user has named besides. */
   constructor(roots: readonly string[]) {
@@ -76,12 +77,18 @@ export class ProjectFiles {
   yamlOf(file: string): YamlNode | undefined {
     if (!this.#documents.has(file) && this.kindOf(file) === 'file') {
       const problems: Problems = [];
-      const [root] = readGoYaml(requireText(file), file, problems);
+      const documents = readGoYaml(requireText(file), file, problems);
       const error = problems.find(({ code }) => code !== 'duplicate-key');
       // Ansible's parser accepts some malformed YAML, so this is no finding.
       if (error !== undefined) refuse(error.at, error.message, error.hint || 'correct the YAML here');
-      this.#documents.set(file, root);
+      this.#documents.set(file, documents);
     }
-    return this.#documents.get(file);
+    const [root, second] = this.#documents.get(file) ?? [];
+    if (second !== undefined)
+      noteMistake(
+        second.at,
+        'a second YAML document starts here, so Ansible rejects the file. It is left out',
+      );
+    return root;
   }
 }

@@ -66,16 +66,12 @@ function reportUnusedSettings({ options, text, root }: Project): Problems {
 /** The note comes first on a short screen, where the version alone must not displace the cause of a WARN. */
 function noteSources({ walk, playbooks, inventoryFiles }: Rendering, problems: Problems): void {
   const at = fileStart(playbooks[0] ?? walk.project.root);
+  const sources = formatList([...playbooks, ...inventoryFiles]);
   if (walk.project.playbooks.some((file) => !walk.usedFiles.has(file)))
-    addNote(
-      problems,
-      at,
-      `the configs are rendered from ${formatList([...playbooks, ...inventoryFiles])}, as by ansible-core 2.20`,
-      {
-        hint: 'to follow other playbooks, pass each with --file, in their order',
-        rule: CHOICE_RULE,
-      },
-    );
+    addNote(problems, at, `the configs are rendered from ${sources}, as by ansible-core 2.20`, {
+      hint: 'to follow other playbooks, pass each with --file, in their order',
+      rule: CHOICE_RULE,
+    });
   else if (problems.every(({ notChecked }) => notChecked === undefined))
     addNote(problems, at, 'the configs are rendered as by ansible-core 2.20', { rule: CHOICE_RULE });
 }

@@ -8,9 +8,9 @@ import { COPY_HINT } from '../waysOut.ts';
 import { readStartArguments } from './commands.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
-import { doubtAssumptions, type Omission, type System, variablesIn, type Walk } from './hosts.ts';
+import { doubtAssumptions, type Omission, omitTask, type System, variablesIn, type Walk } from './hosts.ts';
 import { isGroupVariables } from './inventory.ts';
-import { takeAssumptions } from './jinja/assumptions.ts';
+import { noteMistake, takeAssumptions } from './jinja/assumptions.ts';
 import { Unknown, unknownIn, type Value } from './jinja/values.ts';
 import { omissionFor, runPlaybook } from './playbooks.ts';
 import { runRolesOnAllHosts } from './plays.ts';
@@ -47,6 +47,8 @@ function renderOn(
   // Those of a rendering that has failed.
   takeAssumptions();
   const inventory = inventoryOf(project, inventoryFiles);
+  for (const { at, text } of inventory.mistakes)
+    noteMistake(at, `this line ${text}, so Ansible rejects the inventory`);
   const walk: Walk = {
     project,
     system,
@@ -56,10 +58,7 @@ function renderOn(
     extraVariables: [],
     hosts: new Map(),
     omissions: [],
-    doubts: inventory.mistakes.map(({ at, text }) => ({
-      at,
-      text: `this line ${text}, so Ansible rejects the inventory`,
-    })),
+    doubts: [],
     runs: [],
     summaries: [],
     usedFiles: new Set([...inventoryFiles, ...project.settings.map(({ at }) => at.file)]),
@@ -177,12 +176,9 @@ function withOthersNamed(chosen: Rendering, all: readonly Rendering[]): Renderin
     const playbook = playbooks[0]!;
     chosen.walk.omissions.push(...walk.omissions.filter(({ item }) => item === 'firewall'));
     if (chosen.playbooks.includes(playbook) || !configs.some(changesFile)) continue;
-    chosen.walk.omissions.push({
-      at: fileStart(playbook),
-      item: 'ansible-task',
-      text: 'this playbook changes the config files too, and was not followed',
-      wayOut: 'pass each playbook that you run with --file, in their order',
-    });
+    const text = 'this playbook changes the config files too, and was not followed';
+    const wayOut = 'pass each playbook that you run with --file, in their order';
+    omitTask(chosen.walk, fileStart(playbook), text, wayOut);
   }
   return chosen;
 }

@@ -1,10 +1,11 @@
 /** One task on one host: its arguments, conditions, loop and lookups. */
+
 import { basename, dirname, join, relative, resolve as resolvePath } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathFrom, readText } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { type Condition, type Host, type PlayVariables, variablesOf, type Walk } from './hosts.ts';
-import { flatten } from './jinja/builtins.ts';
+import { applyFilter, flatten } from './jinja/builtins.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { decideCondition, renderValue, type SourceFile } from './jinja/render.ts';
 import {
@@ -18,7 +19,6 @@ import {
   type Lookup,
   OMITTED,
   storedValue,
-  toDict,
   toList,
   toText,
   Unknown,
@@ -136,7 +136,7 @@ function runLookup(
     case 'indexed_items':
       return [...flatten(terms, 1).entries()];
     case 'dict':
-      return terms.flatMap((term) => [...toDict(term)].map(([key, value]) => dictOf({ key, value })));
+      return terms.flatMap((term) => applyFilter('dict2items', term, []));
     case 'sequence':
       return sequence(toText(terms[0]));
     case 'first_found':

@@ -1,13 +1,24 @@
 /** Holds the tasks on the files, package and service of Redis against the table, and sums them up for a comparison. */
+
 import { createHash } from 'node:crypto';
 import { posix, resolve } from 'node:path';
+import { isLoopback } from '../../../models/network/address.ts';
 import type { RenderedTask } from '../../domain/deployment/deploymentDraft.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import type { ConfigFile } from './configFiles.ts';
 import { coverageOf, doubtAbout } from './coverage.ts';
-import type { Doubt, TaskRun, Walk } from './hosts.ts';
-import { accessNeededBy, installationDoubts, packagesOf, pinnedVersionOf, textIn } from './installation.ts';
+import type { Doubt, Machine, TaskRun, Walk } from './hosts.ts';
+import {
+  accessNeededBy,
+  asFileRuns,
+  installationDoubts,
+  packagesOf,
+  pathsIn,
+  pinnedVersionOf,
+  textIn,
+} from './installation.ts';
+import { withOwnSteps } from './jinja/limits.ts';
 import { textOfLines } from './jinja/render.ts';
 import { isYes } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
@@ -26,7 +37,7 @@ function doubtsOf({ task, kind, args, owners, machine }: TaskRun): Doubt[] {
       // An import has its module besides, and the entry of a role its variables.
       const hasOnlyKeywords = owner === task.node || ['hosts', 'block'].some((key) => child(owner, key));
       const isOther = value === task.body || (!hasOnlyKeywords && coverageOf(name) === undefined);
-      const isLocal = name === 'connection' && machine.names.has('localhost');
+      const isLocal = name === 'connection' && [...machine.names].some(isLoopback);
       return { at: keyAt, text: isOther || isLocal ? null : doubtAbout('keyword', name, fromYaml(value)) };
     }),
   );
@@ -88,31 +99,39 @@ function summaryOf(run: TaskRun, configPaths: readonly string[], root: string): 
   };
 }
 
-/** Adds to the doubts and the summaries of the walk, and gives each host the version of its package. */
+/** `own` are the configs of the machine, which gets the version of its package. */
+function judgeMachine(walk: Walk, machine: Machine, own: readonly ConfigFile[]): void {
+  const configPaths = own.flatMap(({ paths }) => paths);
+  const needed = own.flatMap((config) => [...accessNeededBy(config).keys()]);
+  const reaches = (run: TaskRun): boolean => {
+    if (run.kind === 'package' && !run.args.has('deb')) return packagesOf(run).length > 0;
+    const isNeeded = needed.some((path) => path === run.path || posix.dirname(path) === run.path);
+    const namesNeeded = pathsIn(run).some((path) => needed.includes(path));
+    // A unit or a script of any name may start a node.
+    const text = textOfLines(machine.files.get(run.path)?.lines ?? []);
+    const namesConfig = configPaths.some((path) => text.includes(path));
+    return (
+      isNeeded || namesNeeded || namesConfig || (ABOUT_REDIS.test(run.target) && !/exporter/.test(run.target))
+    );
+  };
+  const all = walk.runs.filter((run) => run.machine === machine);
+  const controls = all.filter(({ kind }) => CONTROL_KINDS.includes(kind));
+  const runs = all.filter((run) => !CONTROL_KINDS.includes(run.kind) && reaches(run));
+  const pinned = pinnedVersionOf(runs);
+  if (pinned !== undefined && !machine.version?.startsWith(pinned)) machine.version = pinned;
+  walk.doubts.push(
+    ...controls.flatMap((run) => doubtsOf({ ...run, owners: [] })),
+    ...runs.flatMap(doubtsOf),
+    ...own.flatMap((config) => installationDoubts(config, runs.flatMap(asFileRuns))),
+  );
+  walk.summaries.push(...runs.map((run) => summaryOf(run, configPaths, walk.project.root)));
+}
+
+/** Adds to the doubts and the summaries of the walk. */
 export function judgeRuns(walk: Walk, configs: readonly ConfigFile[]): void {
   for (const machine of new Set(configs.map((config) => config.machine))) {
     const own = configs.filter((config) => config.machine === machine);
-    const configPaths = own.flatMap(({ paths }) => paths);
-    const needed = own.flatMap((config) => [...accessNeededBy(config).keys()]);
-    const reaches = (run: TaskRun): boolean => {
-      if (run.kind === 'package' && !run.args.has('deb')) return packagesOf(run).length > 0;
-      const isNeeded = needed.some((path) => path === run.path || posix.dirname(path) === run.path);
-      // A unit or a script of any name may start a node.
-      const text = textOfLines(machine.files.get(run.path)?.lines ?? []);
-      const namesConfig = configPaths.some((path) => text.includes(path));
-      return isNeeded || namesConfig || (ABOUT_REDIS.test(run.target) && !/exporter/.test(run.target));
-    };
-    const all = walk.runs.filter((run) => run.machine === machine);
-    const controls = all.filter(({ kind }) => CONTROL_KINDS.includes(kind));
-    const runs = all.filter((run) => !CONTROL_KINDS.includes(run.kind) && reaches(run));
-    const pinned = pinnedVersionOf(runs);
-    if (pinned !== undefined && !machine.version?.startsWith(pinned)) machine.version = pinned;
-    walk.doubts.push(
-      ...controls.flatMap((run) => doubtsOf({ ...run, owners: [] })),
-      ...runs.flatMap(doubtsOf),
-      ...own.flatMap((config) => installationDoubts(config, runs)),
-    );
-    walk.summaries.push(...runs.map((run) => summaryOf(run, configPaths, walk.project.root)));
+    withOwnSteps(() => judgeMachine(walk, machine, own));
   }
   for (const { name, value, at } of walk.project.settings) {
     const text = doubtAbout('option', name, value);

@@ -1,18 +1,21 @@
 /** Reads variables, and renders the templates in them when they are used. */
+
 import { entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { assume } from './jinja/assumptions.ts';
+import { noteMistake } from './jinja/assumptions.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import { renderValue } from './jinja/render.ts';
+import type { Mapping } from './jinja/values.ts';
 import {
   attempt,
   type Dict,
   Float,
+  fromPlainText,
+  keyIn,
   type Lookup,
   placeholderFor,
   RECURSIVE_SOURCE,
   storedValue,
-  toText,
   Undefined,
   Unknown,
   unknownIn,
@@ -26,47 +29,38 @@ export interface Layer {
 export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 
-function booleanOf(text: string): boolean | undefined {
-  if (/^(?:[Yy]es|YES|[Oo]n|ON|[Tt]rue|TRUE)$/.test(text)) return true;
-  return /^(?:[Nn]o|NO|[Oo]ff|OFF|[Ff]alse|FALSE)$/.test(text) ? false : undefined;
-}
-
-/** Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
 function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): Value {
   if (isEncrypted(text)) return storedValue('an encrypted value', text);
   if (tag === '!unsafe') return `{% raw %}${text}{% endraw %}`;
   if (tag?.endsWith(':str')) return text;
   if (tag?.endsWith(':float')) return new Float(Number(text));
   if (tag?.endsWith(':null')) return null;
-  if (tag !== undefined && !/:(?:int|bool)$/.test(tag)) return assume(text);
   if (tag === undefined && (textColumn !== at.column || folded)) return text;
-  if (booleanOf(text) !== undefined) return booleanOf(text)!;
-  if (/^[-+]?0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
-  if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
-  if (/^(?:[-+]?\d+\.\d*|\.\d+)(?:e[-+]\d+)?$/i.test(text)) return new Float(Number(text));
-  if (/^0(?:x[\da-fA-F]{1,13}|b[01]+)$/.test(text)) return Number(text);
-  if (/^[1-9]\d*(?::[0-5]?\d)+$/.test(text))
-    return text.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
-  return typeof value === 'number' ? text : value;
+  if (tag === undefined || /:(?:int|bool)$/.test(tag)) return value === null ? null : fromPlainText(text);
+  noteMistake(at, 'this YAML tag is not simulated, and Ansible may reject it');
+  return text;
 }
 
 export function fromYaml(node: YamlNode | undefined): Value {
   countSteps();
   if (node === undefined) return null;
   if (node.kind === 'scalar') return scalarValue(node);
-  return node.kind === 'list' ? node.items.map(fromYaml) : dictFromYaml(node);
+  if (node.kind === 'list') return node.items.map(fromYaml);
+  const mapping: Mapping = new Map();
+  for (const [key, { value, isKeyQuoted }] of node.entries)
+    mapping.set(isKeyQuoted ? key : keyIn(mapping, fromPlainText(key)), fromYaml(value));
+  return mapping;
 }
 
-/** A list of mappings is merged. */
+/** For variables and arguments. A list of mappings is merged. */
 export function dictFromYaml(node: YamlNode | undefined): Dict {
-  return new Map(
-    itemsOf(node)
-      .flatMap(entriesOf)
-      .map(([key, { value, isKeyQuoted }]) => [
-        isKeyQuoted ? key : toText(booleanOf(key) ?? key),
-        fromYaml(value),
-      ]),
-  );
+  if (node?.kind === 'list' && node.items.length > 0)
+    noteMistake(node.at, 'this is a list, where Ansible expects `name: value`. Its mappings are merged');
+  const entries = itemsOf(node).flatMap(entriesOf);
+  for (const [key, { keyAt, isKeyQuoted }] of entries)
+    if (!isKeyQuoted && typeof fromPlainText(key) === 'boolean')
+      noteMistake(keyAt, 'this name is a boolean for Ansible, unless it has quotes. It is read as a name');
+  return new Map(entries.map(([key, { value }]) => [key, fromYaml(value)]));
 }
 
 /** Types a value of an INI inventory, which is a Python literal or else text. */
@@ -120,15 +114,21 @@ export function resolve(value: Value, lookup: Lookup): Value {
   if (typeof value === 'string') return attempt(() => nested(() => renderValue(value, lookup)));
   if (Array.isArray(value)) return value.map((each) => resolve(each, lookup));
   if (!(value instanceof Map)) return value;
-  return new Map([...value].map(([key, each]) => [key, withSecretHandled(key, resolve(each, lookup), each)]));
+  return new Map(
+    [...value].map(([key, each]) => [key, withSecretHandled(String(key), resolve(each, lookup), each)]),
+  );
 }
 
 /** A later layer overrides an earlier one. */
+export const merged = (layers: readonly Layer[]): Layer => ({
+  get: (name) => layers.findLast((layer) => layer.get(name) !== undefined)?.get(name),
+});
+
 export function lookupOf(layers: readonly Layer[]): Lookup {
   const resolved: Dict = new Map();
   const lookup: Lookup = (name) => {
     if (resolved.has(name)) return resolved.get(name);
-    const written = layers.findLast((layer) => layer.get(name) !== undefined)?.get(name);
+    const written = merged(layers).get(name);
     if (written === undefined) return undefined;
     resolved.set(name, new Unknown(`the recursive variable ${name}`, name, RECURSIVE_SOURCE));
     let value = resolve(written, lookup);

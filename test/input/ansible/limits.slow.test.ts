@@ -1,10 +1,9 @@
 import { existsSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { usedShareOfSteps } from '../../../src/input/ansible/jinja/limits.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
-import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
+import { load, project, refusalOf, uncheckedOf } from './project.ts';
 
 const doubling = (start, step) =>
   `{% set n = namespace(v=${start}) %}{% for i in range(99) %}{% set n.v = ${step} %}{% endfor %}{{ n.v }}`;
@@ -37,16 +36,10 @@ test.each(
   expect(message).toMatch(/too (?:large|many|deeply)|expression takes too long|recursive|more than/);
 });
 
-test.each([0, 1])('60 tasks on 50 other hosts take a 20th of the steps with serial: %i', (serial) => {
-  const task =
-    '- file: { path: "/opt/{{ inventory_hostname }}", state: directory, owner: a, group: a, mode: "0755" }\n';
-  const files = {
-    hosts: `${INVENTORY}[web]\nw[1:50]`,
-    'site.yml': `- hosts: web\n  serial: ${serial}\n  roles: [web]\n- hosts: cache\n  roles: [redis]`,
-    'roles/web/tasks/main.yml': task.repeat(60),
-  };
-  expect(load({ files }).sentinels).toHaveLength(3);
-  expect(usedShareOfSteps()).toSatisfy((share) => share > 0 && share < 1 / 20);
+test('the limit of steps holds for one run of a task, and not for all hosts together', () => {
+  const loops = (count) => `{% for i in range(${count}) %}{% for j in range(1000) %}{% endfor %}{% endfor %}`;
+  expect(load({ redis: loops(100) }).redis).toHaveLength(3);
+  expect(refusalOf({ redis: loops(300) }).message).toContain('too many steps');
 });
 
 test('no command runs, and no JavaScript object is reached', () => {

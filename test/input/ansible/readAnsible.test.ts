@@ -205,7 +205,6 @@ test('a folder is one inventory, without its backups', () => {
 
 test.each([
   "{{ '10' | int(0, 8) }}",
-  '{{ 1 if {6379: 0} | first == 6379 else 2 }}',
   '{{ 1 if inventory_file is defined else 2 }}',
   "{{ 1 if 'False' else 2 }}",
   "{{ 1 if 'false' == false else 2 }}",

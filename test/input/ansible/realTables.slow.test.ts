@@ -54,6 +54,8 @@ switches: { on: 1, "off": 2, no: 3 }
 names: [a, A, b, "10", "9"]
 numbers: [3, 1, 2, 1]
 ports: { b: 6380, a: 6379 }
+numbered: { 10: a, 9: b, "8": c, 7.0: d }
+sorted: { 10: a, 9: b }
 computed: "{{ 5 * 1000 }}"
 optional: { a: "{{ missing | default(omit) }}", b: 1 }
 blank: "{{ 1 if false }}"
@@ -73,6 +75,12 @@ const CHOSEN = [
   'switches',
   'switches.on',
   'switches.off',
+  ...['switches', 'numbered', 'sorted', "{1: 'a', false: 'b'}"].flatMap((mapping) =>
+    `X; X | list; X.keys() | list; X | dict2items; X | sort; X | first * 2; X | first is string; X[9]; X['9']; X[8];
+    X[7]; X[true]; X[1]; 9 in X; '9' in X; X.get('no'); X | combine({9: 1, 7: 2}); X == {9: 'b', 10: 'a'}`
+      .split(/;\s+/)
+      .map((each) => each.replace('X', mapping)),
+  ),
   'names | unique',
   'ratio | bool',
   'omit',
@@ -148,5 +156,6 @@ withAnsible('a value is that of Ansible, or else unknown or not checked', () => 
       : { expression, ours: lines[index].text, real: real[index] },
   );
   expect(known.length).toBeGreaterThan(all.length / 3);
+  expect(known.map(({ expression }) => expression)).toContain('numbered | list');
   expect(known.filter((each) => each.ours !== each.real).map((each) => JSON.stringify(each))).toEqual([]);
 });

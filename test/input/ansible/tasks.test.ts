@@ -67,8 +67,17 @@ test.each([
   [LAST, `${LAST}- meta: end_host\n  when: ansible_lvm`, /whether the play ends/],
   [LAST, `${LAST}- include_vars: { dir: ../../group_vars, files_matching: prod }`, /files_matching/],
   [LAST, `${LAST}- file: { src: /opt/a, dest: /etc/redis/redis.conf, state: link }`, /replace or remove/],
-  [LAST, `${LAST}- command: chown root /etc/redis/sentinel.conf`, /this command/],
-  [LAST, `${LAST}- command: chown -R root:root /etc/redis/`, /this command/],
+  [LAST, `${LAST}- command: chown root /etc/redis/sentinel.conf`, /unable to write this config/],
+  [LAST, `${LAST}- command: chown -R root:root /etc/redis/`, /unable to write to this folder/],
+  [LAST, `${LAST}- command: chmod 440 /etc/redis/sentinel.conf`, /unable to write this config/],
+  [LAST, `${LAST}- command: chmod -R 660 /etc/redis`, /unable to write to this folder/],
+  [LAST, `${LAST}- shell: sync; chmod 640 /etc/redis/sentinel.conf`, /this command/],
+  ['mode: 0640', 'mode: preserve', /unable to read/],
+  ['"0640"', '"0640", setype: tmp_t', /argument setype/],
+  ['become: true', 'strategy: free', /keyword strategy/],
+  ['become: true', 'connection: local', /keyword connection/],
+  ['become: true', 'module_defaults: "{{ all }}"', /module_defaults/],
+  ['become: true', 'gather_subset: ["!all", "!min"]', /before a play has gathered/],
   [LAST, `${LAST}- file: path=/etc/redis state=absent`, /replace or remove/],
   [LAST, `${LAST}- command: systemctl mask --now redis-sentinel`, /masks the service of sentinel/],
   ['{{ folder }}/sentinel.conf', '/etc/redis/redis-sentinel.conf', /does not read/],
@@ -95,6 +104,36 @@ test.each([
   '- command: rm -f /etc/redis/sentinel.conf.bak',
 ])('%s is no concern', (task) => {
   expect(doubtsOf(load(edited(LAST, LAST + task)))).toEqual([]);
+});
+
+test.each([
+  [LAST, `${LAST}- command: chmod 660 /etc/redis/sentinel.conf /etc/redis/redis.conf`],
+  ['"0640"', 'preserve'],
+  ['"0640"', '"0640", setype: _default'],
+  ['become: true', 'gather_subset: ["!all"]'],
+  [
+    'become: true',
+    'module_defaults: { ansible.builtin.apt: { cache_valid_time: 60 }, copy: { backup: true } }',
+  ],
+])('%j edited to %j is checked whole', (old, text) => {
+  expect(doubtsOf(load(edited(old, text)))).toEqual([]);
+});
+
+test.each([
+  ['network', 0],
+  ['[all, "!hardware"]', 0],
+  ['min', 3],
+  ['"!hardware"', 3],
+  ['"all,!network"', 3],
+])('gather_subset: %s leaves %i hosts without the fact of their address', (subset, count) => {
+  const files = { 'site.yml': `- hosts: cache\n  gather_subset: ${subset}\n  roles: [redis]` };
+  expect(doubtsOf(load({ redis: 'bind {{ ansible_default_ipv4.address }}', files }))).toHaveLength(count);
+});
+
+test('a command on a data folder whose name does not mention Redis is judged', () => {
+  expect(doubtsOf(load({ redis: 'dir /data', tasks: '- command: chown root:root /data' }))).toEqual([
+    expect.stringContaining('unable to write to this folder'),
+  ]);
 });
 
 test.each([
@@ -257,8 +296,15 @@ test.each([
   ['7000 if missing | default(omit) else 6380', 0],
   ["[1 + 1, (6999 + 1) ~ ''][1]", 0],
   ['tagged', 0],
+  ['ports.off', 1],
+  ['ports[false]', 0],
+  ["ports['1']", 1],
+  ["'700' + {0: 1} | first", 1],
 ])('the port %s loads, and is not checked if Ansible fails on it', (expression, count) => {
-  const loaded = load({ sentinel: `port {{ ${expression} }}`, variables: 'tagged: !!int "7000"' });
+  const loaded = load({
+    sentinel: `port {{ ${expression} }}`,
+    variables: 'tagged: !!int "7000"\nports: { off: 7000, 1: 7000 }',
+  });
   expect(loaded.sentinels[0].config.port).toBe(7000);
   expect(loaded.notes.flatMap(({ notChecked, at }) => (notChecked ? at.line : []))).toEqual(
     Array(count).fill(3),
@@ -270,6 +316,22 @@ test.each([
   ['web', []],
 ])('a condition on which Ansible fails matters in a play on %s: %j', (hosts, items) => {
   expect(uncheckedOf(load(withPlay(hosts, '- set_fact: a=1\n  when: missing is none')))).toEqual(items);
+});
+
+test('vars_files takes a list of mappings', () => {
+  const files = {
+    'site.yml': '- hosts: cache\n  vars_files: [a.yml]\n  roles: [redis]',
+    'a.yml': '- patience: 7000',
+  };
+  const loaded = load({ files });
+  expect([loaded.sentinels[0].config.masters[0].downAfterMs, doubtsOf(loaded)]).toEqual([7000, []]);
+});
+
+test('a mistake in shared variables counts, though a play on other hosts reads them first', () => {
+  const { files } = withPlay('web', '- debug:');
+  expect(uncheckedOf(load({ files: { ...files, 'group_vars/all.yml': 'a: !secret b' } }))).toEqual([
+    'ansible-task',
+  ]);
 });
 
 test('a port in the entry of a role loads, and is not checked', () => {
@@ -288,6 +350,14 @@ test.each([
   ['hosts', `${INVENTORY}[cahce:vars]\na=1`, [5]],
   ['hosts', `[site:children]\ncache\ncahce\n[site:vars]\na=1\n${INVENTORY}`, [3]],
   ['group_vars/cache.yml', '- tulip', [1]],
+  ['group_vars/cache.yml', '---\n- a: tulip', [2]],
+  ['host_vars/c2.yml', '- a: tulip', [1]],
+  ['roles/redis/vars/main.yml', '- a: tulip', [1]],
+  ['group_vars/cache.yml', '[]', []],
+  ['group_vars/cache.yml', 'a: 1\n---\nb: tulip', [3]],
+  ['group_vars/cache.yml', 'a: 1\noff: tulip', [2]],
+  ['group_vars/cache.yml', 'a: 1\nb: !secret tulip', [2]],
+  ['site.yml', '- hosts: cache\n  vars: [a: tulip]\n  roles: [redis]', [2]],
   ['group_vars/cache.yml', '---\n# nothing\n', []],
 ])('%s with %j is not checked at the lines %j', (file, text, lines) => {
   const notes = load({ files: { [file]: text } }).notes.filter(({ notChecked }) => notChecked);

@@ -2,16 +2,21 @@
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { currentPosition } from './limits.ts';
 
-const positions = new Set<Position>();
+const assumptions = new Map<Position, string | null>();
 
 export function assume<Result>(value: Result): Result {
-  positions.add(currentPosition());
+  assumptions.set(currentPosition(), null);
   return value;
 }
 
-/** Those since the last call. */
-export function takeAssumptions(): Position[] {
-  const taken = [...positions];
-  positions.clear();
+/** A mistake in a file concerns all hosts, whichever play reads the file first. */
+export function noteMistake(at: Position, text: string): void {
+  assumptions.set(at, text);
+}
+
+/** Those since the last call, each with the text of its mistake. */
+export function takeAssumptions(): [Position, string | null][] {
+  const taken = [...assumptions];
+  assumptions.clear();
   return taken;
 }

@@ -1,6 +1,8 @@
 /** The operators, tests, filters and Python methods that templates of config files use. Any other gives an unknown value. */
+
 import { assume } from './assumptions.ts';
 import { countLength } from './limits.ts';
+import type { Mapping } from './values.ts';
 import {
   areEqual,
   attempt,
@@ -16,6 +18,7 @@ import {
   isTrue,
   isYes,
   joinTexts,
+  keyIn,
   known,
   LazyDict,
   memberOf,
@@ -101,7 +104,8 @@ const COMPARISONS: Record<string, Builtin> = {
 export const applyOperator = table('sign', {
   ...COMPARISONS,
   '+': (left, right) => {
-    if (typeof left === 'string' && typeof right === 'string') return left + right;
+    const areScalars = [left, right].every((each) => typeof each === 'string' || typeof each === 'number');
+    if (areScalars && !(isNumber(left) && isNumber(right))) return onlyText(left) + onlyText(right);
     return Array.isArray(left)
       ? [...toList(left), ...toList(right)]
       : calculate(left, right, (a, b) => a + b);
@@ -153,8 +157,13 @@ export const applyTest = table('test', {
 
 const lengthOf = (value: Value): number =>
   (typeof value === 'string' || value === BLANK ? toText(value) : toList(value)).length;
-const unique = (items: Value[]): Value[] =>
-  items.filter((item, index) => !contains(items.slice(0, index), item));
+const withoutCase = (item: Value): Value => (typeof item === 'string' ? item.toLowerCase() : item);
+
+function unique(items: Value[], keyOf = (item: Value): Value => item): Value[] {
+  const keys = items.map(keyOf);
+  return items.filter((_, index) => !contains(keys.slice(0, index), keys[index]!));
+}
+
 const pairsOf = (value: Value): Value[] => [...toDict(value)];
 
 export const flatten = (value: Value, levels: Value = Infinity): Value[] =>
@@ -175,10 +184,8 @@ function select(keeps: boolean, items: Value, path: Value, [test = 'truthy', ...
 }
 
 function sort(items: Value, reverse: Value = false, keepsCase: Value = false, path: Value = null): Value[] {
-  const keyOf = (item: Value): Value => {
-    const key = attributeOf(item, path);
-    return typeof key === 'string' && !keepsCase ? key.toLowerCase() : key;
-  };
+  const keyOf = (item: Value): Value =>
+    keepsCase ? attributeOf(item, path) : withoutCase(attributeOf(item, path));
   return toList(items).toSorted((a, b) => compare(keyOf(a), keyOf(b)) * (isTrue(reverse) ? -1 : 1));
 }
 
@@ -199,9 +206,10 @@ function round(value: Value, precision: Value = 0, method: Value = 'common'): Va
   return value instanceof Float ? new Float(rounded / scale) : rounded / scale;
 }
 
-function combine(base: Value, added: Value, isRecursive: boolean): Dict {
+function combine(base: Value, added: Value, isRecursive: boolean): Mapping {
   const result = new Map(toDict(base));
-  for (const [key, value] of toDict(added)) {
+  for (const [written, value] of toDict(added)) {
+    const key = keyIn(result, written);
     const old = result.get(key);
     result.set(
       key,
@@ -254,10 +262,7 @@ const applyPlainFilter = table('filter', {
   reverse: (items) => toList(items).toReversed(),
   'flatten(levels)': (items, levels) =>
     flatten(items, levels).filter((item) => !contains([null, 'None', 'null'], item)),
-  unique: (items) => {
-    const keys = toList(items).map((item) => (typeof item === 'string' ? item.toLowerCase() : item));
-    return toList(items).filter((_, index) => !contains(keys.slice(0, index), keys[index]!));
-  },
+  unique: (items) => unique(toList(items), withoutCase),
   union: (items, others) => unique([...toList(items), ...toList(others)]),
   difference: (items, others) => unique(toList(items).filter((item) => !contains(others, item))),
   intersect: (items, others) => unique(toList(items).filter((item) => contains(others, item))),
@@ -337,7 +342,7 @@ export const applyMethod = table('method', {
     return null;
   },
   update: (dict, added) => {
-    for (const [key, value] of toDict(added)) toDict(dict).set(key, value);
+    for (const [key, value] of combine(dict, added, false)) toDict(dict).set(key, value);
     return null;
   },
 });

@@ -118,7 +118,7 @@ function compute(node: Node, lookup: Lookup): Value {
       return node.value.map((each) => tryEvaluate(each, lookup));
     case 'ObjectLiteral':
       return new Map(
-        [...node.value].map(([key, value]) => [toText(evaluate(key, lookup)), tryEvaluate(value, lookup)]),
+        [...node.value].map(([key, value]) => [evaluate(key, lookup), tryEvaluate(value, lookup)]),
       );
     case 'Identifier': {
       const value = lookup(node.value);

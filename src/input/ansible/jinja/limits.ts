@@ -4,14 +4,13 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 
 const STEPS_MAX = 3_000_000;
 const LENGTH_MAX = 1_000_000;
-const CHARACTERS_PER_STEP = 50;
+const TOTAL_LENGTH_MAX = 150_000_000;
 const DEPTH_MAX = 60;
 const REGEX_TIMEOUT_MS = 2000;
 const TOTAL_TIMEOUT_MS = 20_000;
 
 let steps = 0;
-/** The part of the steps that stands for memory. */
-let lengthSteps = 0;
+let totalLength = 0;
 let depth = 0;
 let position: Position;
 
@@ -31,21 +30,20 @@ export function countSteps(count = 1): void {
   if (steps > STEPS_MAX) throw new LimitError('rendering takes too many steps');
 }
 
-/** Of the last rendering. */
-export const usedShareOfSteps = (): number => steps / STEPS_MAX;
-
 export function countLength(length: number): void {
   if (length > LENGTH_MAX) throw new LimitError('a text or a list grows too large');
-  if (!(length > 0)) return;
-  lengthSteps += length / CHARACTERS_PER_STEP;
-  countSteps(length / CHARACTERS_PER_STEP);
+  if (length > 0) totalLength += length;
+  if (totalLength > TOTAL_LENGTH_MAX) throw new LimitError('the texts and lists together grow too large');
 }
 
-/** For work that repeats what is counted elsewhere. Once it has ended, only its lengths count. */
-export function asRepetition(work: () => void): void {
-  const otherSteps = steps - lengthSteps;
-  work();
-  steps = otherSteps + lengthSteps;
+/** The steps of `work` are forgotten at its end, so that the limit stops a loop and not a project with many hosts. */
+export function withOwnSteps<Result>(work: () => Result): Result {
+  const before = steps;
+  try {
+    return work();
+  } finally {
+    steps = before;
+  }
 }
 
 export function nested<Result>(work: () => Result): Result {
@@ -80,7 +78,7 @@ export function withRegexLimit<Result>(work: () => Result): Result {
 
 export function withLimits<Result>(at: Position, work: () => Result): Result {
   steps = 0;
-  lengthSteps = 0;
+  totalLength = 0;
   depth = 0;
   position = at;
   return withTimeout(TOTAL_TIMEOUT_MS, 'rendering', work);

@@ -1,8 +1,10 @@
 /** Parses templates with @huggingface/jinja, and adds the line numbers and the syntax that it lacks. */
+
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type * as Jinja from '@huggingface/jinja';
 import { distFile } from '../../../util/distFile.ts';
+import { memoizeText } from '../../../util/memoize.ts';
 import { countLength } from './limits.ts';
 import { unsupported } from './values.ts';
 
@@ -101,10 +103,6 @@ function withSumsMarked(tokens: Token[]): Token[] {
   });
 }
 
-/** Each host renders the same templates. */
-const parsed = new Map<string, Node[]>();
-const PARSED_MAX = 500;
-
 const NUMBERS = new RegExp(String.raw`${STRING}|\b(\d+[_a-z]\w*)`, 'gis');
 
 /** The library would read 10_000 or 1e3 as a number and a name. */
@@ -158,16 +156,18 @@ function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
   }
 }
 
-export function parseTemplate(source: string, options: SyntaxOptions): Node[] {
-  countLength(source.length);
-  const key = JSON.stringify(options) + source;
-  if (parsed.has(key)) return parsed.get(key)!;
-  if (parsed.size >= PARSED_MAX) parsed.clear();
+/** Each host renders the same templates. */
+const parseOnce = memoizeText((json): Node[] => {
+  const [source, options] = JSON.parse(json) as [string, SyntaxOptions];
   const { parse } = loadLibrary();
   try {
-    parsed.set(key, parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[]);
+    return parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[];
   } catch {
     return unsupported('Jinja syntax');
   }
-  return parsed.get(key)!;
+});
+
+export function parseTemplate(source: string, options: SyntaxOptions): Node[] {
+  countLength(source.length);
+  return parseOnce(JSON.stringify([source, options]));
 }

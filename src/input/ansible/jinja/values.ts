@@ -73,6 +73,8 @@ export class LazyDict {
 }
 
 export type Dict = Map<string, Value>;
+/** In a value, a key may also be a number or a boolean. */
+export type Mapping = Map<Value, Value>;
 export type Callable = (args: Value[], named: Dict) => Value;
 export type Value =
   | null
@@ -81,7 +83,7 @@ export type Value =
   | string
   | Float
   | Value[]
-  | Dict
+  | Mapping
   | LazyDict
   | Callable
   | Marker
@@ -150,7 +152,7 @@ export function toList(value: Value | undefined): Value[] {
   return items;
 }
 
-export function toDict(value: Value | undefined): Dict {
+export function toDict(value: Value | undefined): Mapping {
   const dict = known(value);
   return dict instanceof Map ? dict : unsupported('a mapping');
 }
@@ -176,9 +178,7 @@ export function toText(given: Value | undefined): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value);
   if (value instanceof Float) return Number.isInteger(value.value) ? `${value.value}.0` : `${value.value}`;
   if (Array.isArray(value)) return `[${joinTexts(value.map(quoted), ', ')}]`;
-  // Such a key may be a boolean or a number, which has no quotes.
-  const keyOf = (key: string): string => (/^(?:True|False|\d+)$/.test(key) ? assume(key) : quoted(key));
-  const entries = [...toDict(value)].map(([key, each]) => `${keyOf(key)}: ${quoted(each)}`);
+  const entries = [...toDict(value)].map(([key, each]) => `${quoted(key)}: ${quoted(each)}`);
   return `{${joinTexts(entries, ', ')}}`;
 }
 
@@ -193,15 +193,13 @@ export function areEqual(left: Value | undefined, right: Value | undefined): boo
   if (left instanceof Map && right instanceof Map)
     return (
       left.size === right.size &&
-      [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)))
+      [...left].every(([key, each]) => contains(right, key) && areEqual(each, itemOf(right, key)))
     );
-  // The keys of a mapping are texts here, also those that are numbers in Ansible. Its older versions make some texts booleans.
-  if (
-    [left, right].some((each) => Number.isInteger(each) || typeof each === 'boolean') &&
-    [left, right].some((each) => typeof each === 'string') &&
-    toText(left).toLowerCase() === toText(right).toLowerCase()
-  )
-    unsupported('a comparison of a text with a number or boolean');
+  // Older versions of Ansible make some numbers texts, and some texts booleans.
+  const [text, other] = typeof left === 'string' ? [left, right] : [right, left];
+  if (typeof other === 'number' && text === String(other)) return assume(true);
+  if (typeof other === 'boolean' && typeof text === 'string' && text.toLowerCase() === String(other))
+    unsupported('a comparison of a text with a boolean');
   return known(left) === known(right);
 }
 
@@ -211,9 +209,37 @@ export function compare(left: Value, right: Value): number {
   return toNumber(left) - toNumber(right);
 }
 
+/** The value of a text without quotes. Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
+export function fromPlainText(text: string): Value {
+  if (/^(?:[Yy]es|YES|[Oo]n|ON|[Tt]rue|TRUE)$/.test(text)) return true;
+  if (/^(?:[Nn]o|NO|[Oo]ff|OFF|[Ff]alse|FALSE)$/.test(text)) return false;
+  if (/^(?:~|[Nn]ull|NULL)$/.test(text)) return null;
+  if (/^[-+]?0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
+  if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
+  if (/^(?:[-+]?\d+\.\d*|\.\d+)(?:e[-+]\d+)?$/i.test(text)) return new Float(Number(text));
+  if (/^0(?:x[\da-fA-F]{1,13}|b[01]+)$/.test(text)) return Number(text);
+  if (/^[1-9]\d*(?::[0-5]?\d)+$/.test(text))
+    return text.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
+  return text;
+}
+
+/** `key`, or the one of the mapping that equals it. In Python, 1, 1.0 and True are one key. */
+export function keyIn(mapping: Mapping, key: Value): Value {
+  if (!isNumber(known(key)) || mapping.has(key)) return key;
+  return [...mapping.keys()].find((each) => isNumber(each) && toNumber(each) === toNumber(key)) ?? key;
+}
+
+/** Ansible finds no item with a key of another type, such as `x.off` for `off: 1`. It is assumed to be meant. */
+function itemOf(mapping: Mapping, key: Value): Value | undefined {
+  const item = mapping.get(keyIn(mapping, key));
+  if (item !== undefined) return item;
+  const meant = keyIn(mapping, typeof key === 'string' ? fromPlainText(key) : toText(key));
+  return mapping.has(meant) ? assume(mapping.get(meant)) : undefined;
+}
+
 export function contains(container: Value | undefined, item: Value): boolean {
   if (typeof container === 'string') return container.includes(onlyText(item));
-  if (container instanceof Map) return container.has(toText(item));
+  if (container instanceof Map) return itemOf(container, item) !== undefined;
   if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
   const items = toList(container);
   if (typeof item !== 'object' && items.includes(item)) return true;
@@ -223,7 +249,8 @@ export function contains(container: Value | undefined, item: Value): boolean {
 export function memberOf(object: Value, key: Value): Value {
   let member: Value | undefined;
   known(object);
-  if (object instanceof Map || object instanceof LazyDict) member = object.get(toText(key));
+  if (object instanceof Map) member = itemOf(object, key);
+  else if (object instanceof LazyDict) member = object.get(toText(key));
   else if ((Array.isArray(object) || typeof object === 'string') && typeof key === 'number')
     member = object.at(key);
   if (member === undefined) throw new Undefined(`the undefined item ${toText(key)}`);
