@@ -1,5 +1,6 @@
 /** Simulates an incident again, and counts the work. */
 
+import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { type LostWrite, summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
@@ -12,6 +13,7 @@ import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions
 import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
 import { isLeftDown } from '../../simulation/run/builtInChecks.ts';
 import { findClientLostWrites } from '../../simulation/run/clientLostWrites.ts';
+import { canReach } from '../../simulation/run/clientReach.ts';
 import {
   clusterStateOf,
   hasExtraMaster,
@@ -20,7 +22,13 @@ import {
   isServing,
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
-import { currentMaster, masterForClient } from '../../simulation/run/nodeRoles.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import {
+  currentMaster,
+  masterForClient,
+  runningRedis,
+  runningSentinels,
+} from '../../simulation/run/nodeRoles.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
 import { nextCrashOfRun, Simulation } from '../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../simulation/run/timeline.ts';
@@ -41,6 +49,8 @@ export interface Replay extends MeasuredRun {
   breakdown(client?: string): DowntimeBreakdown | null;
   /** The running or failed servers that are not in sync with their master at the end. */
   unsynced(): UnsyncedServer[];
+  /** True if it ends with an extra master, but only behind a partition from the majority of the Sentinels. */
+  hasCutOffMaster(): boolean;
 }
 
 /** Longer than a Sentinel takes to correct a role. */
@@ -103,6 +113,19 @@ function strandedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument
     lost: summarizeLostWrites(stranded.get(each.name) ?? []),
   }));
   return clientsWithCountedLoss(asLost).flatMap(({ name }) => stranded.get(name) ?? []);
+}
+
+function hasCutOffMaster({ cluster }: Simulation, document: RunDocument): boolean {
+  const { deployment } = cluster.scenario;
+  const masters = runningRedis(cluster).flatMap(({ name, state }) => (state.config.replicaof ? [] : name));
+  const running = runningSentinels(cluster).map(({ name }) => name);
+  const isOneReached = ({ servers, sentinels }: MasterGroup): boolean => {
+    const isCutOff = (master: string): boolean =>
+      sentinels.filter((each) => running.includes(each) && !canReach(cluster, each, master)).length >=
+      majority(sentinels.length);
+    return masters.filter((each) => servers.includes(each) && !isCutOff(each)).length === 1;
+  };
+  return hasExtraMaster(document, deployment) && masterGroupsOf(deployment).every(isOneReached);
 }
 
 function countedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument): LostWrite[] {
@@ -174,6 +197,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
         ? breakdown()
         : breakdownOf(prepared, document, client),
     unsynced: () => unsyncedServersOf({ cluster, document, nowMs: document.durationMs }),
+    hasCutOffMaster: () => hasCutOffMaster(simulation, document),
     lostWrites: lazy(() => [...countedWritesOf(simulation, document), ...stranded].sort((a, b) => a.t - b.t)),
   };
 }

@@ -5,13 +5,19 @@ import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
 import { figuresOf, sizeOf } from '../../explain/figures.ts';
 import type { Replay } from '../replay.ts';
 
+const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
+
+/** A sound cluster too has two masters until the partition ends. That is better than no failover at all. */
+const failsOverInPartition = (original: Replay, fixed: Replay): boolean =>
+  isStillDown(original) && !isStillDown(fixed) && fixed.hasCutOffMaster();
+
 /** The states that are worse than any figure, from the run alone. */
-function badStatesOf(run: Replay): boolean[] {
+function badStatesOf(run: Replay, allowsExtraMaster = false): boolean[] {
   const { document, prepared, datasetKeys } = run;
   const { deployment } = prepared.scenario;
   return [
-    sizeOf(figuresOf(run).downtimeMs) === Infinity,
-    hasExtraMaster(document, deployment),
+    isStillDown(run),
+    !allowsExtraMaster && hasExtraMaster(document, deployment),
     lostDatasetText(document, deployment, datasetKeys) !== null,
   ];
 }
@@ -19,7 +25,8 @@ function badStatesOf(run: Replay): boolean[] {
 /** True if the run ends in a state that is worse than any figure. */
 export function endsWorse(original: Replay, fixed: Replay): boolean {
   const before = badStatesOf(original);
-  return badStatesOf(fixed).some((isBad, index) => isBad && !before[index]);
+  const after = badStatesOf(fixed, failsOverInPartition(original, fixed));
+  return after.some((isBad, index) => isBad && !before[index]);
 }
 
 /** True if nothing shows that the cluster is still of use. Takes the trial of the next crash. */
@@ -35,6 +42,7 @@ export function hasWorstEnd(run: Replay): boolean {
  */
 export function endDifferenceOf(original: Replay, fixed: Replay): 'worse' | 'weaker' | 'no-worse' {
   if (endsWorse(original, fixed)) return 'worse';
+  if (failsOverInPartition(original, fixed)) return 'no-worse';
   const [before, after] = [original.nextCrash(), fixed.nextCrash()];
   if (before === undefined || after === undefined) return 'no-worse';
   if (after.trial === null) return after.noTrial === before.noTrial ? 'no-worse' : 'worse';
