@@ -122,3 +122,30 @@ test('a short pause is named as the reason for a failover whose sequel costs mor
     /^redis-1 was only paused \(at 0.0 s\), but for longer than down-after-milliseconds 1000 .* stays on redis-1/,
   );
 });
+
+test.each([
+  ['replica-priority=0', 'isolate @master'],
+  ['quorum=3', 'isolate host-1'],
+])('the repair of %s cures "%s", although the old master remains', (change, fault) => {
+  const cause = diagnose([fault], change).cause();
+  expect(cause.evidence.effects[0]).toMatchObject({ figure: 'downtimeMs', before: { isOpen: true } });
+  expect(cause.evidence.limit).toBeUndefined();
+});
+
+test.each([
+  [true, ['isolate redis-1']],
+  [false, ['isolate redis-1 for 30s']],
+  [
+    false,
+    ['partition redis-1 from sentinel-1', 'command redis-2 REPLICAOF NO ONE', 'crash sentinel-2,sentinel-3'],
+  ],
+])('a second master is that of a sound cluster (%s) after %s', (isSound, faults) => {
+  expect(diagnose(faults).original().hasCutOffMaster()).toBe(isSound);
+});
+
+test('a repair is replayed with the nodes that it needs', () => {
+  const { defects } = diagnose(['down redis-1,sentinel-1 for 70s'], 'sentinels=2 quorum=1').cause();
+  expect(defects).toMatchObject([
+    { rule: 'quorum-needs-all', cause: expect.stringContaining('both Sentinels') },
+  ]);
+});

@@ -16,7 +16,8 @@ import type { Cure } from './defect.ts';
 
 /** The harm is over, or less than this share of it is left. */
 const MAX_REMAINING_SHARE = 1 / 3;
-const MAX_SHARE_OF_OPEN_OUTAGE = 0.8;
+/** A run can happen to end in one of many equal outages, so the figure itself must fall to this share too. */
+const MAX_MEASURED_SHARE = 0.8;
 
 /** A cure is told with its aim, and with those of these that it changes. */
 const HARM_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'downtimeMs'];
@@ -57,8 +58,7 @@ export class CureTrials {
     const [before, after] = [figuresOf(harmed), figuresOf(changed)];
     if (!clearlyImproves(aim, before, after) || endsWorse(harmed, changed)) return false;
     if (aim === 'downtimeMs' && losesInstead(harmed, changed)) return false;
-    // A run can happen to end in one of many equal outages.
-    if (after[aim]!.value > MAX_SHARE_OF_OPEN_OUTAGE * before[aim]!.value) return false;
+    if (after[aim]!.value > MAX_MEASURED_SHARE * before[aim]!.value) return false;
     return !isSerious(aim, changed) || sizeOf(after[aim]) < MAX_REMAINING_SHARE * sizeOf(before[aim]);
   }
 

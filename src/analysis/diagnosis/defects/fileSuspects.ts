@@ -92,11 +92,14 @@ export class FileSuspects {
     return edited.withRemedies(remedies).prepared()?.scenario.deployment ?? null;
   }
 
+  #addsNodes(candidate: RepairCandidate): boolean {
+    return this.#selector().planOf(candidate)?.steps?.includes('new-nodes') === true;
+  }
+
   #editsOf(finding: LintFinding): readonly RepairCandidate[] {
-    const { planOf } = this.#selector();
     const { repairs } = finding;
     // Beside another repair, more nodes are only an alternative.
-    const edits = repairs.filter((each) => !planOf(each)?.steps?.includes('new-nodes'));
+    const edits = repairs.filter((each) => !this.#addsNodes(each));
     if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
     return finding.severity === 'error'
       ? this.#selector().withRevertsFor([], (each) => each === finding)
@@ -112,9 +115,10 @@ export class FileSuspects {
     const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
     const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
     const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
-    // It needs no file to be writable, or to be read again.
-    if (remedies.length === 1 && edits.every((each) => sharesRepair([each], remedies[0]!.repairs)))
-      return { defect, remedy: remedies[0]! };
+    // A remedy needs no file to be writable, or to be read again. But it lacks the nodes that an edit needs.
+    const isCovered = (edit: RepairCandidate): boolean =>
+      sharesRepair([edit], remedies[0]!.repairs) && !edit.needs.some((each) => this.#addsNodes(each));
+    if (remedies.length === 1 && edits.every(isCovered)) return { defect, remedy: remedies[0]! };
     const { revision, effective } = this.#selector().apply(edits);
     return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
   });
