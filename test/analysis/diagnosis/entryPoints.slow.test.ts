@@ -2,9 +2,15 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
+import { splitCommandLine } from '../../../src/input/compose/parser/commandLine.ts';
 import { runCli } from '../../support/cli.ts';
+import { diagnosisOf } from '../../support/diagnosis.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { shareOf } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { rowOf, unwrapped } from './screenRows.ts';
+import { configFiles } from './smallDeployments.ts';
 
 test('the loss of a host under a quorum of all Sentinels', async () => {
   const cwd = temporaryFolder();
@@ -47,3 +53,55 @@ test('the double failures of survive', async () => {
     expect(table).toContain(rowOf(out, 'Cause'));
   }
 });
+
+/** Each makes the outage of every fault below longer: three are defects, and one is a choice. */
+const EDITS = [
+  ['6379 2', '6379 3'],
+  ['replicaof', 'replica-priority 0\nreplicaof'],
+  ['replicaof', 'rename-command SLAVEOF ""\nrename-command REPLICAOF ""\nreplicaof'],
+  ['m 5000', 'm 25000'],
+];
+const FAULTS = ['crash r1,s1 for 60s', 'pause r1,s2 for 40s', 'isolate r1,s1'];
+const INCIDENTS = FAULTS.flatMap((fault) => EDITS.map((edit) => ({ edit, fault })));
+
+function folderWith([from, to] = ['', '']) {
+  const { files } = configFiles({
+    server: 'appendonly yes\nmin-replicas-to-write 1\nmin-replicas-max-lag 3\n',
+  });
+  const edited = Object.entries(files).map(([name, text]) => [name, text.replace(from, to)]);
+  return join(writeFiles(Object.fromEntries(edited)), 'd');
+}
+
+const jsonOf = async (...args) =>
+  JSON.parse((await runCli([...args, '--runs', '1', '--workers', '1', '--json'])).out);
+
+/** Of the run that a report tells its reader to repeat. */
+const causeOfCommand = (command) => causeText(diagnosisOf(splitCommandLine(command).words.slice(2)).cause());
+
+test.each(shareOf(INCIDENTS, 12))(
+  'a comparison gives the Cause of run: $edit, $fault',
+  async ({ edit, fault }) => {
+    const question = ['--fault', fault, '--require', 'downtime within 20s'];
+    const { variants } = await jsonOf('explore', folderWith(), folderWith(edit), ...question);
+    const { cause, command } = variants[1].explainedRun;
+    expect(cause).toMatch(/\.conf:\d+\)/);
+    expect(cause).toBe(causeOfCommand(command));
+  },
+);
+
+/** A saved run has the deployment in its own file. */
+const withoutPlaces = (text) => text.replace(/ \(\S+:\d+\)/g, '').toLowerCase();
+
+// The gate takes the Cause of `test` only if the baseline passes, which it does with the longer limit.
+const GATED = ['20s', '1s'].flatMap((limit) => INCIDENTS.map((each) => ({ ...each, limit })));
+
+test.each(shareOf(GATED, 12))(
+  'the gate gives the Cause of run: $edit, $fault, $limit',
+  async ({ edit, fault, limit }) => {
+    const question = ['--fault', fault, '--require', `downtime within ${limit}`, '--out', temporaryFolder()];
+    const { baseline } = await jsonOf('test', folderWith(edit), '--baseline', folderWith(), ...question);
+    const { cause, replay } = baseline.differences.find((each) => each.cause && each.replay);
+    expect(cause).toMatch(/\.conf:\d+\)/);
+    expect(withoutPlaces(cause)).toContain(withoutPlaces(causeOfCommand(replay)));
+  },
+);
