@@ -2,10 +2,11 @@
 
 import type { RunCause } from '../analysis/diagnosis/cause.ts';
 import { causeText, reasonsText } from '../analysis/diagnosis/causeText.ts';
-import type { FoundDefects } from '../analysis/diagnosis/defects/defect.ts';
-import { cureOf, defectsFixText, defectsText } from '../analysis/diagnosis/defects/defect.ts';
+import type { Defect, FoundDefects } from '../analysis/diagnosis/defects/defect.ts';
+import { cureOf, defectsFixText, defectsText, defectText } from '../analysis/diagnosis/defects/defect.ts';
 import { notSimulated, triedFixText } from '../analysis/explain/fixText.ts';
 import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
+import type { TestDiagnosis } from '../analysis/repair/causeOfTest.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
@@ -16,7 +17,6 @@ import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tr
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
-import type { Position } from '../util/parsing/diagnostic.ts';
 import { isSameLine } from '../util/parsing/diagnostic.ts';
 import { fileStart } from '../util/parsing/problems.ts';
 import { asLowerBound, capitalize, formatList, joinSentences, pluralize } from '../util/text/format.ts';
@@ -57,29 +57,28 @@ function costText({ costs, objections }: FailureAdvice): string {
   return [...costSentences(costs), ...warnings].join(' ');
 }
 
-function repairCauseText({ cause, at, unsetDirective }: FailureAdvice['repairs'][number]): string {
-  if (unsetDirective && at.file !== '') return `${cause} (no ${unsetDirective} in ${fileText(at.file)})`;
-  return cause + placeText(at);
+const isSameDefect = (a: Defect, b: Defect): boolean =>
+  (a.rule !== undefined && a.rule === b.rule) ||
+  (a.at !== undefined && b.at !== undefined && isSameLine(a.at, b.at)) ||
+  (a.atMs !== undefined && a.atMs === b.atMs) ||
+  a.fix === b.fix;
+
+/** Each of the defects once, unless it is one of `told`. */
+function untoldOf(defects: readonly Defect[], told: readonly Defect[]): Defect[] {
+  return defects.filter(
+    (defect, index) => ![...told, ...defects.slice(0, index)].some((each) => isSameDefect(each, defect)),
+  );
 }
 
-/** The defects that only other runs of the test show. What still fails it matters more than what was repaired. */
-function otherDefectsText({ cause, repairs, suspect }: FailureAdvice): string {
-  const isNew = (at: Position | undefined, rule: string | undefined): boolean =>
-    !cause.defects.some(
-      (each) => (rule !== undefined && each.rule === rule) || (at && each.at && isSameLine(at, each.at)),
-    );
-  const remaining = suspect && {
-    ...suspect,
-    defects: suspect.defects.filter(({ at, rule }) => isNew(at, rule)),
-  };
-  const repaired = repairs.filter(
-    (each) => each.cause !== null && !each.isCited && isNew(each.at, each.rule),
-  );
-  const texts = [
-    remaining?.defects.length && suspect !== cause ? defectsText(remaining) : '',
-    ...repaired.map(repairCauseText),
-  ];
-  return [...new Set(texts.filter(Boolean))].join('; ');
+const otherDefectsText = ({ cause, otherDefects }: TestDiagnosis): string =>
+  untoldOf(otherDefects, cause.defects)
+    .flatMap((each) => defectText(each) ?? [])
+    .join('; ');
+
+/** The defects that show only once the repairs are made. */
+function revealedDefectsText({ cause, otherDefects, suspect }: FailureAdvice): string {
+  const defects = untoldOf(suspect?.defects ?? [], [...cause.defects, ...otherDefects]);
+  return defects.length === 0 ? '' : defectsText({ ...suspect, defects });
 }
 
 /** For what the repairs have left. Advice on the placement is a guess, so it is left out once a defect is known. */
@@ -90,18 +89,36 @@ function remainingFixText({ suspect, objection, timelineFix }: FailureAdvice, pl
   return placementFix === undefined ? '' : asSentence(notSimulated(placementFix.replace(/\.$/, '')));
 }
 
-function editSentences({ repairs }: FailureAdvice): string[] {
+/** The defects whose fix, as `check` gives it, has other words than the edits that have removed them. */
+function generallyFixedOf({ cause, repairs, result }: FailureAdvice): Defect[] {
+  // A test that passes has lost its proven defects, by whichever edit.
+  const hasPassed = failedChecksOf(result!).length === 0 && cause.evidence !== 'likely';
+  const gone = hasPassed ? cause.defects.filter(({ choice }) => choice === undefined) : [];
+  const needsWords = (defect: Defect): boolean => {
+    const own = repairs.filter((each) => each.defect === defect);
+    if (defect.rule === undefined || own.some(({ alternatives }) => alternatives.length > 0)) return false;
+    return (
+      defect.isFixGeneral ||
+      !own.some(({ candidate }) => defect.repairs?.some(({ key }) => key === candidate.key))
+    );
+  };
+  return [...gone, ...repairs.flatMap(({ defect }) => defect ?? [])].filter(needsWords);
+}
+
+function editSentences(advice: FailureAdvice): string[] {
+  const { repairs } = advice;
   const editOf = ({ text, steps = [], isByHand, alternatives }: FailureAdvice['repairs'][number]) =>
     alternativesLead(alternatives) + repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
-  const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
+  const defects = generallyFixedOf(advice);
+  const general = new Set(defects.map(({ fix }) => `${fix}.`));
   for (const { text } of repairs) general.delete(`${text}.`);
-  const firstWithGeneralFix = general.size > 0 && repairs.find(({ generalFix }) => generalFix !== undefined);
+  const first = repairs.find(({ defect }) => defect && defects.includes(defect)) ?? repairs[0];
   const moves = repairs.flatMap(({ move }) => move ?? []);
   const steps = repairs.flatMap((each) => each.steps ?? []);
   return [
     // The edits keep their order: a higher quorum blocks every failover until the new Sentinels run.
     ...repairs.flatMap((each) =>
-      each === firstWithGeneralFix ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
+      each === first && general.size > 0 ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
     ),
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
@@ -111,7 +128,7 @@ function editSentences({ repairs }: FailureAdvice): string[] {
 }
 
 function fixText(advice: FailureAdvice, placementFix?: string): string {
-  const { repairs, result, searchRuns, suspect } = advice;
+  const { result, searchRuns, suspect, isForOtherErrors } = advice;
   const rest = remainingFixText(advice, placementFix);
   if (result === null)
     return (
@@ -125,7 +142,7 @@ function fixText(advice: FailureAdvice, placementFix?: string): string {
     return [...edits, tried, ...(suspect === null ? [] : [rest])].join(' ');
   }
   const tried = `Tried, but ${failed.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(failed)}.`;
-  const isForOthers = rest !== '' && repairs.every(({ cause }) => cause === null);
+  const isForOthers = rest !== '' && isForOtherErrors;
   const sentences = isForOthers ? [rest, 'For other errors:', ...edits, tried] : [...edits, tried, rest];
   return sentences.join(' ').trim();
 }
@@ -143,8 +160,8 @@ export async function diagnosisTexts(
   test: DeploymentTest,
   isBrief = false,
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const { diagnose } = await import('../analysis/repair/adviseOnFailure.ts');
-  return causeTexts((await diagnose(prepared, test)).cause, isBrief);
+  const { diagnoseWorstRun } = await import('../analysis/repair/causeOfTest.ts');
+  return causeTexts((await diagnoseWorstRun(prepared, test)).cause, isBrief);
 }
 
 /** The fix gives the line, unless the cause or the headline does. */
@@ -179,20 +196,29 @@ export function knownAdviceLines(
     .flat();
 }
 
-export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
-  if (advice === undefined) return {};
-  const { cause, seeksCause } = advice;
-  const [own, others] = [causeText(cause), otherDefectsText(advice)];
-  const unknown = seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
+/** The rows that are known before the search for a Fix. */
+function causeRowsOf(diagnosis: TestDiagnosis): CauseAndFix {
+  const { cause, seeksCause, version } = diagnosis;
+  const [own, others] = [causeText(cause), otherDefectsText(diagnosis)];
+  const unknown = seeksCause ? 'None was found in replays of the failing runs.' : undefined;
   return {
     cause: own ?? (others || unknown),
     also: own === undefined ? undefined : others,
     defect: defectsText(cause) || others || undefined,
     runCause: reasonsText(cause) || undefined,
+    version,
+  };
+}
+
+export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
+  if (advice === undefined) return {};
+  const rows = causeRowsOf(advice);
+  return {
+    ...rows,
+    also: [revealedDefectsText(advice), rows.also].filter(Boolean).join('; '),
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
     fixes: [{ text: fixText(advice, placementFix) }],
     cost: costText(advice),
-    version: advice.version,
   };
 }
 

@@ -60,8 +60,12 @@ test.for(shareOf(defects.filter(isSimulated), 120))(
     for (const [command, { places, text }] of Object.entries(reports)) {
       // These try one fault, which need not show the defect. likelyCause.slow.test.ts has those that it must show.
       if (command !== 'test' && places.length === 0) continue;
+      // Where `check` has only general advice, an edit of that line which has passed the whole test is as good.
+      const isTried = text.includes('tried:nocheckfails');
       const same = fatal.filter(
-        ({ place, alternatives }) => places.includes(place) && alternatives.some((fix) => text.includes(fix)),
+        ({ place, alternatives, hasRepair }) =>
+          places.includes(place) &&
+          (alternatives.some((fix) => text.includes(fix)) || (isTried && !hasRepair)),
       );
       expect(same, `${command}: ${text} / ${JSON.stringify(fatal)}`).not.toEqual([]);
     }

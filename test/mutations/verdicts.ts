@@ -95,6 +95,7 @@ export async function adviceOf(path: string) {
         place: placeOf(each.at.file, each.at.line),
         // A broken link is only a warning if writes go on, but it fails the test.
         isFatal: isError(each) || each.consequence?.breaks !== undefined,
+        hasRepair: each.repairs.length > 0,
         alternatives: each.fix
           .replace(/ If this Redis is a cache.*/, '')
           .split(/ (?:Or|Better:) /)

@@ -1,7 +1,7 @@
 /** The sets of repairs to try against failing runs, the likeliest first. */
 
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
-import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
+import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import type { RepairSelector, Selection } from '../remedies/selection.ts';
@@ -13,6 +13,17 @@ interface Situation {
   readonly triesTradeOffs: boolean;
   /** Otherwise a safety setting is weakened only where the cause or a finding points at it. */
   readonly mayWeakenSafety: boolean;
+}
+
+/** True if the repair is one of the defect's own, or changes its setting. */
+export function concernsDefect(
+  { key }: RepairCandidate,
+  plan: Repair | null | undefined,
+  { repairs = [], setting, ideal }: Defect,
+): boolean {
+  if (repairs.some((each) => each.key === key)) return true;
+  const settings = plan?.operations.flatMap((each) => (each.do === 'set' ? each.settings : [])) ?? [];
+  return settings.some(({ name }) => setting === name || ideal?.settings?.test(name));
 }
 
 /** The repairs without a trade-off come together, because a failure may need several. Then each trade-off by itself. */
@@ -27,14 +38,7 @@ export function additionsFor(
   const findings = reference.findings().filter(({ severity }) => severity !== 'note');
   const ofCause = defects.flatMap(({ repairs = [] }) => repairs);
   const concernsCause = (each: RepairCandidate) =>
-    ofCause.some(({ key }) => key === each.key) ||
-    planOf(each)?.operations.some(
-      (operation) =>
-        operation.do === 'set' &&
-        operation.settings.some(({ name }) =>
-          defects.some(({ ideal, setting }) => setting === name || ideal?.settings?.test(name)),
-        ),
-    ) === true;
+    defects.some((defect) => concernsDefect(each, planOf(each), defect));
   const isReported = (each: RepairCandidate) =>
     findings.some(
       ({ repairs, at, severity }) =>

@@ -1,19 +1,41 @@
-/** The Cause of a failed test, which is that of its worst failing run. */
+/** The diagnosis of a failed test. It takes a few replays, and nothing in it depends on the search for a Fix. */
 
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import type { RunCause } from '../diagnosis/cause.ts';
 import { causeOf } from '../diagnosis/cause.ts';
+import { cureOf, type Defect, defectOfFinding } from '../diagnosis/defects/defect.ts';
+import { decidingVersionOf, findDefects } from '../diagnosis/defects/findDefects.ts';
 import { startDefectOf } from '../diagnosis/defects/fittingDefects.ts';
+import { harmOfMissed, harmsOf } from '../diagnosis/harms.ts';
 import type { Replay } from '../diagnosis/replay.ts';
 import { replay } from '../diagnosis/replay.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
+import { revisionOfTest } from './revisionOfTest.ts';
+import { startErrorsOf } from './startErrors.ts';
+import { failedChecksOf } from './trials.ts';
 
 export interface TestCause {
   /** Undefined if a node cannot start, or no run has failed. */
   readonly run: Replay | undefined;
+  /** That of the worst failing run. */
   readonly cause: RunCause;
+}
+
+export interface TestDiagnosis extends TestCause {
+  /** The defects behind the other failed checks, or the other errors with which a node exits. They may repeat. */
+  readonly otherDefects: readonly Defect[];
+  /** The largest part of the outage, if only thresholds have failed, and one is on the downtime. */
+  readonly downtimeCause: DowntimePart | null;
+  /** True if a built-in check fails, for which replays can show a cause. */
+  readonly seeksCause: boolean;
+  /** Set if the version is assumed, and the failing runs pass on another. */
+  readonly version: string | undefined;
 }
 
 const UNKNOWN: RunCause = { harm: undefined, trigger: undefined, reasons: [], defects: [] };
@@ -30,3 +52,48 @@ export function causeOfTest({ summary }: RecordedSearch, revision: Revision): Te
   const cause = causeOf(run, { missed, ...(revision.prepared() && { revision }) });
   return { run, cause: cause.harm?.needsFix || cause.defects.length > 0 ? cause : UNKNOWN };
 }
+
+function otherDefectsOf({ summary }: RecordedSearch, revision: Revision, worst: TestCause): Defect[] {
+  if (worst.run === undefined)
+    return startErrorsOf(revision)
+      .filter(({ repairs }) => repairs.length > 0)
+      .map(defectOfFinding);
+  const failures = failedWorstFirst(summary.findings).flatMap(({ check, counterexample }) =>
+    counterexample ? { ...counterexample, missed: figureOfCheck(check) } : [],
+  );
+  const others = firstOfEach(failures, ({ index, missed }) => `${index} ${missed}`).slice(1);
+  return others.flatMap(({ prepared, seed, missed }) => {
+    if (missed === undefined) return [];
+    const run = replay(prepared, seed);
+    const harms = harmsOf(run, [missed]);
+    const harm = harms.find(({ figure }) => figure === harmOfMissed(missed, run)) ?? harms[0];
+    const found = findDefects(run, harm, revision.prepared() ? { revision } : {});
+    // What only the state of this run shows may follow from the defects of the worst.
+    return cureOf(found) ? found.defects : [];
+  });
+}
+
+function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
+  const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
+  const run = failed.find(({ check }) => check.requirement?.expectation.kind === 'downtime')?.counterexample;
+  return run && failed.every(({ check }) => check.requirement !== null)
+    ? (largestPartOfRun(run.prepared, run.seed) ?? null)
+    : null;
+}
+
+export async function diagnoseTest(prepared: PreparedRun, test: RecordedSearch): Promise<TestDiagnosis> {
+  const revision = revisionOfTest(prepared, 'memory');
+  const worst = await interruptibly(() => causeOfTest(test, revision));
+  const { run, cause } = worst;
+  return {
+    ...worst,
+    otherDefects: await interruptibly(() => otherDefectsOf(test, revision, worst)),
+    downtimeCause: downtimeCauseIn(test),
+    seeksCause: failedChecksOf(test).some((name) => test.plan.questions.includes(name)),
+    version: run && (await interruptibly(() => decidingVersionOf(run, cause.harm))),
+  };
+}
+
+/** The Cause alone. */
+export const diagnoseWorstRun = (prepared: PreparedRun, test: RecordedSearch): Promise<TestCause> =>
+  interruptibly(() => causeOfTest(test, revisionOfTest(prepared, 'memory')));

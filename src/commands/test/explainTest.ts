@@ -48,6 +48,18 @@ async function withFailedOperation(
   return { ...operations, failure: { ...advice, state, replay } };
 }
 
+async function adviceOn(
+  base: PreparedRun,
+  test: JudgedTest,
+  setup: TestSetup,
+  isDefaultTest: boolean,
+): Promise<FailureAdvice> {
+  const { diagnoseTest } = await import('../../analysis/repair/causeOfTest.ts');
+  const diagnosis = await diagnoseTest(base, test);
+  const { adviseOnFailure } = await import('../../analysis/repair/adviseOnFailure.ts');
+  return adviseOnFailure(base, test, diagnosis, setup, isDefaultTest);
+}
+
 /** `folder` is null if no run can be saved. */
 export async function explainTest(
   base: PreparedRun,
@@ -71,9 +83,9 @@ export async function explainTest(
   const advice =
     summary.interrupted || !hasFailedCheck
       ? undefined
-      : await (await import('../../analysis/repair/adviseOnFailure.ts'))
-          .adviseOnFailure(base, test, setup, isDefaultTest)
-          .catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
+      : await adviceOn(base, test, setup, isDefaultTest).catch((error) =>
+          error instanceof InterruptedError ? undefined : Promise.reject(error),
+        );
   const vote = splitVote && saveSplitVote(splitVote, plan, folder);
   return {
     ...test,

@@ -1,12 +1,14 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { diagnoseTest } from '../../../src/analysis/repair/causeOfTest.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { FORMS } from '../../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { chooseFixes } from '../../support/judging.ts';
+import { chooseFixes, searchTest } from '../../support/judging.ts';
 import { testResultOf } from '../../support/stages.ts';
 import { commandProject, passingProject } from './projects.ts';
 
@@ -157,4 +159,11 @@ test('a shorter sync delay is preferred to turning min-replicas-to-write off', a
   const flags = ['--fault', 'kill @master for 1s', '--require', 'downtime <= 5s', '--runs', '2'];
   const { repairs } = await adviceOn('example:basic', '--change', 'min-replicas-to-write=1', ...flags);
   expect(repairs.map(({ fix }) => fix)).toEqual(['Set repl-diskless-sync-delay 0 on every server']);
+});
+
+test('the diagnosis of a test has the defect behind each failed check, before any search for a fix', async () => {
+  const prepared = prepare(passingProject({ options: '', quorum: 3 }));
+  const diagnosis = await diagnoseTest(prepared, await searchTest(prepared, { runs: 12 }));
+  expect(diagnosis.cause.defects).toMatchObject([{ rule: 'data-loss-on-restart' }]);
+  expect(diagnosis.otherDefects.map(({ rule }) => rule)).toContain('quorum-needs-all');
 });

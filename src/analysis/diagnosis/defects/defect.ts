@@ -21,6 +21,8 @@ export interface Defect {
   readonly atMs?: number;
   /** The instruction that undoes it, without a full stop. Empty if there is none. */
   readonly fix: string;
+  /** True if `fix` is that of a finding, and has other words than its repairs. */
+  readonly isFixGeneral?: boolean;
   /** What `check` adds to it, such as an alternative, which no replay has tried. */
   readonly remark?: string | undefined;
   /** True if `fix` has the result of a trial of its own, and false if a replay changes something else. */
@@ -68,16 +70,13 @@ export const NO_DEFECTS: FoundDefects = { defects: [] };
 export const cureOf = ({ evidence }: FoundDefects): Cure | undefined =>
   typeof evidence === 'object' ? evidence : undefined;
 
-export const adviceOfFinding = (finding: LintFinding): Pick<Defect, 'fix' | 'remark'> => ({
-  fix: finding.fixWithoutRemark.replace(/\.$/, ''),
-  remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
-});
-
 export function defectOfFinding(finding: LintFinding): Defect {
   return {
     cause: defectOf(finding),
     at: finding.at,
-    ...adviceOfFinding(finding),
+    fix: finding.fixWithoutRemark.replace(/\.$/, ''),
+    isFixGeneral: !finding.isFixedByRepairs,
+    remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,

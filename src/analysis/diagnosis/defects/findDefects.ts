@@ -85,9 +85,11 @@ function* idealSetsOf(
     const sets = suspects.idealParts(
       (part) => part.ideal!.rules.includes(rule) || (at !== undefined && isSameLine(at, part.at)),
     );
-    return yield* sets.map((set) =>
-      set.map((each) => (each.defect.ideal ? { ...each, defect: { ...each.defect, ...proven } } : each)),
-    );
+    const confirming = ({ defect, ...suspect }: Suspect): Suspect => {
+      const repairs = [...(defect.repairs ?? []), ...(proven.repairs ?? [])];
+      return { ...suspect, defect: { ...defect, ...proven, repairs } };
+    };
+    return yield* sets.map((set) => set.map((each) => (each.defect.ideal ? confirming(each) : each)));
   }
   // An ideal part can replace the script that fails, and would be blamed for it.
   if (!failedServersOf(document).some((name) => hasFailedStart(document, name))) yield* suspects.idealParts();
@@ -155,8 +157,8 @@ function firstCureOf(
   );
   if (found === null) return null;
   let needed = found.changes;
-  // The search gives the whole set if other seeds refute the few that cure this run.
-  for (const suspect of needed.length > 2 ? needed : []) {
+  // The search reduces from the end, and gives the whole set if other seeds refute the rest. This reduces from the start.
+  for (const suspect of found.changes) {
     const rest = needed.filter((each) => each !== suspect);
     if (rest.length > 0 && cures(rest) && confirm(preparedOf(rest)!) !== null) needed = rest;
   }

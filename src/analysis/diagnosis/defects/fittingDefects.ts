@@ -24,7 +24,7 @@ import { mainConditionOf } from '../harms.ts';
 import { blockerOfRun } from '../noFailover.ts';
 import type { Replay } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
-import { adviceOfFinding, defectOfFinding, NO_DEFECTS } from './defect.ts';
+import { defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { FileSuspects } from './fileSuspects.ts';
 import { symptomsOfRun } from './symptoms.ts';
 
@@ -47,8 +47,8 @@ function ofProblem({ why, at, fix, rule }: PermanentProblem, { revision }: FileS
   // The files on the disk still have what a revision has repaired.
   if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
   const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
-  const advice = finding === undefined ? { fix: fix.replace(/\.$/, '') } : adviceOfFinding(finding);
-  return [proven({ cause: why, at, ...advice, rule }, finding)];
+  const advice = finding === undefined ? { fix: fix.replace(/\.$/, '') } : defectOfFinding(finding);
+  return [proven({ ...advice, cause: why, at, rule }, finding)];
 }
 
 /** The finding about a missing AOF says what could happen to one server. The run shows which one it has happened to. */

@@ -87,8 +87,6 @@ export interface Repair {
   /** What is wrong without it, as a clause. */
   readonly cause: string;
   readonly at: Position;
-  /** Set if no line has this directive, so that `at` is only where it would go. */
-  readonly unsetDirective?: string | undefined;
   readonly operations: readonly RepairOperation[];
   /** What to do on a running cluster. A repair with steps needs `--unsafe-fixes`. */
   readonly steps?: readonly RepairStep[];
@@ -185,7 +183,6 @@ export function settingsRepair(
     text: withCompatibleDirectiveNames([draft.node.server], text),
     cause: details.cause.replace('{nodes}', () => names),
     at: directivePosition(draft, key, ...masters),
-    ...(!draft.places.has(key) && { unsetDirective: key.split(' ')[0] }),
     operations: [{ do: 'set', settings }],
   };
 }
