@@ -73,6 +73,12 @@ export async function takeSnapshot(text: string, options: UrlOptions): Promise<S
   return snapshotFolderOf(state);
 }
 
+/** The name of the folder for a snapshot, unless the user gives one. */
+export function snapshotNameOf(url: string): string {
+  const { host, port } = parseUrl(url);
+  return `snapshot-${slug(`${host}-${port}`)}`;
+}
+
 async function saveSnapshot(
   url: string,
   command: Command,
@@ -80,13 +86,12 @@ async function saveSnapshot(
   output: Output,
 ): Promise<string> {
   const taken = await takeSnapshot(url, request as UrlOptions);
-  const { host, port } = parseUrl(url);
   const parent = command.scenarioFolder?.(request) ?? null;
   // A later snapshot with other settings must not change what a saved scenario replays.
   const digest = createHash('sha256')
     .update(JSON.stringify([[...taken.texts], taken.snapshot.files]))
     .digest('hex');
-  const name = `snapshot-${slug(`${host}-${port}`)}`;
+  const name = snapshotNameOf(url);
   const folder =
     parent === null
       ? join(mkdtempSync(join(tmpdir(), 'sentinelsim-')), name)
@@ -106,7 +111,7 @@ export async function withSnapshots(
 ): Promise<CommandRequest> {
   if (!command.takesUrl)
     throw new UsageError(
-      `error: ${command.name} takes no URL\nFix: Save the cluster with sentinelsim snapshot URL --out FOLDER, and pass the folder.`,
+      `error: ${command.name} takes no URL\nFix: Save the cluster with sentinelsim snapshot URL, and pass the folder.`,
     );
   const flags = command.flagsNeedingFiles?.(request);
   if (flags) throw new UsageError(`error: ${flags} need files, not a URL`);

@@ -44,7 +44,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   rehearse: `runbook.md ${DEPLOYMENT}`,
   shell: DEPLOYMENT,
   serve: DEPLOYMENT,
-  snapshot: 'rediss://127.0.0.1 --out snapshot',
+  snapshot: 'rediss://127.0.0.1',
 };
 
 /** The value of each flag, followed by any flags that it needs. `command --flag` takes precedence. */

@@ -22,6 +22,7 @@ import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/ve
 import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { addError, addNote, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readTextBytes, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { measuredKeysOf } from '../snapshot/measuredKeys.ts';
@@ -90,8 +91,11 @@ const TEMPLATE = /(?:^|[-_.])(?:default|example|sample|template|orig|bak)(?=[-_.
  * exists.
  */
 function nodeFiles(root: string): readonly ConfFile[] {
+  // A snapshot is a whole cluster, and not a host.
+  const isHost = (path: string): boolean =>
+    pathKind(path) === 'folder' && unlessInputError(() => readSnapshot(path)) === null;
   const folders = listFolder(root).filter(
-    (name) => !name.startsWith('.') && name !== 'node_modules' && pathKind(join(root, name)) === 'folder',
+    (name) => !name.startsWith('.') && name !== 'node_modules' && isHost(join(root, name)),
   );
   const files = ['', ...folders].flatMap((folder) => filesIn(root, folder));
   const included = files.flatMap((file) => {

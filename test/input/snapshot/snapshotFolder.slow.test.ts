@@ -1,6 +1,7 @@
 /** Addresses and states that a cluster on loopback cannot have. */
 
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
@@ -73,6 +74,12 @@ test('nodes on loopback share a host, and do not keep an address that would put 
   const { deployment } = prepare(save(clusterOn(['127.0.0.1']))).scenario;
   expect([...deployment.wiring.shared.values()]).toEqual([['redis-1', 'sentinel-1']]);
   expect(deployment.sentinels[0].config.masters[0].host).toBe('198.18.0.1');
+});
+
+test('a snapshot in a subfolder is not taken for one host', () => {
+  const parent = temporaryFolder();
+  save(clusterOn(HOSTS), join(parent, 'snapshot-a'));
+  expect(prepare(parent).scenario.deployment.wiring.shared.size).toBe(3);
 });
 
 test('stale entries raise the majority in a simulation too', () => {

@@ -8,7 +8,7 @@ import { urlOptions } from '../../../cli/options/urlOptions.ts';
 export interface SnapshotRequest extends UrlOptions, VerboseOption {
   readonly command: 'snapshot';
   readonly url: string;
-  readonly out: string;
+  readonly out?: string;
   readonly json?: true;
   /** False when `--no-color` was given. */
   readonly color: boolean;
@@ -16,7 +16,7 @@ export interface SnapshotRequest extends UrlOptions, VerboseOption {
 
 const EXAMPLES = `
 Examples:
-  sentinelsim snapshot redis://10.0.0.5:26379 --out prod
+  sentinelsim snapshot redis://10.0.0.5:26379
   sentinelsim snapshot redis://localhost:26379 --out prod --map 10.0.0.2:6379=localhost:7002
 
 Logins: SENTINELSIM_SENTINEL_USER and _PASSWORD, SENTINELSIM_REDIS_USER and _PASSWORD,
@@ -30,7 +30,7 @@ export function registerSnapshot(program: Command, accept: (request: SnapshotReq
     .command('snapshot')
     .description('Save the state and settings of a running cluster')
     .argument('<url>', 'one Sentinel, as redis://host:26379 or rediss://user:@host:26379')
-    .requiredOption('--out <folder>', 'folder to write, which every command reads');
+    .option('--out <folder>', 'folder to write, for every command (default: snapshot-HOST-PORT)');
   for (const option of urlOptions()) command.addOption(option);
   addVerboseOption(command, 'every finding and assumption in full')
     .option('--json', 'print the findings as JSON')

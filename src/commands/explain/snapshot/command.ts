@@ -2,8 +2,8 @@
 
 import { diagnoseIncident } from '../../../analysis/incidents/diagnose.ts';
 import type { CommandHost } from '../../../cli/command.ts';
-import { printText } from '../../../cli/printing.ts';
-import { takeSnapshot } from '../../../cli/takeSnapshot.ts';
+import { printText, printToStderr } from '../../../cli/printing.ts';
+import { snapshotNameOf, takeSnapshot } from '../../../cli/takeSnapshot.ts';
 import { assertSnapshotDestination, writeSnapshotFolder } from '../../../input/snapshot/snapshotFolder.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { explanationJson } from '../report/explanationJson.ts';
@@ -11,10 +11,11 @@ import { snapshotScreen } from '../report/snapshotScreen.ts';
 import type { SnapshotRequest } from './arguments.ts';
 
 export async function snapshotCommand(request: SnapshotRequest, { output }: CommandHost): Promise<number> {
-  const { url, out, json, verbose } = request;
+  const { url, out = snapshotNameOf(url), json, verbose } = request;
   assertSnapshotDestination(out, '--out');
   const taken = await takeSnapshot(url, request);
   writeSnapshotFolder(out, taken, '--out');
+  if (json && request.out === undefined) printToStderr(output, `Saved the snapshot in ${out}`);
   const explanation = diagnoseIncident({ states: [taken.snapshot] });
   const options = { isVerbose: verbose === true, paint: createPaint(output.colour) };
   printText(

@@ -7,7 +7,7 @@ import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { prepare } from '../../../../src/index.ts';
-import { runBuiltCli } from '../../../support/cli.ts';
+import { runBuiltCli, runCli } from '../../../support/cli.ts';
 import { hasProgram } from '../../../support/programs.ts';
 import {
   freePort,
@@ -86,6 +86,19 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
       for (const { cli } of [master, ...replicas, ...sentinels]) expect(cli('acl', 'log').trim()).toBe('');
       for (const password of [ADMIN, SERVER_PASSWORD, SENTINEL_PASSWORD])
         expect(text + textIn(folder)).not.toContain(password);
+    },
+  );
+
+  test(
+    'without --out, the folder is named after the Sentinel, and check reads it',
+    IN_EVERY_SHARE,
+    async () => {
+      const { port } = cluster.sentinels[0];
+      const cwd = temporaryFolder();
+      const { out } = await runCli(['snapshot', `redis://:${ADMIN}@127.0.0.1:${port}`, ...PATIENT], { cwd });
+      const [, next] = /^Next +sentinelsim (check \S+)/m.exec(out);
+      expect(next).toBe(`check snapshot-127-0-0-1-${port}`);
+      expect(JSON.parse((await runCli([...next.split(' '), '--json'], { cwd })).out).notJudged).toBeDefined();
     },
   );
 
