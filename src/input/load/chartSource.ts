@@ -29,7 +29,6 @@ import { mergeValues } from '../helm/valuesFiles.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { parseManifests } from '../kubernetes/objects.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
-import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
@@ -51,25 +50,13 @@ function isChart(folder: string): boolean {
   return /^dependencies:/m.test(opened.text) || listFolder(folder).some((name) => CHART_CONTENT.test(name));
 }
 
-/** A chart's folder, its Chart.yaml, a values file beside that, or a folder with one chart that runs Sentinels. */
-function chartAt(path: string): string | null {
+/** That of a chart's folder, of its Chart.yaml or of a values file beside that, or those of a folder that may run Sentinels. */
+export function chartsAt(path: string): string[] {
   if (pathKind(path) === 'file') {
     const isPart = basename(path) === 'Chart.yaml' || VALUES_FILE.test(basename(path));
-    return isPart && isChart(dirname(path)) ? dirname(path) : null;
+    return isPart && isChart(dirname(path)) ? [dirname(path)] : [];
   }
-  if (isChart(path)) return path;
-  const charts = findDeployments(path).charts.filter(isChart);
-  if (charts.length <= 1) return charts[0] ?? null;
-  throw severalError(
-    path,
-    charts.map((chart) => ({
-      path: chart,
-      overrides: [],
-      summary: 'a Helm chart',
-      parts: [],
-      isPartial: false,
-    })),
-  );
+  return isChart(path) ? [path] : findDeployments(path).charts.filter(isChart);
 }
 
 /** Users know `--set` from Helm, where it sets values. */
@@ -180,20 +167,42 @@ function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
   return listFolder(chart).filter((name) => VALUES_FILE.test(name) && !isRead(name));
 }
 
-/** One of the chart's own further values files with which it starts Sentinels. */
-function valuesWithSentinel(release: ChartRelease, options: LoadOptions): string | undefined {
-  const { chart, valuesFiles } = release;
+function furtherValuesOf(chart: string): string[] {
   return listRepository(chart)
     .flatMap(({ yamlFiles }) => yamlFiles)
     .filter(({ path, text }) => VALUES_FILE.test(basename(path)) || /sentinel/i.test(text))
     .filter(({ path }) => !NO_FURTHER_VALUES.test(relative(chart, path)))
+    .map(({ path }) => path);
+}
+
+/** One of the chart's own further values files with which it starts Sentinels. */
+function valuesWithSentinel(release: ChartRelease, options: LoadOptions): string | undefined {
+  const { chart, valuesFiles } = release;
+  return furtherValuesOf(chart)
     .slice(0, MAX_TRIED_VALUES)
-    .find(({ path }) => {
+    .find((path) => {
       const draft = unlessInputError(() =>
         draftOf({ ...release, valuesFiles: [...valuesFiles, path] }, options),
       );
       return draft !== null && draft.sentinels.length > 0;
-    })?.path;
+    });
+}
+
+/** Whether the chart loads and declares no Sentinel, also with each of its further values files. */
+export function lacksSentinels(chart: string, options: LoadOptions): boolean {
+  const lacksWith = (more: readonly string[]): boolean => {
+    const release = releaseOf(chart, [...(options.file ?? []), ...more], options);
+    // The image of such a container may be unknown.
+    if (
+      renderChart(release, []).some(({ text }) => /^\s*containers:/m.test(text) && RUNS_SENTINEL.test(text))
+    )
+      return false;
+    const draft = draftOf(release, options);
+    return draft === null || (draft.sentinels.length === 0 && !hasErrors(draft.problems));
+  };
+  const further = furtherValuesOf(chart);
+  const lacksWithAll = (): boolean => lacksWith([]) && further.every((file) => lacksWith([file]));
+  return further.length <= MAX_TRIED_VALUES && unlessInputError(lacksWithAll) === true;
 }
 
 /** The chart also stands for a folder whose other deployment cannot be simulated. */
@@ -209,9 +218,8 @@ function noteOtherDeployments(
       });
 }
 
-export function readChart(path: string, options: LoadOptions): DeploymentSource | null {
-  const chart = chartAt(path);
-  if (chart === null) return null;
+/** `path` is the target that stands for the chart. */
+export function readChart(chart: string, path: string, options: LoadOptions): DeploymentSource | null {
   const isValuesFile = pathKind(path) === 'file' && basename(path) !== 'Chart.yaml';
   const valuesFiles = [...(isValuesFile ? [path] : []), ...(options.file ?? [])];
   const defaults = [join(chart, 'values.yaml')].filter((file) => pathKind(file) === 'file');

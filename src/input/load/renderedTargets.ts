@@ -2,27 +2,54 @@
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { InputError, readOrError } from '../../util/parsing/diagnostic.ts';
-import { addNote, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import {
+  addLimit,
+  addNote,
+  CHOICE_RULE,
+  fileStart,
+  type Problems,
+  toInputError,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { isWithin } from '../../util/paths.ts';
 import { projectThatCopies, readAnsibleProject, reportUnreadProject } from './ansibleSource.ts';
-import { readChart } from './chartSource.ts';
-import { isLoadable } from './chooseDeployment.ts';
+import { chartsAt, lacksSentinels, readChart } from './chartSource.ts';
+import { isLoadable, severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
+import type { FoundDeployment } from './foundDeployment.ts';
 
-/** Returns null for a path of another kind. */
-type Reader = (path: string, options: LoadOptions, collectsAllErrors: boolean) => DeploymentSource | null;
+function asFound(chart: string): FoundDeployment {
+  return { path: chart, overrides: [], summary: 'a Helm chart', parts: [], isPartial: false };
+}
 
-const READERS: readonly Reader[] = [readChart, readAnsibleProject];
-
-export const readRendered: Reader = (path, options, collectsAllErrors) => {
-  for (const read of READERS) {
-    const source = read(path, options, collectsAllErrors);
-    if (source !== null) return source;
-  }
-  return null;
-};
+/** Null for a path of another kind. Of the charts below a folder, one without Sentinels is only named. */
+export function readRendered(
+  path: string,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+): DeploymentSource | null {
+  const charts = chartsAt(path);
+  const leftOut = charts.filter((chart) => !isWithin(path, chart) && lacksSentinels(chart, options));
+  const [chart, ...others] = charts.filter((each) => !leftOut.includes(each));
+  const notes: Problems = [];
+  for (const each of leftOut)
+    addNote(notes, fileStart(each), 'this chart is left out, because its values start no Sentinel', {
+      rule: CHOICE_RULE,
+    });
+  if (chart !== undefined && others.length > 0)
+    throw new InputError([...severalError(path, [chart, ...others].map(asFound)).diagnostics, ...notes]);
+  const ofChart = chart === undefined ? null : readChart(chart, path, options);
+  const source = ofChart ?? readAnsibleProject(path, options, collectsAllErrors);
+  source?.draft.problems.unshift(...notes);
+  if (source !== null || leftOut.length === 0) return source;
+  if (leftOut.length === 1) return readChart(leftOut[0]!, path, options);
+  addLimit(notes, fileStart(path), 'this folder', 'none of its charts starts a Sentinel', {
+    hint: 'pass one chart, and add the values file that turns Sentinel on with -f FILE',
+  });
+  throw toInputError(notes);
+}
 
 /** The errors of a deployment with Sentinels are an answer too. */
 function needsRendering(path: string, plain: DeploymentSource | InputError): boolean {
