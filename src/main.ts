@@ -26,6 +26,7 @@ import { TEST } from './commands/test/index.ts';
 import { onStoredScripts } from './domain/secrets/scriptNotice.ts';
 import { distFile } from './util/distFile.ts';
 import { allowInterruptions } from './util/interruptibly.ts';
+import { isInputError } from './util/parsing/diagnostic.ts';
 import { onIgnoredFlags } from './util/parsing/ignoredFlags.ts';
 
 /** The table of commands, in the order of `--help`. */
@@ -78,13 +79,19 @@ async function dispatch(args: readonly string[], host: ProcessHost): Promise<num
   // Only the first Ctrl-C is handled; a second one kills the process at once.
   if (command.stopsGracefully?.(request)) host.onInterrupt(() => controller.abort());
   const colour = request.color !== undefined && wantsColour(host.out, request.color, host.environment);
-  return command.run(request, {
-    output: { ...plain, colour },
-    input: host.input,
-    worker: host.worker,
-    labFolder: distFile('lab/'),
-    interrupted: controller.signal,
-  });
+  try {
+    return await command.run(request, {
+      output: { ...plain, colour },
+      input: host.input,
+      worker: host.worker,
+      labFolder: distFile('lab/'),
+      interrupted: controller.signal,
+    });
+  } catch (error) {
+    const target = request.target ?? request.targets?.[0];
+    if (!isInputError(error) || target === undefined) throw error;
+    throw (await import('./input/load/sentinelMentions.ts')).withWayOut(error, target);
+  }
 }
 
 /** Runs at exit, because stdout can report an error after the command has returned. */

@@ -1,5 +1,5 @@
-/** Hints on how to test a cluster whose files cannot be simulated. */
-
-export const SNAPSHOT_HINT = 'read the running servers with sentinelsim snapshot redis://SENTINEL:26379';
+/** How to test a cluster whose files cannot be simulated. A hint with further advice ends with this. */
 export const COPY_HINT =
-  "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
+  "run sentinelsim snapshot redis://SENTINEL:26379 (any password in REDISCLI_AUTH), or copy each host's redis.conf and sentinel.conf to DIR/HOST and pass DIR";
+
+export const hasWayOut = ({ hint }: { readonly hint: string }): boolean => hint.endsWith(COPY_HINT);

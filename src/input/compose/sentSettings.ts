@@ -4,6 +4,7 @@ import { changedSettings } from '../../domain/deployment/config/configChanges.ts
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { StartResult } from '../../platforms/containers/container.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import type { ContainerCandidate } from './candidateContainers.ts';
 import { reportAofEdit, reportCommandingLoop } from './commandingServices.ts';
 
@@ -13,7 +14,7 @@ export function reportSentSettings(
   problems: Problems,
 ): void {
   const at = (service.command ?? service.entrypoint)?.at ?? service.at;
-  const hint = 'put the settings in the config files, or use sentinelsim snapshot on the running cluster';
+  const hint = `put the settings in the config files; or ${COPY_HINT}`;
   const warn = (text: string) => addWarning(problems, at, text, { hint });
   for (const { reason, query, option } of skipped) {
     if (query === 'minor')

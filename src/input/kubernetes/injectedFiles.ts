@@ -1,5 +1,5 @@
 import { addLimit, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
-import { SNAPSHOT_HINT } from '../waysOut.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { field, textAt } from './fields.ts';
 import { textOf } from './installations.ts';
 import type { PlannedContainer } from './podContainers.ts';
@@ -19,7 +19,7 @@ export function rejectInjectedFiles(containers: readonly PlannedContainer[]): vo
       subjectOf(container),
       "the files that Vault's agent adds are unknown",
       {
-        hint: `mount a Secret with made-up values at /vault/secrets; ${SNAPSHOT_HINT}`,
+        hint: `mount a Secret with made-up values at /vault/secrets; or ${COPY_HINT}`,
       },
     );
   }

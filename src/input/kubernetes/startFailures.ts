@@ -16,14 +16,13 @@ import { addError, addLimit, type Problems } from '../../util/parsing/problems.t
 import { baseImageMayHave } from '../compose/imageContents.ts';
 import { findCompatibleServer } from '../compose/serverHeuristics.ts';
 import { describeObstacle } from '../compose/startupFailures.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import { explainUnknownName } from './unknownNames.ts';
 
 export function subjectOf({ isInit, name, pod }: PlannedContainer): string {
   return `the ${isInit ? 'init ' : ''}container ${name} of ${pod.workload.name}`;
 }
-
-const SNAPSHOT_HINT = 'sentinelsim snapshot reads the running servers instead';
 
 export function reportUnknownServer(container: PlannedContainer, problems: Problems): void {
   const { image, definition } = container;
@@ -37,7 +36,7 @@ export function reportUnknownServer(container: PlannedContainer, problems: Probl
     expected: 'an official or Bitnami image of Redis or Valkey, or a command that starts the server',
     hint:
       product === undefined
-        ? `mount the script from a ConfigMap, and set command to it; ${SNAPSHOT_HINT}`
+        ? `mount the script from a ConfigMap, and set command to it; or ${COPY_HINT}`
         : '',
   });
 }
@@ -56,7 +55,7 @@ export function reportMissingConfig(
   if (mount === undefined && image.vendor === 'other') {
     addLimit(problems, commandAt, subjectOf(container), `${path} exists only inside its image`, {
       found: image.name,
-      hint: `mount a copy from a ConfigMap; ${SNAPSHOT_HINT}`,
+      hint: `mount a copy from a ConfigMap; or ${COPY_HINT}`,
     });
     return true;
   }
@@ -118,7 +117,7 @@ export function limitsOf(container: PlannedContainer, { failure, skipped = [] }:
       program === undefined ||
       baseImageMayHave(image, posix.basename(program)) ||
       /\b(?:apt-get|apt|apk) /.test(container.definition.command.join(' '));
-    if (mayExist) addLimit(limits, commandAt, subjectOf(container), reason, { hint: SNAPSHOT_HINT });
+    if (mayExist) addLimit(limits, commandAt, subjectOf(container), reason, { hint: COPY_HINT });
   }
   return limits.slice(0, 1);
 }
@@ -150,7 +149,7 @@ export function reportFailedStart(
   const subject = subjectOf(container);
   if (servers.length > 0 || (isInit && failure?.why === 'ended' && failure.status === 0)) return;
   if (failure === null)
-    addLimit(problems, at, subject, 'it keeps running without a server', { hint: SNAPSHOT_HINT });
+    addLimit(problems, at, subject, 'it keeps running without a server', { hint: COPY_HINT });
   else if (failure.why === 'ended') reportExit(container, failure, network, problems);
   else if (failure.why === 'other-program') {
     const hint = 'correct the command, or mount the script at that path';
@@ -172,6 +171,6 @@ export function reportFailedStart(
     );
   } else {
     const reason = `its script runs too long, or never finishes${failure.message ? `: ${maskPasswordWords(failure.message)}` : ''}`;
-    addLimit(problems, at, subject, reason, { hint: SNAPSHOT_HINT });
+    addLimit(problems, at, subject, reason, { hint: COPY_HINT });
   }
 }

@@ -6,7 +6,7 @@ import {
   type Problems,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
-import { SNAPSHOT_HINT } from '../waysOut.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { isSentinelResource } from './customResources.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
@@ -72,7 +72,7 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
     if (!REDIS.test(ownerKind) || (kind !== 'StatefulSet' && kind !== 'Deployment')) return null;
     return [
       `${name} belongs to a ${ownerKind}, and what ${operatorOf(textAt(owner, 'apiVersion') ?? '')} does to its pods is not modelled`,
-      SNAPSHOT_HINT,
+      COPY_HINT,
     ];
   }
   // Exported or copied workloads often keep only their labels.
@@ -84,12 +84,12 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
   )
     return [
       `${name} is managed by ${manager}, and what that operator does to its pods is not modelled`,
-      SNAPSHOT_HINT,
+      COPY_HINT,
     ];
   if (isOperatorResource(object))
     return [
       `the ${kind} ${name} is a custom resource of ${operatorOf(apiVersion)}, which is not modelled`,
-      SNAPSHOT_HINT,
+      COPY_HINT,
     ];
   if (
     RELEASE_KINDS.includes(kind) &&
@@ -102,7 +102,7 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
   if (!OTHER_WORKLOADS.includes(kind) || !runsRedis(object)) return null;
   return [
     `the ${kind} ${name} runs or configures Redis, but only StatefulSets and Deployments are simulated`,
-    SNAPSHOT_HINT,
+    COPY_HINT,
   ];
 }
 

@@ -85,6 +85,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
     addError(errors, fileStart(folder), text, {
       expected: 'the folder of one project',
       hint: `pass the folder ${subprojects[0]}`,
+      rule: UNSUPPORTED_RULE,
     });
     throw toInputError(errors);
   }
@@ -92,6 +93,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
     addError(problems, fileStart(folder), 'the folder has no Compose file and no Redis config files', {
       expected: 'compose.yaml or docker-compose.yml, or redis.conf and sentinel.conf files',
       hint: EXAMPLE_HINT,
+      code: 'no-server',
     });
     throw toInputError(problems);
   }

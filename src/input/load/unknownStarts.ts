@@ -6,7 +6,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { type Field, field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
-import { SNAPSHOT_HINT } from '../waysOut.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { addsMissingNodes } from './setupFiles.ts';
 
@@ -65,7 +65,7 @@ function reportUnknownImage(source: DeploymentSource, problems: Problems): void 
     addNote(problems, container.at, message, {
       notChecked: 'image',
       code: 'unknown-roles',
-      hint: 'mount the script and make it the command, or read the running cluster with sentinelsim snapshot',
+      hint: `mount the script and make it the command; or ${COPY_HINT}`,
     });
     return;
   }
@@ -96,7 +96,7 @@ function reportSetupHook(draft: DeploymentDraft, problems: Problems): void {
     {
       notChecked: 'postStart',
       code: 'unknown-roles',
-      hint: SNAPSHOT_HINT,
+      hint: COPY_HINT,
     },
   );
 }
@@ -107,7 +107,7 @@ function markSetupJobs(draft: DeploymentDraft): void {
     if (problem.notChecked !== 'Job') continue;
     const job = draft.objects?.find(({ at }) => at === problem.at);
     if (setsUpNodes(field(job?.root, 'spec'), draft))
-      draft.problems[index] = { ...problem, code: 'unknown-roles', hint: SNAPSHOT_HINT };
+      draft.problems[index] = { ...problem, code: 'unknown-roles', hint: COPY_HINT };
   }
 }
 

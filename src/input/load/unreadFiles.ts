@@ -4,15 +4,17 @@ import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../../models/network/address.ts';
 import { filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
+import { addNote, CHOICE_RULE, fileStart, hasErrors } from '../../util/parsing/problems.ts';
 import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { isWithin } from '../../util/paths.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
-import { SNAPSHOT_HINT } from '../waysOut.ts';
+import { COPY_HINT, hasWayOut } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import type { TextFile } from './sentinelMentions.ts';
+import { sentinelMentionIn, textFilesIn } from './sentinelMentions.ts';
 import { ADDS_SENTINEL, addsMissingNodes, type SetupFile, setupFilesIn } from './setupFiles.ts';
 
 /** Every load pays for this search. */
@@ -32,6 +34,11 @@ function usedPathsOf({ draft, compose, readFiles }: DeploymentSource): string[] 
     ...services.flatMap(({ mounts }) => mounts.flatMap(({ source }) => source ?? [])),
     ...steps.flatMap((step) => (step.do === 'copy' && 'path' in step.from ? step.from.path : [])),
   ];
+}
+
+function isUnreadBy(source: DeploymentSource): (file: TextFile) => boolean {
+  const used = [...usedPathsOf(source), ...(source.readFiles?.withSection ?? [])];
+  return ({ file }) => !used.some((each) => isWithin(file, each));
 }
 
 /** The Dockerfiles, Compose files and charts that name the file, or have it in their own subfolder. */
@@ -63,6 +70,23 @@ function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
   if (file.role === 'deployment') return false;
   if (file.role === 'proxy') return source.draft.renderedBy === 'Ansible' || namesNode(file, source);
   return ADDS_SENTINEL.test(file.text) && namesNode(file, source);
+}
+
+/** Where the files that were read have no Sentinel, any mention of one may be the cluster that the user means. */
+function nameOtherFiles(others: readonly string[], root: string, source: DeploymentSource): void {
+  const { sentinels, problems } = source.draft;
+  const needsWayOut = sentinels.length === 0 && !hasErrors(problems) && !problems.some(hasWayOut);
+  const named = others.slice(0, NAMED_MAX);
+  if (others.length > NAMED_MAX) named.push(pluralize(others.length - NAMED_MAX, 'other file'));
+  if (needsWayOut && named.length === 0) {
+    const mention = sentinelMentionIn(textFilesIn(root).filter(isUnreadBy(source)), root);
+    if (mention !== undefined) named.push(relative(root, mention.file));
+  }
+  if (named.length === 0) return;
+  addNote(problems, fileStart(root), `also about Sentinel, but not read: ${formatList(named)}`, {
+    rule: CHOICE_RULE,
+    hint: needsWayOut ? COPY_HINT : '',
+  });
 }
 
 function report(path: string, source: DeploymentSource, { isStored }: LoadOptions): void {
@@ -98,19 +122,14 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
           notChecked: role === 'proxy' ? 'proxy' : 'setup-file',
           ...(mayAddNodes && {
             code: 'unknown-roles',
-            hint: SNAPSHOT_HINT,
+            hint: COPY_HINT,
           }),
         },
       );
     else if (role !== 'script' || ADDS_SENTINEL.test(file.text)) others.push(relative(root, at.file));
   }
-  const named = others.slice(0, NAMED_MAX);
-  if (others.length > NAMED_MAX) named.push(pluralize(others.length - NAMED_MAX, 'other file'));
   // A file or a scenario has chosen its deployment.
-  if (isFolder && !isStored && others.length > 0)
-    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${formatList(named)}`, {
-      rule: CHOICE_RULE,
-    });
+  if (isFolder && !isStored) nameOtherFiles(others, root, source);
 }
 
 export function reportUnreadFiles(path: string, source: DeploymentSource, options: LoadOptions): void {

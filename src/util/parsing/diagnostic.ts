@@ -35,7 +35,7 @@ export type DiagnosticCode =
   /** Another Compose file may define what this one refers to. */
   | 'undefined-reference'
   | 'missing-env-file'
-  /** The manifests were read, and none of their containers runs a server or Sentinel. */
+  /** The manifests or the folder were read, and nothing in them runs a server or Sentinel. */
   | 'no-server'
   | 'missing-object'
   /** A Secret that is not in the manifests. With `missing-settings`, it may hold more than passwords and TLS files. */

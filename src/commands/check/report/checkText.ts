@@ -14,6 +14,7 @@ import { formatVersion } from '../../../domain/deployment/versions/serverVersion
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { LintFinding, LintResult } from '../../../input/lint/runRules.ts';
+import { COPY_HINT, hasWayOut } from '../../../input/waysOut.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
@@ -77,6 +78,7 @@ function headerLines(
     ...rest,
     ...choices.map(({ at, message }) => `${at.file}: ${message}.`),
     truncate(skipped, 2 * PAGE_WIDTH) + others,
+    [...choices, ...unsupported].some(hasWayOut) ? `To test that cluster, ${COPY_HINT}.` : '',
   ].flatMap((note) => wrap(note, PAGE_WIDTH));
   return [...lines, ...(notes.length > 0 ? [''] : []), ...notes];
 }
