@@ -7,7 +7,7 @@ import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
-import { SCRIPT_ITEM } from '../deployment/coverage.ts';
+import { PLACEHOLDER_ITEM, SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
 import { OTHER_VALUES } from './otherValues.ts';
@@ -87,7 +87,8 @@ function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure,
 /** To allow such a directive would let its default decide the verdict, so no report suggests that. */
 export const needsValue = (note: Diagnostic): boolean =>
   refutationBy(note).mayRefute === 'requested' ||
-  (note.code === 'unknown-roles' && note.notChecked === 'replicaof');
+  (note.code === 'unknown-roles' &&
+    (note.notChecked === 'replicaof' || note.notChecked === PLACEHOLDER_ITEM));
 
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;

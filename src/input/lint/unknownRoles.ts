@@ -1,6 +1,7 @@
 /** No rule reports what an unread file, an unknown image or an unknown value may refute. */
 
-import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
+import { type Diagnostic, isSameLine } from '../../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 
 const RULES_OF_SENTINEL_COUNT = /^(?:no-sentinel|single-sentinel|quorum-|majority-)/;
@@ -19,7 +20,11 @@ const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] =
   [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
 ];
 
+const RULES_OF_LINES =
+  /^(?:bad-directive|hostname-not-resolved|replica-unusable|invalid-manifest|does-not-start)$/;
+
 function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {
+  if (notChecked === PLACEHOLDER_ITEM && RULES_OF_LINES.test(rule)) return true;
   if (code === 'unknown-roles' && RULES_OF_SENTINEL_COUNT.test(rule)) return notChecked !== 'replicaof';
   if (code === 'unknown-roles') return RULES_OF_ROLES.test(rule);
   if (code !== 'unknown-value') return false;
@@ -32,7 +37,12 @@ export const isRefutable = (rule: string, problems: readonly Diagnostic[]): bool
 /** @throws InputError with that file or image, in place of the errors that it may refute. */
 export function rejectUnknownRoles(problems: Problems): void {
   const errors = problems.filter(({ severity }) => severity === 'error');
-  const source = problems.find((each) => errors.some(({ rule = '' }) => mayRefute(each, rule)));
+  const source = problems.find((each) =>
+    errors.some(
+      ({ at, rule = '' }) =>
+        mayRefute(each, rule) || (each.notChecked === PLACEHOLDER_ITEM && isSameLine(at, each.at)),
+    ),
+  );
   if (source === undefined) return;
   const { at, message, hint } = source;
   const limits: Problems = [];

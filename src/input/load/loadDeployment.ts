@@ -1,5 +1,6 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { reportOutsideSetup } from './outsideSetup.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
@@ -77,6 +78,7 @@ export function readDeploymentSource(
   rememberDeployment(source.name, source.draft);
   rememberOptionValues(set);
   reportUnknownStarts(source);
+  reportOutsideSetup(path, source);
   reportUnreadFiles(path, source, options);
   if (source.compose === undefined) {
     source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));

@@ -13,12 +13,14 @@ import {
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { isWithin } from '../../util/paths.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
 import { projectThatCopies, readAnsibleProject, reportUnreadProject } from './ansibleSource.ts';
 import { chartsAt, lacksSentinels, readChart } from './chartSource.ts';
 import { isLoadable, severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
+import { asPlaceholderLimit } from './setupFiles.ts';
 
 function asFound(chart: string): FoundDeployment {
   return { path: chart, overrides: [], summary: 'a Helm chart', parts: [], isPartial: false };
@@ -88,6 +90,15 @@ function aroundLoneFiles(
   return plain;
 }
 
+/** YAML takes a template's `{{ name }}` for a mapping, and the errors that follow are not the user's. */
+function asTemplateLimit(error: InputError): InputError {
+  const inTemplate = error.diagnostics.find(
+    ({ at, severity, rule }) =>
+      severity === 'error' && rule !== UNSUPPORTED_RULE && /(?:^|[:-] +)\{[{%]/.test(readLineAt(at)),
+  );
+  return inTemplate === undefined ? error : new InputError([asPlaceholderLimit(inTemplate)]);
+}
+
 /** `plain` is what the other readers make of the path. */
 export function plainOrRendered(
   path: string,
@@ -97,7 +108,7 @@ export function plainOrRendered(
 ): DeploymentSource {
   const rendered = needsRendering(path, plain) ? readRendered(path, options, collectsAllErrors) : null;
   if (rendered !== null) return rendered;
-  if (plain instanceof InputError) throw plain;
+  if (plain instanceof InputError) throw asTemplateLimit(plain);
   const project = projectThatCopies(plain, path, options);
   if (project === null) return aroundLoneFiles(path, plain, options, collectsAllErrors);
   // Without a Sentinel, the files are a deployment only for a scenario that names their nodes.

@@ -17,8 +17,9 @@ const FILES_MAX = 5000;
 const FILE_BYTES_MAX = 256 * 1024;
 const GENERATED = /\.(?:log|lock|sum|map|svg|min\.js)$|-lock\.\w+$/i;
 const SENTINEL = /sentinel(?!sim)/i;
-const DOCUMENT = /\.(?:md|rst|adoc|txt|html)$/i;
-const INSTALLS_SENTINEL = /(?:redis|valkey)[-:]+sentinel|--sentinel\b|sentinel\.conf|sentinel monitor/i;
+export const DOCUMENT = /\.(?:md|rst|adoc|txt|html)$/i;
+export const INSTALLS_SENTINEL =
+  /(?:redis|valkey)[-:]+sentinel|--sentinel\b|sentinel\.conf|sentinel monitor/i;
 
 export interface TextFile {
   readonly file: string;

@@ -26,7 +26,7 @@ export interface SetupFile extends Pick<Kind, 'role' | 'description' | 'hasNoRea
 const NAMED_MAX = 3;
 /** Those of shells, Terraform, Jinja, Go, ERB and of `sed` commands. */
 const PLACEHOLDER =
-  /[$%]\{|\{[{%]|<%|(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
+  /[$%]\{|\{[{%]|<%|monitor +\S+ +[A-Z]+(?:_[A-Z]+)+ |(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
 
 export const ADDS_SENTINEL = /\bsentinel +monitor +\S+ +\S+ +\S/i;
 const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;

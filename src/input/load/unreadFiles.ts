@@ -36,7 +36,7 @@ function usedPathsOf({ draft, compose, readFiles }: DeploymentSource): string[] 
   ];
 }
 
-function isUnreadBy(source: DeploymentSource): (file: TextFile) => boolean {
+export function isUnreadBy(source: DeploymentSource): (file: TextFile) => boolean {
   const used = [...usedPathsOf(source), ...(source.readFiles?.withSection ?? [])];
   return ({ file }) => !used.some((each) => isWithin(file, each));
 }

@@ -6,6 +6,7 @@ import { checkDeployment, unprovenFindingsOf } from '../../../src/analysis/check
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { UNSUPPORTED_RULE } from '../../../src/util/parsing/problems.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
@@ -56,8 +57,69 @@ test.each(['${hz}', '$HZ', '{{ hz }}', '<%= @hz %>', '__HZ__', '@HZ@', '%HZ%', '
   },
 );
 
+test('a name in capitals is a placeholder for the host of a master', () => {
+  const files = { ...hosts(), 'h2/sentinel.conf': 'sentinel monitor m FIRST_HOST 6379 2\n' };
+  expect(diagnosticsOf(() => prepare(writeFiles(files)))).toMatchObject([{ rule: UNSUPPORTED_RULE }]);
+});
+
 test('a wrong value stays a finding, also beside a password that looks like a placeholder', () => {
   expect(rulesOf(hosts({ server: 'requirepass ${x}\nhz many\n' }))).toContain('bad-directive');
+});
+
+describe('a placeholder in a file that a container mounts', () => {
+  const project = (line, more = {}, start = 'cp /s.conf /tmp/s.conf') => ({
+    'compose.yaml': JSON.stringify({
+      services: {
+        kv: { image: 'redis:7.2' },
+        watch: {
+          image: 'redis:7.2',
+          volumes: ['./s.conf:/s.conf'],
+          command: ['sh', '-c', `${start}; redis-sentinel /tmp/s.conf`],
+        },
+      },
+    }),
+    's.conf': `${line}\n`,
+    ...more,
+  });
+  const withQuorum = (quorum) => `sentinel resolve-hostnames yes\nsentinel monitor m kv 6379 ${quorum}`;
+  const LIMIT = 'not-checked/placeholder';
+  const BY_ADDRESS = 'sentinel monitor m KV_ADDRESS 6379 1';
+
+  test.each([
+    [withQuorum('{{ votes }}'), {}, LIMIT],
+    [withQuorum('${VOTES}'), { 'up.sh': 'envsubst < s.conf | sponge s.conf\n' }, LIMIT],
+    [withQuorum('${VOTES}'), { 'README.md': 'sed s/VOTES/1/\n' }, 'bad-directive'],
+    [`${withQuorum('{{ votes }}')}\nport many`, {}, 'bad-directive'],
+    [BY_ADDRESS, { Makefile: 'up:\n\tsed -i s/KV_ADDRESS/$(IP)/ *.conf\n' }, LIMIT],
+    [BY_ADDRESS, {}, 'hostname-not-resolved'],
+  ])('%j beside %j gets %s', (line, more, rule) => {
+    const rules = rulesOf(project(line, more)).filter((id) => /placeholder|directive|hostname-not/.test(id));
+    expect([...new Set(rules)]).toEqual([rule]);
+  });
+
+  test("is the user's error if the container's own script misses it", () => {
+    const files = project(withQuorum('__VOTES__'), {}, 'sed s/_VOTES_/1/ /s.conf > /tmp/s.conf');
+    expect(rulesOf(files)).toContain('bad-directive');
+  });
+
+  test('is a limit for a simulation, and so is a Compose file that is a template', () => {
+    const template = { 'compose.yaml': 'services:\n  kv:\n    image: {{ image }}\n' };
+    for (const files of [project(withQuorum('{{ votes }}')), template])
+      expect(diagnosticsOf(() => prepare(writeFiles(files)))).toMatchObject([{ rule: UNSUPPORTED_RULE }]);
+  });
+});
+
+test.each([
+  [
+    { 'h1/sentinel.conf': 'port 26379\n', 'join.py': 'watch.sentinel_monitor("m", ip, 6379, 2)\n' },
+    'master-not-found',
+  ],
+  [{ 'third.sh': 'systemctl enable redis-sentinel\n' }, 'no-sentinel'],
+])('Sentinel may be set up by %j, which refutes %s', (more, rule) => {
+  const files = { 'h1/redis.conf': 'port 6379\n', ...more };
+  expect(rulesOf(Object.fromEntries(Object.entries(files).slice(0, -1)))).toContain(rule);
+  expect(rulesOf(files)).toContain('not-checked/setup-file');
+  expect(rulesOf(files)).not.toContain(rule);
 });
 
 describe.each([
