@@ -1,5 +1,7 @@
 /** The parts that all terminal reports share: the verdict, and the limit on their length. */
 
+import { notCheckedId } from '../domain/deployment/allowedRules.ts';
+import { LOGIN_ITEM } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
 import {
   isApplicationFailure,
@@ -96,6 +98,11 @@ function orderOf({
   const own = typeof result === 'string' ? [result] : result;
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
+    if (unread.code === notCheckedId(LOGIN_ITEM))
+      return {
+        lead: ['The servers refused the login of the snapshot.', 'Set REDISCLI_AUTH, and take it again.'],
+        paragraphs: [unread.text],
+      };
     const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
     return { lead: ['The roles of the nodes are not known.'], paragraphs: [scope] };
   }

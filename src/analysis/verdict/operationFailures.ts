@@ -1,6 +1,7 @@
 /** What the runs of the routine operations mean for a verdict. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { RESTARTS_UNSEEN } from '../../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
@@ -40,6 +41,10 @@ export function operationFailures(
   }
   const untried = operations.results.find(({ runs }) => runs === 0);
   if (untried === undefined) return [];
+  if (deployment.isSnapshot)
+    return isRequired
+      ? [{ ...common, text: `Not checked: ${RESTARTS_UNSEEN}.`, required: 'unexercised' }]
+      : [];
   const why = isSetUpByJob(deployment)
     ? 'a job would send its settings again'
     : 'the cluster was not healthy before it';

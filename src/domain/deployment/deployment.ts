@@ -229,6 +229,8 @@ export interface Deployment {
   /** The one-way delay between nodes of different sites. Default: the latency of the network. */
   readonly siteLatencyUs?: number;
   readonly conditions?: RunConditions;
+  /** It was read from running nodes, so what they do at a restart is unknown. */
+  readonly isSnapshot?: true;
   /** Set if a Helm chart turns on TLS, without which its nodes are simulated. */
   readonly hasChartTls?: true;
   /**

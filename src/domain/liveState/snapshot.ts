@@ -20,3 +20,10 @@ export interface Snapshot extends LiveState {
 }
 
 export const RESTARTS_UNSEEN = 'a snapshot cannot see what happens when a node restarts';
+
+export const refusedLogin = ({ failure = '' }: { readonly failure?: string | undefined }): boolean =>
+  /^(?:NOAUTH|WRONGPASS|ERR invalid password)/.test(failure);
+
+export const LOGIN_ITEM = 'login';
+export const LOGIN_ADVICE =
+  'set REDISCLI_AUTH to the password, and take the snapshot again. If servers and Sentinels differ, set SENTINELSIM_REDIS_PASSWORD and SENTINELSIM_SENTINEL_PASSWORD, and _USER for ACL users';

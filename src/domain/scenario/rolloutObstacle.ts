@@ -90,6 +90,7 @@ const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
   keepsNames: PLATFORM,
   redis: NODES,
   sentinels: NODES,
+  isSnapshot: [],
   hasChartTls: [unlessEqual('TLS changes', /tls|enabled/, ({ hasChartTls }) => hasChartTls)],
   wiring: [
     unlessEqual('published ports change', /ports|\d:\d/, ({ wiring }) => sorted(wiring.published)),

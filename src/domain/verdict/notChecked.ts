@@ -9,6 +9,7 @@ import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
 import { PLACEHOLDER_ITEM, SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { LOGIN_ITEM } from '../liveState/snapshot.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
 import { OTHER_VALUES } from './otherValues.ts';
 import { isStartFailure, type KnownFailure } from './verdict.ts';
@@ -87,8 +88,7 @@ function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure,
 /** To allow such a directive would let its default decide the verdict, so no report suggests that. */
 export const needsValue = (note: Diagnostic): boolean =>
   refutationBy(note).mayRefute === 'requested' ||
-  (note.code === 'unknown-roles' &&
-    (note.notChecked === 'replicaof' || note.notChecked === PLACEHOLDER_ITEM));
+  (note.code === 'unknown-roles' && ['replicaof', PLACEHOLDER_ITEM, LOGIN_ITEM].includes(note.notChecked!));
 
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;

@@ -210,6 +210,9 @@ export function runOperations(
   const failovers = cases.some(({ isAfterFailover }) => isAfterFailover)
     ? healedFailovers(base, seed, options)
     : [];
+  // The files of a snapshot do not show what a real node does at a restart.
+  if (deployment.isSnapshot && options.cases === undefined)
+    return { results, failovers, scriptAssumptions: [] };
   const assumptions = new Set<string>();
   const isOpen = (result: OperationResult) =>
     (stopsAtFirstFailure ? results : [result]).every(

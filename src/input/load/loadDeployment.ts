@@ -1,5 +1,8 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { LOGIN_ADVICE, LOGIN_ITEM, refusedLogin, type Snapshot } from '../../domain/liveState/snapshot.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { capitalizeAdvice } from '../../util/text/format.ts';
 import { reportOutsideSetup } from './outsideSetup.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
@@ -151,6 +154,24 @@ function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeplo
   };
 }
 
+function reportSnapshot({ nodes, assumptions }: Snapshot, folder: string, problems: Problems): void {
+  const servers = nodes.filter(({ kind }) => kind === 'server');
+  // Any failure of a simulation may then come from the default settings.
+  if (servers.some(refusedLogin) && servers.every(({ config }) => config === null))
+    addWarning(
+      problems,
+      fileStart(folder),
+      `the servers refused the login of the snapshot, so their settings are unknown. ${capitalizeAdvice(LOGIN_ADVICE)}`,
+      {
+        notChecked: LOGIN_ITEM,
+        code: 'unknown-roles',
+      },
+    );
+  addWarning(problems, fileStart(folder), assumptions.join('; '), {
+    hint: 'sentinelsim explain on this folder shows the state of the real cluster',
+  });
+}
+
 function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deployment {
   const { name, draft: unchecked, containers, keepsNames, placement, libraries = [], compose } = source;
   const { problems } = unchecked;
@@ -173,10 +194,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
         rule: 'no-sentinel',
       },
     );
-  if (draft.snapshot !== undefined)
-    addWarning(problems, fileStart(draft.file), draft.snapshot.assumptions.join('; '), {
-      hint: 'sentinelsim explain on this folder shows the state of the real cluster',
-    });
+  if (draft.snapshot !== undefined) reportSnapshot(draft.snapshot, draft.file, problems);
   const names = [...draft.redis, ...draft.sentinels].map(({ node }) => node.name);
   const { boxes: hostGroups, ...siteFields } = readPlacement(placement, names, draft);
   const workload = readWorkload(placement, problems);
@@ -217,6 +235,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(draft.conditions && { conditions: draft.conditions }),
     ...workload,
     ...siteFields,
+    ...(draft.snapshot && { isSnapshot: true }),
     ...(draft.hasChartTls && { hasChartTls: true }),
     aliases,
     addresses,

@@ -16,9 +16,10 @@ import {
   upstreamOf,
 } from '../../domain/liveState/liveState.ts';
 import { SECRET_SETTINGS } from '../../domain/liveState/replyFields.ts';
+import { LOGIN_ADVICE, refusedLogin } from '../../domain/liveState/snapshot.ts';
 import { EnvironmentError } from '../../util/environmentError.ts';
 import { LIMITS } from '../../util/limits.ts';
-import { formatNumber } from '../../util/text/format.ts';
+import { capitalizeAdvice, formatNumber } from '../../util/text/format.ts';
 import { type AskedNode, askNode } from './askNode.ts';
 import { type ConnectionOptions, mappedEndpoint } from './connectionOptions.ts';
 import { measureWorkload } from './measureWorkload.ts';
@@ -105,10 +106,6 @@ async function visit(
 }
 
 const START_HINTS: readonly (readonly [RegExp, string])[] = [
-  [
-    /^NOAUTH|^WRONGPASS|^ERR invalid password/,
-    'Set SENTINELSIM_SENTINEL_PASSWORD, and SENTINELSIM_SENTINEL_USER for an ACL user.',
-  ],
   [/^NOPERM/, 'Give the user the ACL rule of docs/incidents.md.'],
   [/^DENIED/, 'Run this on the host of the Sentinel, or give the Sentinel a password.'],
   [
@@ -124,6 +121,8 @@ const START_HINTS: readonly (readonly [RegExp, string])[] = [
 
 function checkStart({ failure, kind, info, masters, errors }: AskedNode, address: string): void {
   const refuse = (reason: string, fix: string) => new EnvironmentError(`error: ${reason}\nFix: ${fix}`);
+  if (refusedLogin({ failure }))
+    throw refuse(`${address} refused the login: ${failure}`, `${capitalizeAdvice(LOGIN_ADVICE)}.`);
   if (failure !== undefined) {
     const hint =
       START_HINTS.find(([pattern]) => pattern.test(failure))?.[1] ??

@@ -6,11 +6,15 @@ import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { operationFailures } from '../../../src/analysis/verdict/operationFailures.ts';
+import { operationsJson } from '../../../src/cli/operationText.ts';
 import { formatEndpoint } from '../../../src/domain/liveState/liveState.ts';
+import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { loginsFrom, parseClusterUrl } from '../../../src/input/snapshot/connectionOptions.ts';
 import { snapshotFolderOf, writeSnapshotFolder } from '../../../src/input/snapshot/snapshotFolder.ts';
 import { simulate } from '../../../src/library/simulation.ts';
+import { runCli } from '../../support/cli.ts';
 import { knownFailuresOf } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -118,6 +122,29 @@ test('settings that no server told are not judged', () => {
   expect(findingsIn(save(cluster))).toContain('no-write-fence');
   for (const server of cluster.servers) server.config = null;
   expect(findingsIn(save(cluster))).not.toContain('no-write-fence');
+});
+
+test('no failure is claimed of servers that refused the login', async () => {
+  const { servers, sentinels } = clusterOn(HOSTS);
+  const refusing = servers.map((each) => ({
+    ...each,
+    info: {},
+    config: null,
+    failure: 'NOAUTH Authentication required.',
+  }));
+  const cwd = save({ servers: refusing, sentinels });
+  const { out } = await runCli(['test', '.', '--runs', '4'], { cwd });
+  expect(out).toMatch(/^INCONCLUSIVE +The servers refused the login.*REDISCLI_AUTH/s);
+  expect((await runCli(['check', '.'], { cwd })).out).toContain('REDISCLI_AUTH');
+});
+
+test('no restart counts as survived, which only matters if that is required', () => {
+  const prepared = prepare(save(clusterOn(HOSTS)));
+  const { deployment } = prepared.scenario;
+  const operations = runOperations(prepared, 1);
+  expect(new Set(operationsJson(operations).map(({ isSurvived }) => isSurvived))).toEqual(new Set([null]));
+  expect(operationFailures(operations, deployment)).toEqual([]);
+  expect(operationFailures(operations, deployment, true)).toMatchObject([{ required: 'unexercised' }]);
 });
 
 test('a smaller snapshot removes the files of the earlier one', () => {

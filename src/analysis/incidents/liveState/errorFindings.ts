@@ -2,6 +2,7 @@ import { maxClients, nodeUnreachable, protectedMode } from '../../../domain/caus
 import { maxmemoryReached } from '../../../domain/causes/processCauses.ts';
 import { nameNotResolved } from '../../../domain/causes/sentinelCauses.ts';
 import type { LiveState, NodeState } from '../../../domain/liveState/liveState.ts';
+import { LOGIN_ADVICE, refusedLogin } from '../../../domain/liveState/snapshot.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { certainCause, type StateFinding, shownBy } from './stateFinding.ts';
 
@@ -191,6 +192,16 @@ const quote = (text: string) =>
   `"${text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text}"`;
 
 export function errorFindings(node: NodeState, { takenAt }: LiveState): StateFinding[] {
+  if (refusedLogin(node))
+    return [
+      {
+        severity: 'warning',
+        topic: 'access',
+        title: 'The snapshot is partial: its login was refused',
+        shown: shownBy(node, `replies ${quote(node.failure!)}`),
+        fixes: [LOGIN_ADVICE],
+      },
+    ];
   if (node.failure !== undefined)
     return [
       {
@@ -199,7 +210,7 @@ export function errorFindings(node: NodeState, { takenAt }: LiveState): StateFin
         title: 'The snapshot is partial: not every node could be asked',
         shown: shownBy(node, `could not be asked: ${node.failure}`),
         unknown: [
-          'the state and the settings of each such node. A snapshot from a host that reaches it, or with --map or its password, would settle it',
+          'the state and the settings of each such node. A snapshot from a host that reaches it, or with --map, would settle it',
         ],
       },
     ];

@@ -4,7 +4,7 @@ import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import { cappedRow, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
 import type { MeasuredWorkload } from '../../../domain/liveState/liveState.ts';
-import type { Snapshot } from '../../../domain/liveState/snapshot.ts';
+import { refusedLogin, type Snapshot } from '../../../domain/liveState/snapshot.ts';
 import { formatBytes, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
@@ -30,11 +30,18 @@ export function snapshotScreen(
       ? ''
       : `, and ${pluralize(nodes.length - answered.length, 'node')} did not`;
   const verdict = `Saved a ${isPartial ? 'partial ' : ''}snapshot in ${folder}: ${pluralize(count('server'), 'server')} and ${pluralize(count('sentinel'), 'Sentinel')} answered${silent}.`;
-  const head = [...wrap(verdict, PAGE_WIDTH), ...wrap(workloadText(workload), PAGE_WIDTH), ''];
+  const refused = nodes.filter(refusedLogin).length;
+  const lead =
+    refused === 0
+      ? []
+      : [
+          `${pluralize(refused, 'node')} refused the login. Set REDISCLI_AUTH to the password, and run this command again.`,
+        ];
+  const head = [...[...lead, verdict, workloadText(workload)].flatMap((text) => wrap(text, PAGE_WIDTH)), ''];
   const names = files.map(({ name, node }) => `${name} is ${node}`);
   const foot = [
     ...(options.isVerbose ? labelledRow('Files', names) : cappedRow('Files', names)),
-    ...nextRow(['check', 'run'].map((command) => sentinelsimCommand(command, [folder]))),
+    ...nextRow(refused > 0 ? [] : ['check', 'run'].map((command) => sentinelsimCommand(command, [folder]))),
   ];
   const maxLines = SCREEN_LINES - head.length - foot.length;
   return [...head, explainScreen(explanation, { runCount: 1 }, { ...options, maxLines }), ...foot].join('\n');

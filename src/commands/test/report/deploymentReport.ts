@@ -10,6 +10,7 @@ import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
+import { RESTARTS_UNSEEN } from '../../../domain/liveState/snapshot.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
@@ -59,7 +60,11 @@ function verdictText(
       further,
     ];
   }
-  if (coveredRuns < space.cases.length || space.untriedMasters.length > 0)
+  if (
+    coveredRuns < space.cases.length ||
+    space.untriedMasters.length > 0 ||
+    space.base.scenario.deployment.isSnapshot
+  )
     return `No check failed in ${pluralize(runs, 'single-fault run')}.`;
   const survivesRestarts = operations?.results.every((each) => each.runs > 0 && each.failure === null);
   return `Recovers from each single fault${survivesRestarts ? ', and from restarts' : ''} (${pluralize(runs, 'run')}).`;
@@ -90,7 +95,9 @@ function verdictNotes({ findings }: SearchSummary, context: ReportContext): stri
       : [];
   const { space, questions } = context.plan;
   const needsFastDns = space.kind === 'single' && dependsOnFailedLookups(space.base.scenario.deployment);
+  const isSnapshot = 'base' in space && space.base.scenario.deployment.isSnapshot;
   return [
+    ...(isSnapshot ? [`Not checked: ${RESTARTS_UNSEEN}. Test the real files too.`] : []),
     ...(needsFastDns
       ? ['Not checked: slow DNS, which can prevent a failover. sentinelsim run --verbose tries it.']
       : []),

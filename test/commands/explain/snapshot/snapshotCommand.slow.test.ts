@@ -129,11 +129,20 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     const noLogin = await snapshot(urlOf(cluster.sentinels[0]));
     expect(noLogin).toMatchObject({
       status: 2,
-      err: expect.stringMatching(/NOAUTH.*\nFix: Set SENTINELSIM_SENTINEL_PASSWORD/),
+      err: expect.stringMatching(/NOAUTH.*\nFix: Set REDISCLI_AUTH/),
     });
     const server = await snapshot(urlOf(cluster.master), PATIENT, { REDISCLI_AUTH: ADMIN });
     expect(server).toMatchObject({ status: 2, err: expect.stringContaining('is a master, not a Sentinel') });
     expect(existsSync(noLogin.folder) || existsSync(server.folder)).toBe(false);
+  });
+
+  test('a login that the servers refuse comes first', IN_EVERY_SHARE, async () => {
+    const logins = { SENTINELSIM_SENTINEL_PASSWORD: ADMIN };
+    const { status, text } = await snapshot(urlOf(cluster.sentinels[0]), PATIENT, logins);
+    expect([status, text]).toEqual([
+      0,
+      expect.stringMatching(/^3 nodes refused the login\. Set REDISCLI_AUTH/),
+    ]);
   });
 
   test('--map reaches a node through a forwarded port, and the files keep the address of the cluster', async () => {
