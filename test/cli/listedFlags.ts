@@ -48,7 +48,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 };
 
 /** The value of each flag, followed by any flags that it needs. `command --flag` takes precedence. */
-const VALUES: Readonly<Record<string, readonly string[]>> = {
+export const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--about': ['--property', 'no-lost-write'],
   '--accept': ['0a1b2c3d', '--baseline', DEPLOYMENT],
   '--at': ['1s'],

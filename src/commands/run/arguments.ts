@@ -98,7 +98,7 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
           );
         if (runs > 1 && client.length > 0 && (options.fault ?? options.require) === undefined)
           throw new UsageError(
-            'error: --client cannot be combined with --runs.\nFix: To run a client library with many seeds, use sentinelsim test --client.',
+            'error: --client cannot be combined with --runs.\nFix: To run a client library with many seeds, use sentinelsim test TARGET --client LIBRARY.',
           );
         if (seed > MAX_SEED - runs + 1)
           throw new UsageError(

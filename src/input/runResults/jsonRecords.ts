@@ -18,7 +18,8 @@ const SYNTAX_ERRORS_MAX = 5;
 
 export const EXPECTED_RUN_FILE =
   'run results ("schema": "sentinelsim/run/1"): one object, an array, or one per line';
-export const RUN_FILE_HINT = 'create one with sentinelsim run --out FILE or sentinelsim import --out FILE';
+export const RUN_FILE_HINT =
+  'create one with sentinelsim run TARGET --out FILE or sentinelsim import LOGS --out FILE';
 
 /** One JSON value of a file, expected to be a run result. */
 export interface JsonRecord {

@@ -84,7 +84,7 @@ export function readSnapshot(folder: string): Snapshot | null {
   const reason =
     json === null ? 'it is not valid JSON' : `${parsed.error.issues[0]!.path.join('.')} is invalid`;
   addError(problems, fileStart(file), `cannot read the snapshot: ${reason}`, {
-    hint: 'take it again with sentinelsim snapshot',
+    hint: 'take it again with sentinelsim snapshot URL',
   });
   throw toInputError(problems);
 }

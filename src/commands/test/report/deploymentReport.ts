@@ -99,7 +99,7 @@ function verdictNotes({ findings }: SearchSummary, context: ReportContext): stri
   return [
     ...(isSnapshot ? [`Not checked: ${RESTARTS_UNSEEN}. Test the real files too.`] : []),
     ...(needsFastDns
-      ? ['Not checked: slow DNS, which can prevent a failover. sentinelsim run --verbose tries it.']
+      ? ['Not checked: slow DNS, which can prevent a failover. sentinelsim run TARGET --verbose tries it.']
       : []),
     ...(omitsProjectThresholds(context.plan)
       ? [
