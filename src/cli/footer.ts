@@ -14,10 +14,13 @@ import { withoutTypedOptions } from './typedOptions.ts';
 /** The column at which the text of a labelled row begins. */
 export const LABEL_WIDTH = 9;
 
-function serverText({ servers }: Assumptions): string {
+function serverText({ servers, guessesVersion }: Assumptions): string {
   const names = servers.map((server) =>
-    server.version.length === 0 ? `${formatVersion(seriesOf(server))} (latest)` : formatVersion(server),
+    server.version.length === 0
+      ? `${formatVersion(seriesOf(server))} (a guess for latest)`
+      : formatVersion(server),
   );
+  if (guessesVersion) names.push(`${formatVersion(SIMULATED_VERSION)} (a guess)`);
   return names.length === 0 ? formatVersion(SIMULATED_VERSION) : formatList([...new Set(names)]);
 }
 

@@ -29,6 +29,8 @@ export interface AssumedClient {
 export interface Assumptions {
   /** The distinct server versions that the input names. */
   readonly servers: readonly ServerVersion[];
+  /** Set if the files of a node name no version, so that the default stands in. */
+  readonly guessesVersion?: true;
   /** The distinct kinds of client. */
   readonly clients: readonly AssumedClient[];
   /** Null if the timeline of a scenario names the nodes of each fault, so that placement plays no part. */
@@ -85,16 +87,21 @@ export function declaredPlacementOf(deployment: Deployment): Pick<Assumptions, '
 }
 
 /** The assumptions of an analysis that chooses its own faults. Pass the scenario with the clients that it uses. */
-export function assumptionsOf(scenario: Scenario): Assumptions {
+export function assumptionsOf(
+  scenario: Scenario,
+  // The default version is part of the format of a topology.
+  isTopology = scenario.deployment.redis[0]?.lines === undefined,
+): Assumptions {
   const { deployment, clients } = scenario;
+  const nodes = [...deployment.redis, ...deployment.sentinels];
   const { hosts, isAssumed } = placementOf(deployment);
   return {
-    servers: distinct([...deployment.redis, ...deployment.sentinels].flatMap(({ server }) => server ?? [])),
+    servers: distinct(nodes.flatMap(({ server }) => server ?? [])),
+    ...(!isTopology && nodes.some(({ server }) => server === undefined) && { guessesVersion: true }),
     clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),
-    ...((deployment.hasChartTls ||
-      [...deployment.redis, ...deployment.sentinels].some(({ config }) => tlsOf(config))) && {
+    ...((deployment.hasChartTls || nodes.some(({ config }) => tlsOf(config))) && {
       usesTls: true,
     }),
     workload: effectiveWorkloadOf(scenario),

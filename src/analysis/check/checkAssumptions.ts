@@ -16,9 +16,10 @@ export function checkAssumptions(context: LintContext, findings: readonly LintFi
   const clients = findings
     .flatMap(({ played }) => played?.scenario.clients ?? [])
     .filter(({ writeUs }) => context.draft.kubernetes === undefined || writeUs !== RARE_WRITES.writeUs);
-  return assumptionsOf({
+  const scenario = {
     ...test,
     deployment: deploymentOf(context),
     clients: clients.length === 0 ? test.clients : clients,
-  });
+  };
+  return assumptionsOf(scenario, context.draft.isTopology ?? false);
 }

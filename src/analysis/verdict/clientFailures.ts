@@ -49,7 +49,7 @@ function libraryFailure(application: Application, failure: Clauses): KnownFailur
   const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
   const { service, library } = application;
   const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
-  const main = `With ${label} and ${options} options (${flag}), ${failure.main}`;
+  const main = `With ${label}${service === undefined ? '' : ' (assumed)'} and ${options} options (${flag}), ${failure.main}`;
   const text = paragraphOf([{ ...failure, main }, hint]);
   return { source: 'library', code: label, text, sentences: [{ ...failure, main }, hint] };
 }

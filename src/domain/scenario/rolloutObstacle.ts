@@ -90,7 +90,6 @@ const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
   keepsNames: PLATFORM,
   redis: NODES,
   sentinels: NODES,
-  isSnapshot: [],
   hasChartTls: [unlessEqual('TLS changes', /tls|enabled/, ({ hasChartTls }) => hasChartTls)],
   wiring: [
     unlessEqual('published ports change', /ports|\d:\d/, ({ wiring }) => sorted(wiring.published)),
@@ -141,6 +140,7 @@ const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
   ],
   name: NOT_DEPLOYED,
   isRandom: NOT_DEPLOYED,
+  isSnapshot: NOT_DEPLOYED,
   boxes: NOT_DEPLOYED,
   sites: NOT_DEPLOYED,
   siteLatencyUs: NOT_DEPLOYED,

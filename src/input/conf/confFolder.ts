@@ -23,7 +23,14 @@ import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { addError, addNote, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addNote,
+  addWarning,
+  CHOICE_RULE,
+  fileStart,
+  type Problems,
+} from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readTextBytes, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { measuredKeysOf } from '../snapshot/measuredKeys.ts';
 import { readSnapshot } from '../snapshot/snapshotFile.ts';
@@ -216,8 +223,9 @@ export function requiredServer(files: readonly ConfFile[], problems: Problems): 
     addNote(
       problems,
       fileStart(file.path),
-      `the files are read as ${since}, because of the ${kind === 'acl-rule' ? 'ACL rule' : 'directive'} ${name}`,
+      `the files are read as ${since}, because of the ${kind === 'acl-rule' ? 'ACL rule' : 'directive'} ${name}. That is a guess`,
       {
+        rule: CHOICE_RULE,
         hint: 'set the version with --change server=redis:8.0',
       },
     );

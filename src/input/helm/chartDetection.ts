@@ -7,6 +7,7 @@ import {
   addError,
   addNote,
   addWarning,
+  CHOICE_RULE,
   fileStart,
   type Problems,
   toInputError,
@@ -206,8 +207,10 @@ export function identifyChart(
     addWarning(problems, keyAt, `${title} ignores the value ${name}`, { hint });
   if (!isCertain)
     addWarning(problems, fileStart(file), `the values name no chart, so ${title} is assumed`, { hint });
-  if (declared?.version === undefined)
-    addNote(problems, fileStart(file), `the values are read as for ${title}`);
+  else if (declared?.version === undefined)
+    addNote(problems, fileStart(file), `the values are read as for ${title}, whose version is a guess`, {
+      rule: CHOICE_RULE,
+    });
   const isCopy = released === undefined && declared !== null && key === null;
   const templates = join(dirname(file), 'templates');
   const hasOwnSentinels = declared === null && mentions(templates, RUNS_SENTINEL);

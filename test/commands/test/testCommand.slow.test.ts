@@ -171,7 +171,7 @@ it('the saved runs of two deployments do not overwrite each other', async () => 
 it.each([
   [
     'ioredis',
-    /^WARN .*\s+With ioredis 6\.2 and its default options \(\S+ \S+\), writes stop.*yours were not read/s,
+    /^WARN .*\s+With ioredis 6\.2 \(assumed\) and its default options \(\S+ \S+\), writes\s+stop.*yours were not read/s,
   ],
   [
     'redis',

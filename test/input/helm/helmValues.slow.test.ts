@@ -105,7 +105,7 @@ replica:
     maxmemory-policy {{ .Values.policy }}
 `);
     const notes = messagesOf(deployment, 'note');
-    expect(notes).toContain('1: the values are read as for bitnami/redis 23.1.1');
+    expect(notes).toContain('1: the values are read as for bitnami/redis 23.1.1, whose version is a guess');
     expect(notes).toContain(
       '3: sentinel.externalAccess.enabled: the simulated nodes announce their hostnames within the cluster',
     );

@@ -42,7 +42,7 @@ export function setupOf(
 ): StudySetup {
   const scenarios = variants.map(({ scenario }) => scenario);
   const first = scenarios[0]!;
-  const { servers, clients } = assumptionsOf({
+  const { servers, guessesVersion, clients } = assumptionsOf({
     ...first,
     deployment: {
       ...first.deployment,
@@ -60,6 +60,7 @@ export function setupOf(
   const isGeneric = clients.every(({ library }) => library === null);
   return {
     servers,
+    ...(guessesVersion && { guessesVersion }),
     clients,
     hosts: hostCounts.length === 1 ? { count: hostCounts[0]!, isAssumed } : null,
     ...sharedPlacementOf(bases, variants),
