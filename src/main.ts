@@ -88,9 +88,9 @@ async function dispatch(args: readonly string[], host: ProcessHost): Promise<num
       interrupted: controller.signal,
     });
   } catch (error) {
-    const target = request.target ?? request.targets?.[0];
-    if (!isInputError(error) || target === undefined) throw error;
-    throw (await import('./input/load/sentinelMentions.ts')).withWayOut(error, target);
+    if (!isInputError(error)) throw error;
+    const { target, targets = target === undefined ? [] : [target] } = request;
+    throw (await import('./input/load/sentinelMentions.ts')).withWayOut(error, targets);
   }
 }
 

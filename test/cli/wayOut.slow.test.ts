@@ -22,6 +22,14 @@ test.each([
   ['kv.pp', { 'compose.yaml': WEB, ...PUPPET }],
   ['kv.pp', { 'dev/compose.yaml': 'services:\n  kv: { image: redis }\n', ...PUPPET }],
   ['README.md', { 'README.md': 'We run Redis with three Sentinels.\n' }],
+  ['kv.pp', { '.travis.yml': 'services:\n  # for redis\n  - docker\nscript: make\n', ...PUPPET }],
+  ['kv.pp', { '.gitlab-ci.yml': 'image: ruby\nservices: [redis]\n', ...PUPPET }],
+  ['kv.pp', { 'app.yaml': 'parameters: {}\nservices:\n  cache: { class: Redis }\n', ...PUPPET }],
+  [
+    'watch.txt.m4:2',
+    { 'a.sh': 'pkill redis-sentinel\n', 'watch.txt.m4': '# redis\nsentinel monitor m WHERE\n' },
+  ],
+  ['kv.pp', { '.gitignore': 'redis-sentinel\n', ...PUPPET }],
   ['kv.yaml', { 'kv.yaml': OPERATOR }],
   ['sentinel.conf', { 'sentinel.conf': 'sentinel monitor m 10.1.1.1 6379 2\n' }],
 ])('a refusal names %s, and gives the way out once', async (name, files) => {
@@ -49,6 +57,16 @@ test('a report on servers without Sentinels names the file that has them', async
   });
   expect(text).toContain('kv.pp');
   expect(text).toContain(COPY_HINT);
+});
+
+test('a target that loads is not blamed for another input', async () => {
+  const cwd = writeFiles({
+    'new/a/redis.conf': 'port 6379\n',
+    'new/a/sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
+    'old/notes.txt': 'empty\n',
+  });
+  const { status, err } = await runCli(['test', 'new', '--baseline', 'old'], { cwd });
+  expect([status, err]).toEqual([2, expect.stringMatching(/^old:.*no Compose file/)]);
 });
 
 test('its command is complete', () => {

@@ -1,8 +1,8 @@
 /** Decides which kind of files a folder stands for, if it has several. */
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { listFolder, readText } from '../../util/parsing/readFiles.ts';
-import { hasComposeFile, listRedisComposeFiles } from '../compose/parser/findFiles.ts';
+import { listFolder } from '../../util/parsing/readFiles.ts';
+import { declaresContainers, hasComposeFile, listRedisComposeFiles } from '../compose/parser/findFiles.ts';
 import { readCompose } from '../compose/readCompose.ts';
 import { valuesFileOf } from '../helm/valuesFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
@@ -19,15 +19,7 @@ export function hasPlainFiles(folder: string): boolean {
 /** A file with `services` that runs no Redis does not hide the deployment beside it. */
 export function isComposeFolder(folder: string, options: LoadOptions): boolean {
   if (!hasComposeFile(folder)) return false;
-  const hasContainers = (file: string) => {
-    const opened = readText(file);
-    return (
-      'text' in opened &&
-      /\b(?:image|build|extends)"?:/.test(opened.text) &&
-      !/^services:\s*[-[]/m.test(opened.text)
-    );
-  };
-  if (listRedisComposeFiles(folder).some(hasContainers) || options.file?.length) return true;
+  if (listRedisComposeFiles(folder).some(declaresContainers) || options.file?.length) return true;
   if (!hasPlainFiles(folder) && !findManifests(folder).some(definesRedis)) return true;
   const nodes = unlessInputError(() => readCompose(folder, options))?.nodes;
   return nodes !== undefined && nodes.origins.size + nodes.failed.length > 0;

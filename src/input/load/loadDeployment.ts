@@ -1,9 +1,5 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
-import { LOGIN_ADVICE, LOGIN_ITEM, refusedLogin, type Snapshot } from '../../domain/liveState/snapshot.ts';
-import type { Problems } from '../../util/parsing/problems.ts';
-import { capitalizeAdvice } from '../../util/text/format.ts';
-import { reportOutsideSetup } from './outsideSetup.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
@@ -22,6 +18,7 @@ import { checkStructure } from '../../domain/deployment/validation/checkStructur
 import { checkFixedAddresses } from '../../domain/deployment/validation/fixedAddresses.ts';
 import { withOriginalMasters } from '../../domain/deployment/validation/outdatedRoles.ts';
 import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts';
+import { LOGIN_ADVICE, LOGIN_ITEM, refusedLogin, type Snapshot } from '../../domain/liveState/snapshot.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
@@ -30,6 +27,7 @@ import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { rememberLaterPasswords } from '../../platforms/runtime/laterPasswords.ts';
 import { resolveExample } from '../../util/parsing/examples.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
 import {
   addWarning,
   fileStart,
@@ -38,6 +36,7 @@ import {
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
+import { capitalizeAdvice } from '../../util/text/format.ts';
 import { rememberPasswordsIn, withIsolatedSecrets } from '../../util/text/knownPasswords.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
@@ -57,6 +56,7 @@ import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { isRefutable, rejectUnknownRoles } from '../lint/unknownRoles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
+import { reportOutsideSetup } from './outsideSetup.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import { readTarget } from './readTarget.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';

@@ -5,20 +5,28 @@ import { PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { lazy } from '../../util/memoize.ts';
 import { type Position, positionAt } from '../../util/parsing/diagnostic.ts';
-import { addNote, hasErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import {
+  addNote,
+  hasErrors,
+  type Problems,
+  throwIfErrors,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { pathKind, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
 import { COPY_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { DOCUMENT, INSTALLS_SENTINEL, type TextFile, textFilesIn } from './sentinelMentions.ts';
+import { hasPlaceholder, templateLimitAt } from './setupFiles.ts';
 import { isUnreadBy } from './unreadFiles.ts';
 
 /** Nobody expects Redis, Docker or Kubernetes to fill these in. */
 const TEMPLATE_MARK = /(?:\{\{|<%=?|#\{)[-\s.@]*([a-z]\w*)|(?<!\w)__([a-z]\w*?)__(?!\w)/i;
 /** These may also be a mistake, so they count only if a tool replaces them. */
-const VARIABLE = /[$%@<]\{?([A-Za-z][\w-]*)|\b([A-Z]+(?:_[A-Z\d]+)+)\b/;
+const VARIABLE = /(?<=[$%@<{])[A-Za-z][\w-]*|\b[A-Z][A-Z\d_]{2,}\b/g;
 const REPLACES = /\b(?:sed|awk|perl|envsubst|gomplate|templatefile)\b|\.replace\(|-replace\b/;
+const NAMED_MAX = 3;
 const SCRIPT = /\.(?:sh|bash|ps1|pp|sls|tf)$|^Vagrantfile$/;
 const PROGRAM = /\.(?:py|rb|[cm]?js|ts|go|php|pl)$/;
 const SENDS_MONITOR = /sentinel[\W_]{1,4}monitor\b/i;
@@ -41,23 +49,44 @@ function masterHostsOf({ redis, sentinels }: DeploymentDraft): Line[] {
   );
 }
 
-function replaces({ text }: TextFile, name: string, template: string): boolean {
-  const commands = text.split('\n').filter((line) => REPLACES.test(line));
-  return commands.some(
-    (line) => line.includes(name) || (/envsubst/.test(line) && line.includes(basename(template))),
-  );
+/** The files with a command that replaces a word of the line. */
+function toolsFor({ at, text }: Line, files: () => TextFile[]): TextFile[] {
+  const [, first, second] = TEMPLATE_MARK.exec(text) ?? [];
+  const marked = first ?? second;
+  const names = text.match(VARIABLE)?.map((name) => `\\b${name}\\b`) ?? [];
+  if (marked !== undefined) names.push(marked);
+  if (names.length === 0) return [];
+  const anyName = new RegExp(names.join('|'));
+  const fillsAll = (command: string): boolean =>
+    text.includes('$') && command.includes('envsubst') && command.includes(basename(at.file));
+  const replaces = (command: string): boolean =>
+    REPLACES.test(command) && (anyName.test(command) || fillsAll(command));
+  return files().filter((file) => file.text.split('\n').some(replaces));
+}
+
+const codeFilesIn = (root: string): (() => TextFile[]) =>
+  lazy(() => textFilesIn(root).filter(({ file }) => !DOCUMENT.test(file)));
+
+/** @throws InputError if a line that was rejected in a folder of config files has a placeholder. */
+export function rejectPlaceholders(folder: string, problems: Problems): void {
+  const files = codeFilesIn(folder);
+  const limits: Problems = [];
+  withoutTrackingReads(() => {
+    for (const { at } of problems.filter(({ severity }) => severity === 'error')) {
+      const text = readLineAt(at);
+      if (hasPlaceholder(text) || toolsFor({ at, text }, files).length > 0) limits.push(templateLimitAt(at));
+    }
+  });
+  throwIfErrors(limits.slice(0, NAMED_MAX));
 }
 
 /** Null if the line has no placeholder that another tool fills in. */
-function toolFor({ at, text }: Line, source: DeploymentSource, files: () => TextFile[]): string | null {
-  const mark = TEMPLATE_MARK.exec(text);
-  const match = mark ?? VARIABLE.exec(text);
-  if (match === null) return null;
-  const tools = files().filter((file) => replaces(file, match[1] ?? match[2]!, at.file));
+function toolFor(line: Line, source: DeploymentSource, files: () => TextFile[]): string | null {
+  const tools = toolsFor(line, files);
   // What the deployment's own scripts do with it has been simulated.
   if (!tools.every(isUnreadBy(source))) return null;
   if (tools[0] !== undefined) return basename(tools[0].file);
-  return mark === null ? null : 'another tool';
+  return TEMPLATE_MARK.test(line.text) ? 'another tool' : null;
 }
 
 function reportPlaceholder(source: DeploymentSource, files: () => TextFile[]): void {
@@ -103,7 +132,7 @@ export function reportOutsideSetup(path: string, source: DeploymentSource): void
   // The readers of templates know what they have filled in.
   if (isStream(path) || source.draft.renderedBy !== undefined) return;
   const root = pathKind(path) === 'folder' ? path : dirname(path);
-  const files = lazy(() => textFilesIn(root).filter(({ file }) => !DOCUMENT.test(file)));
+  const files = codeFilesIn(root);
   withoutTrackingReads(() => {
     reportPlaceholder(source, files);
     reportSentinelSetup(source, files);

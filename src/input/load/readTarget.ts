@@ -45,8 +45,8 @@ import type { DeploymentSource } from './deploymentSource.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import { readHelm, readRelease } from './helmSources.ts';
 import { dockerfilesOf, mayFillIn } from './imageFiles.ts';
+import { rejectPlaceholders } from './outsideSetup.ts';
 import { plainOrRendered } from './renderedTargets.ts';
-import { rejectPlaceholders } from './setupFiles.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
 /** Whether a YAML file describes a deployment rather than a scenario. */
@@ -102,7 +102,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
   const faultyFiles = problems.filter(({ severity }) => severity === 'error').map(({ at }) => at.file);
   const editor = dockerfiles.find((each) => faultyFiles.some((file) => mayFillIn(each, file)));
   if (editor !== undefined) throw unknownStartError(editor);
-  rejectPlaceholders(problems);
+  rejectPlaceholders(folder, problems);
   // Addresses cannot be resolved to nodes while a file is missing. A rejected line leaves the rest readable.
   const isRejectedLine = ({ rule = '' }: Problems[number]) =>
     ['bad-directive', 'hostname-not-resolved'].includes(rule);

@@ -20,7 +20,7 @@ import { isLoadable, severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
-import { asPlaceholderLimit } from './setupFiles.ts';
+import { templateLimitAt } from './setupFiles.ts';
 
 function asFound(chart: string): FoundDeployment {
   return { path: chart, overrides: [], summary: 'a Helm chart', parts: [], isPartial: false };
@@ -96,7 +96,7 @@ function asTemplateLimit(error: InputError): InputError {
     ({ at, severity, rule }) =>
       severity === 'error' && rule !== UNSUPPORTED_RULE && /(?:^|[:-] +)\{[{%]/.test(readLineAt(at)),
   );
-  return inTemplate === undefined ? error : new InputError([asPlaceholderLimit(inTemplate)]);
+  return inTemplate === undefined ? error : new InputError([templateLimitAt(inTemplate.at)]);
 }
 
 /** `plain` is what the other readers make of the path. */

@@ -10,12 +10,13 @@ import {
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
 import { pathKind, readText } from '../../util/parsing/readFiles.ts';
+import { isWithin } from '../../util/paths.ts';
 import { COPY_HINT, hasWayOut } from '../waysOut.ts';
 import { listRepository } from './repositoryFiles.ts';
 
 const FILES_MAX = 5000;
 const FILE_BYTES_MAX = 256 * 1024;
-const GENERATED = /\.(?:log|lock|sum|map|svg|min\.js)$|-lock\.\w+$/i;
+const IRRELEVANT = /\.(?:log|lock|sum|map|svg|min\.js)$|-lock\.\w+$|\.\w+ignore$/i;
 const SENTINEL = /sentinel(?!sim)/i;
 export const DOCUMENT = /\.(?:md|rst|adoc|txt|html)$/i;
 export const INSTALLS_SENTINEL =
@@ -27,7 +28,7 @@ export interface TextFile {
 }
 
 function textFileAt(file: string): TextFile[] {
-  const opened = GENERATED.test(file) ? null : readText(file, FILE_BYTES_MAX);
+  const opened = IRRELEVANT.test(file) || pathKind(file) !== 'file' ? null : readText(file, FILE_BYTES_MAX);
   return opened !== null && 'text' in opened ? [opened] : [];
 }
 
@@ -45,7 +46,11 @@ export function sentinelMentionIn(files: readonly TextFile[], root: string): Pos
     [SENTINEL, /redis|valkey|6379/i].every((word) => word.test(relative(root, file)) || word.test(text)),
   );
   const code = mentions.filter(({ file }) => !DOCUMENT.test(file));
-  const best = code.find(({ text }) => INSTALLS_SENTINEL.test(text)) ?? code[0] ?? mentions[0];
+  for (const pattern of [/^[^#\n]*?sentinel monitor/im, INSTALLS_SENTINEL]) {
+    const found = code.find(({ text }) => pattern.test(text));
+    if (found !== undefined) return positionAt(found.file, found.text, found.text.search(pattern));
+  }
+  const best = code[0] ?? mentions[0];
   return best && positionAt(best.file, best.text, Math.max(0, best.text.search(SENTINEL)));
 }
 
@@ -54,16 +59,24 @@ const findsNothing = ({ code, rule }: Diagnostic): boolean => code === 'no-serve
 const isLimit = (problem: Diagnostic): boolean =>
   problem.severity === 'error' && (problem.rule === UNSUPPORTED_RULE || findsNothing(problem));
 
-/** `error` is why the target was refused. It stays as it is unless that is our limit, and a file mentions Sentinel. */
-export function withWayOut(error: InputError, target: string): InputError {
+/** A refusal stays as it is unless it is our limit, and a file of the refused input mentions Sentinel. */
+export function withWayOut(error: InputError, targets: readonly string[]): InputError {
   const { diagnostics } = error;
-  if (!diagnostics.some(isLimit) || diagnostics.some(hasWayOut)) return error;
-  const isFolder = pathKind(target) === 'folder';
-  const root = isFolder ? target : dirname(target);
-  const refused = diagnostics.filter(isLimit).flatMap(({ at }) => textFileAt(at.file));
+  const refused = diagnostics
+    .filter(isLimit)
+    .map(({ at }) => at.file)
+    .filter((path) => pathKind(path) !== 'missing');
+  if (refused.length === 0 || diagnostics.some(hasWayOut)) return error;
+  const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
+  const path = refused[0]!;
+  // A limit may also be in another input, such as a baseline.
+  const isInTarget = (target: string): boolean =>
+    pathKind(path) === 'file' && isWithin(path, folderOf(target));
+  const scope = targets.find(isInTarget) ?? path;
+  const root = folderOf(scope);
   const at =
-    sentinelMentionIn(refused, root) ??
-    sentinelMentionIn(isFolder ? textFilesIn(target) : textFileAt(target), root);
+    sentinelMentionIn(refused.flatMap(textFileAt), root) ??
+    sentinelMentionIn(scope === root ? textFilesIn(root) : textFileAt(scope), root);
   if (at === undefined) return error;
   const problems: Problems = diagnostics.filter((each) => !findsNothing(each));
   const add = hasErrors(problems) ? addNote : addError;

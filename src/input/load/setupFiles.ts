@@ -26,7 +26,7 @@ export interface SetupFile extends Pick<Kind, 'role' | 'description' | 'hasNoRea
 const NAMED_MAX = 3;
 /** Those of shells, Terraform, Jinja, Go, ERB and of `sed` commands. */
 const PLACEHOLDER =
-  /[$%]\{|\{[{%]|<%|monitor +\S+ +[A-Z]+(?:_[A-Z]+)+ |(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
+  /[$%]\{|\{[{%]|<%|monitor +\S+ +[A-Z]+(?:_[A-Z]+)+ |(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>|\{\w+\})(?![^\s"'])/;
 
 export const ADDS_SENTINEL = /\bsentinel +monitor +\S+ +\S+ +\S/i;
 const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;
@@ -124,16 +124,15 @@ export function rejectSetupFiles(files: readonly SetupFile[]): void {
   throwIfErrors(problems);
 }
 
-/** An error on a line with a placeholder becomes a limit of sentinelsim, because Redis may never see that line. */
-export function asPlaceholderLimit(problem: Diagnostic): Diagnostic {
-  const { severity, at } = problem;
-  if (severity !== 'error' || !PLACEHOLDER.test(readLineAt(at))) return problem;
+export const hasPlaceholder = (line: string): boolean => PLACEHOLDER.test(line);
+
+/** Redis may never see a line of a template, so an error in it is a limit of sentinelsim. */
+export function templateLimitAt(at: Position): Diagnostic {
   const message = 'this line has a placeholder, so the file is a template. Redis itself fills in nothing';
-  return { severity, at, message, found: '', expected: '', hint: COPY_HINT, rule: UNSUPPORTED_RULE };
+  return { severity: 'error', at, message, found: '', expected: '', hint: COPY_HINT, rule: UNSUPPORTED_RULE };
 }
 
-/** @throws InputError if one of the errors is such a limit. */
-export function rejectPlaceholders(problems: Problems): void {
-  const limits = problems.map(asPlaceholderLimit).filter((each, index) => each !== problems[index]);
-  throwIfErrors(limits.slice(0, NAMED_MAX));
+export function asPlaceholderLimit(problem: Diagnostic): Diagnostic {
+  const { severity, at } = problem;
+  return severity === 'error' && hasPlaceholder(readLineAt(at)) ? templateLimitAt(at) : problem;
 }

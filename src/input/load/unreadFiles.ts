@@ -13,8 +13,7 @@ import { isManifestText } from '../kubernetes/manifestFiles.ts';
 import { COPY_HINT, hasWayOut } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
-import type { TextFile } from './sentinelMentions.ts';
-import { sentinelMentionIn, textFilesIn } from './sentinelMentions.ts';
+import { sentinelMentionIn, type TextFile, textFilesIn } from './sentinelMentions.ts';
 import { ADDS_SENTINEL, addsMissingNodes, type SetupFile, setupFilesIn } from './setupFiles.ts';
 
 /** Every load pays for this search. */

@@ -49,7 +49,7 @@ test.each([
     ]);
 });
 
-test.each(['${hz}', '$HZ', '{{ hz }}', '<%= @hz %>', '__HZ__', '@HZ@', '%HZ%', '<hz>'])(
+test.each(['${hz}', '$HZ', '{{ hz }}', '<%= @hz %>', '__HZ__', '@HZ@', '%HZ%', '<hz>', '{hz}'])(
   'the placeholder %s is not blamed on Redis',
   (placeholder) => {
     const [{ message, at }] = diagnosticsOf(() => rulesOf(hosts({ server: `hz ${placeholder}\n` })));
@@ -60,6 +60,14 @@ test.each(['${hz}', '$HZ', '{{ hz }}', '<%= @hz %>', '__HZ__', '@HZ@', '%HZ%', '
 test('a name in capitals is a placeholder for the host of a master', () => {
   const files = { ...hosts(), 'h2/sentinel.conf': 'sentinel monitor m FIRST_HOST 6379 2\n' };
   expect(diagnosticsOf(() => prepare(writeFiles(files)))).toMatchObject([{ rule: UNSUPPORTED_RULE }]);
+});
+
+test('so is any word in capitals that a script replaces', () => {
+  const files = hosts({ server: 'hz TICKS\n' });
+  expect(rulesOf(files)).toContain('bad-directive');
+  expect(rulesOf({ ...files, 'up.sh': 'sed -i s/MAX_TICKS/10/ */redis.conf\n' })).toContain('bad-directive');
+  const folder = writeFiles({ ...files, 'up.sh': 'sed -i s/TICKS/10/ */redis.conf\n' });
+  expect(diagnosticsOf(() => prepare(folder))).toMatchObject([{ rule: UNSUPPORTED_RULE }]);
 });
 
 test('a wrong value stays a finding, also beside a password that looks like a placeholder', () => {
@@ -91,6 +99,8 @@ describe('a placeholder in a file that a container mounts', () => {
     [withQuorum('${VOTES}'), { 'README.md': 'sed s/VOTES/1/\n' }, 'bad-directive'],
     [`${withQuorum('{{ votes }}')}\nport many`, {}, 'bad-directive'],
     [BY_ADDRESS, { Makefile: 'up:\n\tsed -i s/KV_ADDRESS/$(IP)/ *.conf\n' }, LIMIT],
+    [withQuorum('{votes}'), { 'up.sh': 'sed -i s/{votes}/1/ s.conf\n' }, LIMIT],
+    [BY_ADDRESS, { 'up.sh': 'envsubst < s.conf | sponge s.conf\n' }, 'hostname-not-resolved'],
     [BY_ADDRESS, {}, 'hostname-not-resolved'],
   ])('%j beside %j gets %s', (line, more, rule) => {
     const rules = rulesOf(project(line, more)).filter((id) => /placeholder|directive|hostname-not/.test(id));

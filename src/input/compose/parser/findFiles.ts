@@ -45,9 +45,17 @@ function firstOf(files: readonly string[], problems: Problems): readonly string[
   return files.slice(0, 1);
 }
 
-function hasServices(file: string): boolean {
+function matches(file: string, pattern: RegExp): boolean {
   const opened = readText(file);
-  return 'text' in opened && /^["']?services["']?\s*:/m.test(opened.text);
+  return 'text' in opened && pattern.test(opened.text);
+}
+
+/** The files of CI systems and frameworks have `services` too, but as a list, or without images. */
+export function declaresContainers(file: string): boolean {
+  return (
+    matches(file, /\b(?:image|build|extends)["']?\s*:|^include:/m) &&
+    !matches(file, /^services:(?: +\w|(?:\s|#.*\n)*[-[])/m)
+  );
 }
 
 const FILES_MAX = 100;
@@ -63,9 +71,11 @@ function listComposeFiles(folder: string): readonly string[] {
     .filter((name) => /\.ya?ml$/i.test(name))
     .slice(0, FILES_MAX)
     .map((name) => join(folder, name))
-    .filter((file) => pathKind(file) === 'file' && hasServices(file));
+    .filter((file) => pathKind(file) === 'file' && matches(file, /^["']?services["']?\s*:/m));
   const named = all.filter((file) => /compose/i.test(basename(file)));
-  return named.length > 0 ? named : all;
+  if (named.length > 0) return named;
+  // An override needs no image.
+  return all.some(declaresContainers) ? all : [];
 }
 
 /** Hint that suggests which file or subfolder to pass when a folder has no default compose file. */
@@ -84,10 +94,7 @@ function hintFor(folder: string, others: readonly string[]): string {
 
 /** The compose files in a folder, whatever their name, that mention Redis, Valkey or Sentinel. */
 export function listRedisComposeFiles(folder: string): readonly string[] {
-  return listComposeFiles(folder).filter((file) => {
-    const opened = readText(file);
-    return 'text' in opened && /redis|valkey|sentinel/i.test(opened.text);
-  });
+  return listComposeFiles(folder).filter((file) => matches(file, /redis|valkey|sentinel/i));
 }
 
 function filesIn(folder: string, problems: Problems): readonly string[] {
