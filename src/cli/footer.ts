@@ -17,11 +17,13 @@ export const LABEL_WIDTH = 9;
 function serverText({ servers, guessesVersion }: Assumptions): string {
   const names = servers.map((server) =>
     server.version.length === 0
-      ? `${formatVersion(seriesOf(server))} (a guess for latest)`
+      ? `${formatVersion(seriesOf(server))} (guessed for latest)`
       : formatVersion(server),
   );
-  if (guessesVersion) names.push(`${formatVersion(SIMULATED_VERSION)} (a guess)`);
-  return names.length === 0 ? formatVersion(SIMULATED_VERSION) : formatList([...new Set(names)]);
+  const standard = formatVersion(SIMULATED_VERSION);
+  if (!guessesVersion) return names.length === 0 ? standard : formatList([...new Set(names)]);
+  const guess = `${standard} (${names.includes(standard) ? 'partly guessed' : 'guessed'})`;
+  return formatList([...new Set(names.filter((name) => name !== standard)), guess]);
 }
 
 function rateText(writesPerSecond: number): string {

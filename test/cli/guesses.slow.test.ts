@@ -13,7 +13,7 @@ const hostsWith = (line) => ({
 async function guessesOf(command, files) {
   const { status, out, err } = await runCli(command.split(' '), { cwd: writeFiles(files) });
   expect(status).toBeLessThan(2);
-  return (out + err).replaceAll(/\s+/g, ' ').match(/\d[^·:]* a guess|\d\S* \(a guess/g) ?? [];
+  return (out + err).replaceAll(/\s+/g, ' ').match(/\d[^·:]* a guess|\d\S* \(guessed/g) ?? [];
 }
 
 test.each([

@@ -65,7 +65,7 @@ test('a target that loads is not blamed for another input', async () => {
     'new/a/sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
     'old/notes.txt': 'empty\n',
   });
-  const { status, err } = await runCli(['test', 'new', '--baseline', 'old'], { cwd });
+  const { status, err } = await runCli(['compare', 'new', 'old'], { cwd });
   expect([status, err]).toEqual([2, expect.stringMatching(/^old:.*no Compose file/)]);
 });
 

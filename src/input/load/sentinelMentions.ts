@@ -69,7 +69,7 @@ export function withWayOut(error: InputError, targets: readonly string[]): Input
   if (refused.length === 0 || diagnostics.some(hasWayOut)) return error;
   const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
   const path = refused[0]!;
-  // A limit may also be in another input, such as a baseline.
+  // A limit may also be in another input, such as the second one of `compare`.
   const isInTarget = (target: string): boolean =>
     pathKind(path) === 'file' && isWithin(path, folderOf(target));
   const scope = targets.find(isInTarget) ?? path;

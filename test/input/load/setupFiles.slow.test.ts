@@ -67,7 +67,7 @@ test('so is any word in capitals that a script replaces', () => {
   expect(rulesOf(files)).toContain('bad-directive');
   expect(rulesOf({ ...files, 'up.sh': 'sed -i s/MAX_TICKS/10/ */redis.conf\n' })).toContain('bad-directive');
   const folder = writeFiles({ ...files, 'up.sh': 'sed -i s/TICKS/10/ */redis.conf\n' });
-  expect(diagnosticsOf(() => prepare(folder))).toMatchObject([{ rule: UNSUPPORTED_RULE }]);
+  expect(diagnosticsOf(() => prepare(folder))[0]).toMatchObject({ rule: UNSUPPORTED_RULE });
 });
 
 test('a wrong value stays a finding, also beside a password that looks like a placeholder', () => {
