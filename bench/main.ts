@@ -5,7 +5,7 @@ import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { integerParser } from '../src/cli/options/integerOptions.ts';
-import { BenchError, buildCheckout, buildCommit } from './comparison/builds.ts';
+import { BenchError, buildCheckout, buildCommit, LAST_RELEASE } from './comparison/builds.ts';
 import { checkCounts, countsOf } from './comparison/counts.ts';
 import { isCountable, realRunMs, warmInstructions } from './comparison/measure.ts';
 import { growthOf, ONE_MINUTE, WARM_RUN, type Workload, workloadsOf } from './comparison/workloads.ts';
@@ -109,7 +109,7 @@ function compareInstructions(against: string): void {
 
 new Command('npm run bench --')
   .argument('[file]', 'also write the figures of every round to this file, as JSON')
-  .option('--against <commit>', 'the commit to compare with; it is built once, in ~/.cache', '9d72ddfb')
+  .option('--against <commit>', 'the commit to compare with; it is built once, in ~/.cache', LAST_RELEASE)
   .option('--rounds <n>', 'measurements of each figure', integerParser(1, 100), 3)
   .option('--quick', 'check that the benchmark works: single runs, without analyses or another commit')
   .option('--counts', 'only count runs and events, and fail if bench/counts.md has other figures')

@@ -1,14 +1,18 @@
 /**
- * How long users wait, in processor time: `npx tsx bench/waiting.ts OTHER_BUILD [rounds] [part of a title]`. It reads
- * /proc, so it needs Linux, and keeps each command on one core, so that no workers start.
+ * How long users wait, in processor time: `npx tsx bench/waiting.ts [COMMIT or BUILD] [rounds] [pattern of titles]`. It
+ * compares with the last release by default. It reads /proc, so it needs Linux, and keeps each command on one core, so that
+ * no workers start. The gate needs helm.
  */
-import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
-const [other = '.', rounds = '3', filter = ''] = process.argv.slice(2);
+import { buildCheckout, buildCommit, LAST_RELEASE } from './comparison/builds.ts';
+
+const [against = LAST_RELEASE, rounds = '3', filter = ''] = process.argv.slice(2);
+const builds = [buildCheckout(), existsSync(against) ? against : buildCommit(against)];
 const scratch = mkdtempSync(join(tmpdir(), 'sentinelsim-bench-'));
 const TICKS_PER_SECOND = 100;
 const STAY = '--import=data:text/javascript,process.stdin.resume()';
@@ -25,7 +29,8 @@ async function measure(cwd: string, args: string[], end: RegExp, edits: (() => v
   const seconds = () =>
     read('stat')
       .split(' ')
-      .slice(13, 15)
+      // With the children that have ended, such as helm.
+      .slice(13, 17)
       .reduce((sum, ticks) => sum + Number(ticks) / TICKS_PER_SECOND, 0);
   let [output, before] = ['', 0];
   for (const stream of [child.stdout, child.stderr])
@@ -70,6 +75,32 @@ function writeGroups(count: number): string {
   return folder;
 }
 
+/** examples/kubernetes as a chart in a repository, with one edited value. */
+function writeChart(): void {
+  const folder = join(scratch, 'chart');
+  const manifests = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: folder });
+  mkdirSync(join(folder, 'templates'), { recursive: true });
+  writeFileSync(join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: redis\nversion: 1.0.0\n');
+  writeFileSync(
+    join(folder, 'templates/redis.yaml'),
+    manifests.replace('mymaster 5000', 'mymaster {{ .Values.downAfter }}'),
+  );
+  writeFileSync(join(folder, 'values.yaml'), 'downAfter: 5000\n');
+  git('init', '--quiet');
+  git('add', '.');
+  git(
+    '-c',
+    'user.name=bench',
+    '-c',
+    'user.email=bench@example.com',
+    'commit',
+    '--quiet',
+    '--message=Add the chart',
+  );
+  writeFileSync(join(folder, 'values.yaml'), 'downAfter: 4000\n');
+}
+
 type Row = (build: string) => Promise<Usage>;
 
 const command =
@@ -82,6 +113,22 @@ const command =
       edits,
     );
 
+/** A whole process, with its start. Each case has another setting, and simulates a crash and one minute. */
+const hundredCases =
+  (from?: string): Row =>
+  (build) => {
+    const script = `import { defineCluster } from 'sentinelsim';
+      for (let seed = 0; seed < 100; seed++) {
+        const run = defineCluster({ from: ${JSON.stringify(from && resolve(from))}, downAfter: 2000 + 37 * seed }).start({ seed });
+        run.inject({ crash: '@master' });
+        run.advance('1m');
+        run.summary();
+      }
+      console.log('done');`;
+    return measure(build, ['--input-type=module', '-e', script], /^done/m);
+  };
+
+writeChart();
 const property = /```ts\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))![1];
 cpSync('examples/basic', join(scratch, 'watched'), { recursive: true });
 const setBacklog = (size: string) => () => {
@@ -95,6 +142,12 @@ const BOTH: Record<string, Row> = {
   'survive recommended': command('survive example:recommended'),
   'README property': (build) =>
     measure(build, ['--input-type=module', '-e', `${property}\nconsole.log('done')`], /^done/m),
+  '100 cases, built-in': hundredCases(),
+  '100 cases, recommended': hundredCases('examples/recommended'),
+  '100 cases, kubernetes': hundredCases('examples/kubernetes'),
+  'test redis-ha, the Cause': command('test example:redis-ha', /^Cause /m),
+  'test redis-ha, the end': command('test example:redis-ha'),
+  'gate on a chart': command('test chart --baseline HEAD'),
   'first failure': command(
     'test example:basic --change sentinels=5 --change quorum=3 --change sites=2',
     /^(FAIL|Found a failure)/m,
@@ -115,15 +168,17 @@ const OWN: Record<string, Row> = {
 };
 
 try {
-  for (const [title, row] of Object.entries({ ...BOTH, ...OWN }).filter(([each]) => each.includes(filter))) {
-    const sides = (title in BOTH ? ['.', other] : ['.']).map((build) => ({ build, usages: [] as Usage[] }));
+  for (const [title, row] of Object.entries({ ...BOTH, ...OWN }).filter(([each]) => each.match(filter))) {
+    const sides = builds.slice(0, title in BOTH ? 2 : 1).map((build) => ({ build, usages: [] as Usage[] }));
     for (let round = 0; round < Number(rounds); round++)
       for (const { build, usages } of sides) usages.push(await row(build));
     const medians = sides.map(
       ({ usages }) => usages.sort((a, b) => a.seconds - b.seconds)[usages.length >> 1]!,
     );
     const cells = medians.map(({ seconds, peakMb }) => `${seconds.toFixed(1)} s, ${Math.round(peakMb)} MB`);
-    process.stdout.write(`${title}: ${cells.join(' against ')}\n`);
+    const [own, other] = medians;
+    const ratio = other === undefined ? '' : `, ${(own!.seconds / other.seconds).toFixed(2)} times as long`;
+    process.stdout.write(`${title}: ${cells.join(' against ')}${ratio}\n`);
   }
 } finally {
   rmSync(scratch, { recursive: true });

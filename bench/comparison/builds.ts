@@ -7,6 +7,9 @@ import { join } from 'node:path';
 /** A failure whose message tells the user what to do. */
 export class BenchError extends Error {}
 
+/** Release 0.10.0. */
+export const LAST_RELEASE = 'da784c72';
+
 const CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'sentinelsim-bench');
 
 /** The output goes to standard error, so that standard output has only the table. */
