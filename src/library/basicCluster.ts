@@ -1,8 +1,9 @@
 /** Builds `example:basic` from its six config files. It needs no reader, lint rule or platform. */
+
 import { join } from 'node:path';
 import { defaultRedisConfig } from '../../models/redis/config/config.ts';
 import type { Change } from '../domain/deployment/changes/changes.ts';
-import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
+import { draftWithServer, SERVER } from '../domain/deployment/changes/serverChange.ts';
 import { parseLines } from '../domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../domain/deployment/config/sentinelConf.ts';
@@ -17,7 +18,9 @@ import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
+import { copyState } from '../engine/copyState.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
+import { memoizeText } from '../util/memoize.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
 import { fileStart } from '../util/parsing/problems.ts';
 import { requireText } from '../util/parsing/readFiles.ts';
@@ -54,13 +57,10 @@ function draftOf(folder: string): DeploymentDraft {
   };
 }
 
-/**
- * Returns the same as `prepare('example:basic', { change })`.
- * @throws InputError for a change that cannot be applied.
- */
-export function basicCluster(change: readonly Change[] = []): PreparedRun {
+/** `server` is the value of a change of the version, or empty. */
+const readFiles = memoizeText((server): { readonly path: string; readonly deployment: Deployment } => {
   const path = resolveExample(`example:${NAME}`);
-  const draft = draftWithServer(draftOf(path), change);
+  const draft = draftWithServer(draftOf(path), [{ name: SERVER, value: server }]);
   rememberDeployment(NAME, draft);
   addVersionNotes(draft);
   const deployment: Deployment = {
@@ -74,6 +74,17 @@ export function basicCluster(change: readonly Change[] = []): PreparedRun {
     wiring: draft.wiring,
     notes: draft.problems,
   };
+  return { path, deployment };
+});
+
+/**
+ * Returns the same as `prepare('example:basic', { change })`.
+ * @throws InputError for a change that cannot be applied.
+ */
+export function basicCluster(change: readonly Change[] = []): PreparedRun {
+  const { path, deployment } = copyState(
+    readFiles(change.findLast(({ name }) => name === SERVER)?.value ?? ''),
+  );
   const reading = { sentinelsOptional: true, change } as const;
   return asLoaded({
     scenario: deploymentScenarioOf(applyChanges(deployment, reading)),

@@ -24,7 +24,7 @@ import { type ClusterTarget, isPath, isTarget, loadTarget, pathOf } from '../inp
 import { prepare } from '../input/load/prepare.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { firstMaster } from '../simulation/run/masterGroups.ts';
-import { lazy, memoizeText } from '../util/memoize.ts';
+import { lazy } from '../util/memoize.ts';
 import type { Duration } from '../util/parsing/options.ts';
 import {
   aDuration,
@@ -153,9 +153,6 @@ export function withChanges(from: ClusterTarget, change: readonly Change[]): Pre
   };
 }
 
-/** A property defines the same few clusters in every run. Files of the user can change, so those are read each time. */
-const changedExample = memoizeText((changes) => basicCluster(JSON.parse(changes)));
-
 function withoutTimeline(prepared: PreparedRun): PreparedRun {
   const { failoverTest: _, ...scenario } = prepared.scenario;
   return prepared.isDeployment
@@ -205,9 +202,7 @@ export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   checkOptions('defineCluster', options, OPTIONS);
   const changes = changesOf(options);
   const uniform =
-    options.from == null
-      ? changedExample(JSON.stringify(changes))
-      : withoutTimeline(withChanges(options.from, changes));
+    options.from == null ? basicCluster(changes) : withoutTimeline(withChanges(options.from, changes));
   const prepared = withNodeSettings(uniform, options.nodes ?? {});
   const { deployment } = prepared.scenario;
   warnIfMeantAsSeconds(options.downAfter, 'defineCluster: downAfter');
