@@ -179,6 +179,22 @@ test('only cli, a command.ts and a report/ print, or lay text out for a terminal
   expect(sources.filter((file) => !mayPrint.test(file) && prints.test(textOf(file)))).toEqual([]);
 });
 
+test('a reader records what it reads from outside, so that its result is not kept after a change', () => {
+  const readsOutside =
+    /\b(?:exists|l?stat|open|readFile|readdir|readlink|realpath)Sync\b|\bprocess\.env\b|\bDate\.now\(/;
+  const unrecorded = sources.filter(
+    (file) =>
+      /^src\/(input|domain)\//.test(file) &&
+      readsOutside.test(textOf(file)) &&
+      !/\brecorded\(/.test(textOf(file)),
+  );
+  // Helm's reads are repeated by its caller. Incident files are no part of a load.
+  expect(unrecorded.sort()).toEqual([
+    'src/input/helm/charts/helmTemplate.ts',
+    'src/input/load/incidentFiles.ts',
+  ]);
+});
+
 /** Lower it when a file stops asking. Wording that differs on pods belongs in the fault's row. */
 const MAX_FILES_TESTING_FOR_PODS = 105;
 

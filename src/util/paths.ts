@@ -1,6 +1,8 @@
 /** Compares paths of this computer. */
+
 import { realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
+import { recorded } from './recordedReads.ts';
 
 /** Also true of the folder itself. Symbolic links are not followed. */
 export function isWithin(path: string, folder: string): boolean {
@@ -9,10 +11,11 @@ export function isWithin(path: string, folder: string): boolean {
 }
 
 /** A path that does not exist is returned as it is. */
-export function realPathOf(path: string): string {
+export const realPathOf = recorded('real-path', (path: string): string => {
   try {
+    // Node's JavaScript version makes a system call for each parent folder.
     return realpathSync.native(path);
   } catch {
     return path;
   }
-}
+});

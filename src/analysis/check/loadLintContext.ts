@@ -2,6 +2,7 @@
 
 import { placeOfChange } from '../../domain/deployment/changes/changes.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
@@ -11,10 +12,11 @@ import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSe
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import type { DeploymentSource } from '../../input/load/deploymentSource.ts';
+import { cachedLoad } from '../../input/load/loadCache.ts';
 import { composeDetailsOf, readDeploymentSource } from '../../input/load/loadDeployment.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { readScenarioSource } from '../../input/load/scenarioSource.ts';
-import { type Diagnostic, InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { type Diagnostic, InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   CHOICE_RULE,
   hasErrors,
@@ -30,8 +32,7 @@ import { withChangesApplied } from './changedContext.ts';
  * Turns a load error into a context without nodes, so that a file that Docker Compose rejects becomes a
  * finding. Rethrows the error if the path is not a deployment at all.
  */
-function contextForRejectedFile(error: unknown, path: string): LintContext {
-  if (!(error instanceof InputError)) throw error;
+function contextForRejectedFile(error: InputError, path: string): LintContext {
   const { diagnostics } = error;
   const [first] = diagnostics;
   // Outside YAML files, an error without a lint rule id is no finding: it may only mean that sentinelsim
@@ -85,22 +86,30 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
   };
 }
 
-function loadFiles(path: string, options: LoadOptions): LintContext {
-  let files: DeploymentSource;
-  try {
-    files = readDeploymentSource(path, options, true);
-  } catch (error) {
-    return contextForRejectedFile(error, path);
-  }
-  const { draft, withProxies } = files;
+interface UnchangedFiles {
+  readonly context: LintContext;
+  readonly placement?: DeploymentSource['placement'];
+  readonly proxied?: DeploymentDraft | undefined;
+}
+
+const readUnchanged = cachedLoad((path, options): UnchangedFiles => {
+  const files = readOrError(() => readDeploymentSource(path, options, true));
+  if (files instanceof InputError) return { context: contextForRejectedFile(files, path) };
+  const { draft, placement, withProxies } = files;
   // Findings about the rest would be wrong without a file that is past a limit.
   throwIfErrors(draft.problems.filter(({ code }) => code === 'no-deployment'));
   const proxied = hasErrors(draft.problems) ? undefined : withProxies?.({ ...draft, problems: [] });
-  const context = withChangesApplied(contextFromFiles(files), options);
+  return { context: contextFromFiles(files), placement, proxied };
+});
+
+function loadFiles(path: string, options: LoadOptions): LintContext {
+  const { context: unchanged, placement, proxied } = readUnchanged(path, options);
+  if (unchanged.draft.isRejected) return unchanged;
+  const context = withChangesApplied(unchanged, options);
   return {
     ...context,
     problems: [...context.problems, ...uniqueDiagnostics(proxied?.problems ?? [])],
-    workloadPlaces: new Map(workloadPlacesOf(files.placement)),
+    workloadPlaces: new Map(workloadPlacesOf(placement)),
     prepareProxyTest: () =>
       unlessInputError(() => (proxied?.proxies?.length ? prepare(path, { ...options, fault: [] }) : null)),
   };

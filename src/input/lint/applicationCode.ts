@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
+import { recorded } from '../../util/recordedReads.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { IGNORED_FOLDERS } from '../compose/dependencies/projectDependencies.ts';
 import { usedLibraries } from '../compose/usedLibraries.ts';
@@ -25,7 +26,7 @@ const SOURCE_EXTENSIONS = [
 ];
 const MAX_FILES = 300;
 
-export function listSourceFiles(folder: string): readonly string[] {
+export const listSourceFiles = recorded('source-files', (folder: string): readonly string[] => {
   const files: string[] = [];
   const folders = [folder];
   for (let next = folders.pop(); next !== undefined && files.length < MAX_FILES; next = folders.pop()) {
@@ -40,7 +41,7 @@ export function listSourceFiles(folder: string): readonly string[] {
     }
   }
   return files.slice(0, MAX_FILES);
-}
+});
 
 /** Without those that connect through HAProxy: the project has one, and nothing of theirs mentions Sentinel. */
 export function withoutProxyClients(services: readonly ComposeService[]): readonly ComposeService[] {

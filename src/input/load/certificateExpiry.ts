@@ -1,6 +1,9 @@
 import { X509Certificate } from 'node:crypto';
+import { recorded } from '../../util/recordedReads.ts';
 
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+const isPast = recorded('is-past', (atMs: number): boolean => atMs < Date.now());
 
 function endMsOf(pem: string): number[] {
   try {
@@ -14,5 +17,5 @@ function endMsOf(pem: string): number[] {
 export function expiryDayOf(text: string, isBundle: boolean): string | null {
   const endsMs = (text.match(PEM_CERTIFICATE) ?? []).flatMap(endMsOf).sort((a, b) => a - b);
   const endMs = endsMs.at(isBundle ? -1 : 0);
-  return endMs !== undefined && endMs < Date.now() ? new Date(endMs).toISOString().slice(0, 10) : null;
+  return endMs !== undefined && isPast(endMs) ? new Date(endMs).toISOString().slice(0, 10) : null;
 }

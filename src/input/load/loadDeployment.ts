@@ -1,5 +1,6 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { cachedLoad } from './loadCache.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
@@ -25,6 +26,7 @@ import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { rememberOptionValues } from '../../domain/secrets/optionValues.ts';
 import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
+import { copyState } from '../../engine/copyState.ts';
 import { rememberLaterPasswords } from '../../platforms/runtime/laterPasswords.ts';
 import { resolveExample } from '../../util/parsing/examples.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -140,17 +142,28 @@ export function locateDeployment(path: string, options: LoadOptions): LocatedDep
   return withIsolatedSecrets(() => readLocatedDeployment(path, options));
 }
 
-function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeployment {
-  for (const argument of loadOptionsToArgs(options)) rememberPasswordsIn(argument);
+/** The deployment as its files have it, with the path and the options that a search has chosen. */
+const readUnchanged = cachedLoad((path, options): LocatedDeployment => {
   const source = readDeploymentSource(path, options);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
   const profile = source.compose?.chosenProfiles;
   const deployment = deploymentFrom(source, options);
   rememberLaterPasswords(deployment);
   return {
-    deployment: withValuesToMask(deployment),
+    deployment,
     path: foundPath,
-    options: { ...options, ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
+    options: { ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
+  };
+});
+
+function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  for (const argument of loadOptionsToArgs(options)) rememberPasswordsIn(argument);
+  // A program may modify what it gets.
+  const found = copyState(readUnchanged(path, options));
+  return {
+    deployment: withValuesToMask(withAllowComments(applyChanges(found.deployment, options))),
+    path: found.path,
+    options: { ...options, ...found.options },
   };
 }
 
@@ -253,5 +266,5 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
   };
   // Remove nodes that do not start from the networks as well.
   const absent = [...wiring.networks.keys()].filter((node) => !names.includes(node));
-  return withAllowComments(applyChanges(absent.reduce(withoutNode, deployment), options));
+  return absent.reduce(withoutNode, deployment);
 }

@@ -33,7 +33,7 @@ import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { normalizeText } from '../../util/parsing/decodeText.ts';
-import { InputError, isInputError, readOrError } from '../../util/parsing/diagnostic.ts';
+import { InputError, isInputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { resolveExample, targetFrom } from '../../util/parsing/examples.ts';
 import {
   addError,
@@ -59,6 +59,7 @@ import { rememberPasswords, withIsolatedSecrets } from '../../util/text/knownPas
 import { areHelmValues } from '../helm/valuesFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
+import { cachedLoad } from './loadCache.ts';
 import { type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
 import { isDeployment } from './readTarget.ts';
 import { readTopology } from './readTopology.ts';
@@ -347,31 +348,40 @@ function isUnrelatedDocument(root: YamlNode): boolean {
   return keys.length > 0 && !isDeployment(root) && !keys.some((key) => key in outlineSchema().shape);
 }
 
-/** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
-export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
-  if (
-    pathKind(path) === 'folder' ||
-    findManifests(path).length > 0 ||
-    areHelmValues([path, ...(options.file ?? [])])
-  )
-    return { kind: 'deployment', ...locateDeployment(path, options) };
-  const loaded = readOrError(() => loadFile(path, options));
-  if (!isInputError(loaded)) return loaded;
-  if (readOrError(() => readRendered(path, options, false)) === null) throw loaded;
-  return { kind: 'deployment', ...locateDeployment(path, options) };
-}
-
-function loadFile(path: string, options: LoadOptions): ScenarioOrDeployment {
-  rejectWrongPath(path);
-  const text = requireText(path);
+function isDeploymentFile(path: string): boolean {
+  const text = unlessInputError(() => requireText(path));
+  if (text === null || unlessInputError(() => rejectWrongPath(path)) === null) return false;
   const problems: Problems = [];
   const root = readYaml(text, path, problems);
   // Compose accepts some YAML that a scenario may not have, such as several documents.
-  const isCompose = hasErrors(problems) && /^services *:/m.test(text);
-  if (!isCompose) throwIfErrors(problems);
-  if (isCompose || (isDeployment(root!) && child(root!, 'topology') === undefined)) {
-    return { kind: 'deployment', ...locateDeployment(path, options) };
+  if (hasErrors(problems)) return /^services *:/m.test(text);
+  return isDeployment(root!) && child(root!, 'topology') === undefined;
+}
+
+const isPlainDeployment = cachedLoad(
+  (path, { file = [] }) =>
+    findManifests(path).length > 0 || areHelmValues([path, ...file]) || isDeploymentFile(path),
+);
+
+const isRendered = cachedLoad(
+  (path, options) => readOrError(() => readRendered(path, options, false)) !== null,
+);
+
+/** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
+export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
+  if (pathKind(path) !== 'folder' && !isPlainDeployment(path, options)) {
+    const scenario = readOrError(() => loadScenarioFile(path, options));
+    if (!isInputError(scenario)) return { kind: 'scenario', scenario };
+    if (!isRendered(path, options)) throw scenario;
   }
+  return { kind: 'deployment', ...locateDeployment(path, options) };
+}
+
+function loadScenarioFile(path: string, options: LoadOptions): Scenario {
+  rejectWrongPath(path);
+  const problems: Problems = [];
+  const root = readYaml(requireText(path), path, problems);
+  throwIfErrors(problems);
   if (isUnrelatedDocument(root!)) rejectUnrelatedFile(path);
-  return { kind: 'scenario', scenario: readScenario(root!, path, problems, options) };
+  return readScenario(root!, path, problems, options);
 }

@@ -2,10 +2,11 @@
  * A container's layered file system: written files over mounts over the image. It is plain data plus
  * functions, so that it can be passed between threads. Nothing is ever written to the local machine.
  */
-import { realpathSync } from 'node:fs';
-import { join, posix, sep } from 'node:path';
+
+import { join, posix } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind, readVerbatim } from '../../util/parsing/readFiles.ts';
+import { isWithin as isWithinFolder, realPathOf } from '../../util/paths.ts';
 import { rememberTokensIn } from '../../util/text/randomTokens.ts';
 
 /** A bind mount, volume or inline file that is visible in a container at `target`. */
@@ -128,16 +129,7 @@ export function mountOf({ mounts }: ContainerFiles, path: string): Mount | undef
  * in the container.
  */
 export function isWithin(root: string, path: string): boolean {
-  try {
-    // The native `realpath` is faster: Node's JavaScript version makes a system call for each parent folder.
-    const realRoot = realpathSync.native(root);
-    const realTarget = realpathSync.native(path);
-    return (
-      realTarget === realRoot || realTarget.startsWith(realRoot.endsWith(sep) ? realRoot : realRoot + sep)
-    );
-  } catch {
-    return false;
-  }
+  return pathKind(path) !== 'missing' && isWithinFolder(realPathOf(path), realPathOf(root));
 }
 
 /** The local path of a path inside a mount. Null if there is none. */

@@ -3,9 +3,10 @@
 import { existsSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { distFile } from '../../util/distFile.ts';
-import { currentFileOverrides } from '../../util/parsing/readFiles.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { rememberTokenPrefixes } from '../../util/text/randomTokens.ts';
+import { currentFileOverrides, isTrackingReads } from '../../util/parsing/readFiles.ts';
+import type { RecordedRead } from '../../util/recordedReads.ts';
+import { addRead, recorded, repeatRead } from '../../util/recordedReads.ts';
+import { rememberSecrets } from '../../util/text/knownPasswords.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
 import type { ScriptWorkerInput, ScriptWorkerMessage } from './firstStart/thread.ts';
 
@@ -37,7 +38,11 @@ function startThread(): Worker {
   const file = distFile('shell.js');
   if (!existsSync(file)) throw new Error('shell.js is missing. Run npm run build');
   const { Worker } = process.getBuiltinModule('node:worker_threads');
-  const thread = new Worker(file, { resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB } });
+  // A flag of the main thread, such as --input-type, can keep a worker from starting.
+  const thread = new Worker(file, {
+    execArgv: [],
+    resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
+  });
   // Ignore the error of a worker that runs out of memory: the watchdog notices its silence.
   thread.on('error', () => {});
   thread.unref();
@@ -68,6 +73,18 @@ class Watchdog {
   }
 }
 
+/** Repeating them tells `--watch` and the gate about the files. */
+function adoptReads(reads: readonly RecordedRead[]): void {
+  for (const read of reads) {
+    addRead(read);
+    repeatRead(read);
+  }
+}
+
+let stoppedThreads = 0;
+/** A thread that is stopped reports no reads. This one never gives the same result twice, so nothing is kept. */
+const noteUnknownReads = recorded('stopped-thread', () => ++stoppedThreads);
+
 /**
  * Returns the start result of every container. `starts` holds the results of those that need no shell. A
  * container that exceeds a limit fails as `endless`.
@@ -86,6 +103,7 @@ export function runScripts(
     port: port2,
     counters,
     texts: currentFileOverrides(),
+    isTracked: isTrackingReads(),
   };
   const thread = freeThread ?? startThread();
   freeThread = null;
@@ -96,12 +114,17 @@ export function runScripts(
     const received = receiveMessageOnPort(port1) as { readonly message: ScriptWorkerMessage } | undefined;
     if (received !== undefined) {
       messageCount++;
-      if (received.message === null) break;
+      if ('reads' in received.message) {
+        adoptReads(received.message.reads);
+        break;
+      }
       all[received.message.index] = received.message.start;
-      rememberPasswords(received.message.passwords);
-      rememberTokenPrefixes(received.message.tokenPrefixes);
+      rememberSecrets(received.message.secrets);
     } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
-      if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) break;
+      if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) {
+        noteUnknownReads();
+        break;
+      }
       port1.postMessage(null);
     }
   }

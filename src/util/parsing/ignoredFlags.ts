@@ -1,4 +1,5 @@
 /** Reports the flags that have no effect, for every command and for the library. */
+import { recorded } from '../recordedReads.ts';
 import { formatList } from '../text/format.ts';
 import { addWarning, fileStart, type Problems } from './problems.ts';
 
@@ -14,6 +15,12 @@ export function passOnIgnoredFlags(warnings: readonly string[]): void {
   for (const warning of warnings) listener?.(warning);
 }
 
+/** False if nobody listens. Recorded, so that a load from the cache warns too. */
+const printWarning = recorded('ignored-flags', (warning: string): boolean => {
+  listener?.(warning);
+  return listener !== null;
+});
+
 /**
  * `reason` continues "has no effect", as in `with --json`. Returns the warning if nobody listens, for the notes of the
  * deployment at `path`.
@@ -22,7 +29,7 @@ export function reportIgnoredFlags(flags: readonly string[], reason: string, hin
   const warnings: Problems = [];
   if (flags.length === 0) return warnings;
   const message = `${formatList([...flags])} ${flags.length === 1 ? 'has' : 'have'} no effect ${reason}`;
-  if (listener === null) addWarning(warnings, fileStart(path), message, { hint, code: 'ignored-option' });
-  else listener(`warning: ${message}${hint === '' ? '' : `; ${hint}`}`);
+  if (!printWarning(`warning: ${message}${hint === '' ? '' : `; ${hint}`}`))
+    addWarning(warnings, fileStart(path), message, { hint, code: 'ignored-option' });
   return warnings;
 }

@@ -7,6 +7,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { firstReadOf, rememberRead } from '../firstReads.ts';
 import { LIMITS } from '../limits.ts';
+import { recorded } from '../recordedReads.ts';
 import { encodeVerbatim } from '../text/rawBytes.ts';
 import { decodeForEditing, decodeText, decodeVerbatim, type EditableText } from './decodeText.ts';
 import type { Position } from './diagnostic.ts';
@@ -105,55 +106,60 @@ export function observeReads(listener: typeof onAccess): void {
   onAccess = listener;
 }
 
+export const isTrackingReads = (): boolean => isTracking;
+
+/** For a worker thread, which reads as the main thread would. */
+export function setTrackingReads(isTracked: boolean): void {
+  isTracking = isTracked;
+}
+
 /** For a look at files that are no input: no listener hears of them, and an output may replace them. */
 export function withoutTrackingReads(look: () => void): void {
-  const listener = onAccess;
-  [onAccess, isTracking] = [null, false];
+  isTracking = false;
   try {
     look();
   } finally {
-    [onAccess, isTracking] = [listener, true];
+    isTracking = true;
   }
 }
+
+/** 0 if the path does not exist. */
+const modeOf = recorded('mode', (path: string): number => {
+  try {
+    return statSync(path).mode;
+  } catch {
+    return 0;
+  }
+});
 
 /** Whether the path is world-writable. */
-export function isWorldWritable(path: string): boolean {
-  try {
-    return (statSync(path).mode & 0o002) !== 0;
-  } catch {
-    return false;
-  }
-}
+export const isWorldWritable = (path: string): boolean => (modeOf(path) & 0o002) !== 0;
 
 /** Whether the file has an execute bit. Always true on Windows, which has no such bit. */
-export function isExecutable(path: string): boolean {
-  if (sep === '\\') return true;
-  try {
-    return (statSync(path).mode & 0o111) !== 0;
-  } catch {
-    return false;
-  }
-}
+export const isExecutable = (path: string): boolean => sep === '\\' || (modeOf(path) & 0o111) !== 0;
 
-/** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
-export function listFolder(folder: string): readonly string[] {
-  onAccess?.(folder, 'entries');
+const readEntries = recorded('entries', (folder: string, isTracked: boolean): readonly string[] => {
+  if (isTracked) onAccess?.(folder, 'entries');
   try {
     return readdirSync(folder).sort();
   } catch {
     return [];
   }
-}
+});
+
+/** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
+export const listFolder = (folder: string): readonly string[] => readEntries(folder, isTracking);
 
 /** Resolves a path that appears in a file of `folder`. */
 export function pathFrom(folder: string, path: string): string {
   return isAbsolute(path) ? path : join(folder, path);
 }
 
-/** Returns the type of file system entry at a path. */
-export function pathKind(path: string): 'file' | 'folder' | 'other' | 'missing' {
+type PathKind = 'file' | 'folder' | 'other' | 'missing';
+
+const readKind = recorded('kind', (path: string, isTracked: boolean): PathKind => {
   if (overrideOf(path) !== undefined) return 'file';
-  onAccess?.(path, 'kind');
+  if (isTracked) onAccess?.(path, 'kind');
   try {
     const stat = statSync(path);
     if (stat.isDirectory()) return 'folder';
@@ -161,7 +167,10 @@ export function pathKind(path: string): 'file' | 'folder' | 'other' | 'missing' 
   } catch {
     return 'missing';
   }
-}
+});
+
+/** Returns the type of file system entry at a path. */
+export const pathKind = (path: string): PathKind => readKind(path, isTracking);
 
 /** Reads the bytes of a file that is not in a known binary format. */
 export function readTextBytes(file: string, maxBytes: number = LIMITS.configFileBytes): BytesReadResult {
@@ -209,33 +218,43 @@ export function readForEditing(file: string): EditableText | null {
 
 /** Reads a file of at most `maxBytes`. */
 export function readBytes(file: string, maxBytes: number): BytesReadResult {
-  const text = overrideOf(file);
-  if (text !== undefined) return { bytes: encodeVerbatim(text) };
-  const bytes = firstReadOf(file);
-  if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
-  onAccess?.(file, 'content');
-  try {
-    const stat = statSync(file);
-    if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'pass a file' };
-    // Opening a pipe can block, and a device may never end.
-    if (!stat.isFile()) {
-      const hint = 'pass a file; save the output of a pipe to a file first';
-      return { error: 'cannot read the file: not a regular file', hint };
-    }
-    if (stat.size > maxBytes) {
-      const hint = `use a file of at most ${Math.floor(maxBytes / MIB)} MiB`;
-      return { error: `the file is too large: ${stat.size} bytes`, hint, isRefused: true };
-    }
-    const content = readFileSync(file);
-    return { bytes: isTracking ? rememberRead(file, content) : content };
-  } catch (error) {
-    return { error: `cannot read the file: ${errnoMessage(error)}`, hint: similarFileHint(file) };
-  }
+  return readContent(file, maxBytes, isTracking);
 }
 
+const readContent = recorded(
+  'content',
+  (file: string, maxBytes: number, isTracked: boolean): BytesReadResult => {
+    const text = overrideOf(file);
+    if (text !== undefined) return { bytes: encodeVerbatim(text) };
+    const bytes = firstReadOf(file);
+    if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
+    if (isTracked) onAccess?.(file, 'content');
+    try {
+      const stat = statSync(file);
+      if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'pass a file' };
+      // Opening a pipe can block, and a device may never end.
+      if (!stat.isFile()) {
+        const hint = 'pass a file; save the output of a pipe to a file first';
+        return { error: 'cannot read the file: not a regular file', hint };
+      }
+      if (stat.size > maxBytes) {
+        const hint = `use a file of at most ${Math.floor(maxBytes / MIB)} MiB`;
+        return { error: `the file is too large: ${stat.size} bytes`, hint, isRefused: true };
+      }
+      const content = readFileSync(file);
+      return { bytes: isTracked ? rememberRead(file, content) : content };
+    } catch (error) {
+      return {
+        error: `cannot read the file: ${errnoMessage(error)}`,
+        hint: similarFileHint(file, isTracked),
+      };
+    }
+  },
+);
+
 /** Suggests a file in the same folder whose name differs only in case or extension. */
-function similarFileHint(file: string): string {
-  const names = listFolder(dirname(file)).filter((name) => name !== basename(file));
+function similarFileHint(file: string, isTracked: boolean): string {
+  const names = readEntries(dirname(file), isTracked).filter((name) => name !== basename(file));
   const wanted = basename(file).toLowerCase();
   const near = names.find((name) => name.toLowerCase() === wanted || sameStem(name, wanted));
   return near === undefined ? '' : `did you mean ${join(dirname(file), near)}?`;

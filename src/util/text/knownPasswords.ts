@@ -8,8 +8,10 @@ import { isPasswordPosition, mayHavePassword, STORED_PASSWORD } from './password
 import {
   forgetTokens,
   hasKnownTokens,
+  knownTokenPrefixes,
   looksRandom,
   maskKnownTokens,
+  rememberTokenPrefixes,
   rememberTokensIn,
   withoutKnownTokens,
   wordsOf,
@@ -128,8 +130,24 @@ export function knownPasswordsIn(text: string): string[] {
     .sort();
 }
 
-/** For passing them from a worker thread to the thread that prints. */
 export const knownPasswords = (): string[] => [...passwords.keys()];
+
+export interface KnownSecrets {
+  readonly passwords: readonly string[];
+  readonly tokenPrefixes: readonly string[];
+  readonly names: readonly string[];
+}
+
+/** For passing them on, from a worker thread or an earlier load. */
+export function knownSecrets(): KnownSecrets {
+  return { passwords: knownPasswords(), tokenPrefixes: knownTokenPrefixes(), names: [...names] };
+}
+
+export function rememberSecrets(secrets: KnownSecrets): void {
+  rememberPasswords(secrets.passwords);
+  rememberTokenPrefixes(secrets.tokenPrefixes);
+  rememberNames(secrets.names);
+}
 
 /** Words that are only ever passwords, such as `topsecret`, `mypassword` and `changeme`. */
 const PASSWORD_WORD =

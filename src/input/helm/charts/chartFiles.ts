@@ -1,6 +1,5 @@
 /** Lists the files of a chart that Helm reads. */
 
-import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { segmentPattern } from '../../../platforms/containers/serverFiles.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
@@ -15,7 +14,7 @@ const TOOL_FOLDERS = ['.git', 'node_modules', '.sentinelsim'];
 type IgnoreRule = (names: readonly string[], isFolder: boolean) => boolean;
 
 function repositoryOf(folder: string): string | null {
-  if (existsSync(join(folder, '.git'))) return folder;
+  if (pathKind(join(folder, '.git')) !== 'missing') return folder;
   return dirname(folder) === folder ? null : repositoryOf(dirname(folder));
 }
 

@@ -1,11 +1,11 @@
 /** Turns a chart into manifests that are the same each time, and that cite its templates. */
 
-import { createHash } from 'node:crypto';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../../domain/deployment/coverage.ts';
 import { fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { readText } from '../../../util/parsing/readFiles.ts';
+import { createReadCache } from '../../../util/readCache.ts';
 import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
 import { filesOf } from './chartFiles.ts';
 import { bytesOf, templateTextOf } from './chartTemplates.ts';
@@ -22,31 +22,20 @@ interface Rendering {
   readonly isRepeatable: boolean;
 }
 
-/** A command loads its target several times, and the gate has two, each with its variants. */
-const MAX_CACHED = 16;
-const renderings = new Map<string, Rendering>();
-
-/** Reading the files also tells `--watch` and the gate about them. */
-function fingerprintOf(release: ChartRelease): string {
-  const hash = createHash('sha256').update(JSON.stringify([release, resolve('.')]));
-  for (const file of [...filesOf(release.chart), ...release.valuesFiles])
-    hash.update(file).update(bytesOf(file));
-  return hash.digest('hex');
-}
+const renderings = createReadCache<Rendering>();
 
 /** A second rendering shows what is random. */
 export function renderingOf(release: ChartRelease, mayBeRandom = true): Rendering {
-  const key = fingerprintOf(release);
-  if (!renderings.has(key)) {
+  return renderings(release, () => {
+    // Helm's own reads are not recorded.
+    for (const file of [...filesOf(release.chart), ...release.valuesFiles]) bytesOf(file);
     const render = (): string => helmTemplate(release, () => templateTextOf(release));
     const first = render();
     const second = mayBeRandom ? render() : first;
     const fixed = withFixedValues(first, second);
     const isRepeatable = fixed.text === withFixedValues(second, first).text;
-    if (renderings.size >= MAX_CACHED) renderings.clear();
-    renderings.set(key, { ...fixed, isRandom: first !== second, isRepeatable });
-  }
-  return renderings.get(key)!;
+    return { ...fixed, isRandom: first !== second, isRepeatable };
+  });
 }
 
 /** The template of a packed dependency is not on disk, so its lines are those of the rendered object. */

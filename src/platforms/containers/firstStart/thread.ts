@@ -1,10 +1,13 @@
 /** The worker thread that runs container start scripts while the main thread blocks. */
+
 import { setImmediate } from 'node:timers/promises';
 import { type MessagePort, parentPort } from 'node:worker_threads';
 import { ShellPasswords } from '../../../domain/secrets/shellPasswords.ts';
-import { setFileOverrides } from '../../../util/parsing/readFiles.ts';
-import { forgetPasswords, knownPasswords } from '../../../util/text/knownPasswords.ts';
-import { knownTokenPrefixes } from '../../../util/text/randomTokens.ts';
+import { setFileOverrides, setTrackingReads } from '../../../util/parsing/readFiles.ts';
+import type { RecordedRead } from '../../../util/recordedReads.ts';
+import { startRecording } from '../../../util/recordedReads.ts';
+import type { KnownSecrets } from '../../../util/text/knownPasswords.ts';
+import { forgetPasswords, knownSecrets } from '../../../util/text/knownPasswords.ts';
 import type { Container, StartResult } from '../container.ts';
 import { observeShell } from '../shell/interpreter/shellObserver.ts';
 import { startScripts } from './startScripts.ts';
@@ -23,45 +26,48 @@ export interface ScriptWorkerInput {
   readonly counters: Int32Array;
   /** The main thread's in-memory file contents, by path, which take precedence over the files on disk. */
   readonly texts: ReadonlyMap<string, string>;
+  readonly isTracked: boolean;
 }
 
 /**
- * A container's start result so far, by index; a later message may replace it. Null signals that the worker
- * is done.
+ * A container's start result so far, by index; a later message may replace it. The last message has only the reads
+ * of the scripts.
  */
-export type ScriptWorkerMessage = {
-  readonly index: number;
-  readonly start: StartResult;
-  readonly passwords: readonly string[];
-  readonly tokenPrefixes: readonly string[];
-} | null;
+export type ScriptWorkerMessage =
+  | { readonly index: number; readonly start: StartResult; readonly secrets: KnownSecrets }
+  | { readonly reads: readonly RecordedRead[] };
 
 // Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
 
-parentPort!.on('message', async ({ containers, starts, port, counters, texts }: ScriptWorkerInput) => {
-  setFileOverrides(texts);
-  forgetPasswords();
-  const found = new ShellPasswords();
-  observeShell(found);
-  port.on('message', () => Atomics.add(counters, 1, 1));
-  const post = (message: ScriptWorkerMessage) => {
-    port.postMessage(message);
-    Atomics.add(counters, 0, 1);
-    Atomics.notify(counters, 0);
-  };
-  await startScripts(
-    containers,
-    starts,
-    (index, start) => {
-      found.remember();
-      post({ index, start, passwords: knownPasswords(), tokenPrefixes: knownTokenPrefixes() });
-    },
-    (network) => new StartupWorld(network),
-  );
-  post(null);
-  // Only reached if no background job keeps the thread busy.
-  await setImmediate();
-  Atomics.store(counters, 2, 1);
-  Atomics.notify(counters, 2);
-});
+parentPort!.on(
+  'message',
+  async ({ containers, starts, port, counters, texts, isTracked }: ScriptWorkerInput) => {
+    setFileOverrides(texts);
+    setTrackingReads(isTracked);
+    forgetPasswords();
+    const found = new ShellPasswords();
+    observeShell(found);
+    port.on('message', () => Atomics.add(counters, 1, 1));
+    const post = (message: ScriptWorkerMessage) => {
+      port.postMessage(message);
+      Atomics.add(counters, 0, 1);
+      Atomics.notify(counters, 0);
+    };
+    const endRecording = startRecording();
+    await startScripts(
+      containers,
+      starts,
+      (index, start) => {
+        found.remember();
+        post({ index, start, secrets: knownSecrets() });
+      },
+      (network) => new StartupWorld(network),
+    );
+    post({ reads: endRecording() });
+    // Only reached if no background job keeps the thread busy.
+    await setImmediate();
+    Atomics.store(counters, 2, 1);
+    Atomics.notify(counters, 2);
+  },
+);
