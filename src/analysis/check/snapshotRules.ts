@@ -8,6 +8,7 @@ import type { LintFinding } from '../../input/lint/runRules.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice } from '../../util/text/format.ts';
+import { adviceText } from '../incidents/diagnosis/advice.ts';
 import { shortList } from '../incidents/diagnosis/notes.ts';
 import type { StateFinding } from '../incidents/liveState/stateFinding.ts';
 import { stateFindings } from '../incidents/liveState/stateFindings.ts';
@@ -25,7 +26,7 @@ function hitOf(
     ...follows,
     ...unknown.map((text) => `Unknown: ${text}`),
   ];
-  const steps = fixes.map(capitalizeAdvice);
+  const steps = fixes.map(adviceText).map(capitalizeAdvice);
   return {
     at: fileStart(join(folder, SNAPSHOT_FILE)),
     severity,

@@ -1,7 +1,7 @@
 /** Explains a master that fails in a deployment without Sentinels. */
 
 import { fixClauseOf } from '../../domain/causes/cause.ts';
-import { noSentinel } from '../../domain/causes/sentinelCauses.ts';
+import { noSentinel } from '../../domain/causes/noSentinel.ts';
 import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
 import { actionStep } from './downDetectionSteps.ts';
 import { concernsNode, type Evidence } from './evidence.ts';

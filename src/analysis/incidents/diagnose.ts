@@ -10,6 +10,7 @@ import { causeFindings } from './causes/causeFindings.ts';
 import { logFacts, unknownWarningsOf } from './causes/logFacts.ts';
 import { matchSignatures } from './causes/matchSignatures.ts';
 import { nodeLogsOf } from './causes/nodeLogs.ts';
+import { adviceText, reworded } from './diagnosis/advice.ts';
 import { combined, type Facts, type RuleFinding } from './diagnosis/fact.ts';
 import { checkInvariants } from './diagnosis/invariants.ts';
 import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
@@ -74,7 +75,11 @@ function concluded(
   const textOf = (point: OpenPoint) =>
     typeof point !== 'string' && isAnswered(point) ? point.open : pointText(point);
   const answered = new Set(drafts.flatMap(({ unknown }) => unknown.filter(isAnswered).map(textOf)));
-  const all = drafts.map((draft) => ({ ...draft, unknown: draft.unknown.map(textOf) }));
+  const all = drafts.map((draft) => ({
+    ...draft,
+    toChange: draft.toChange.map(adviceText),
+    unknown: draft.unknown.map(textOf),
+  }));
   const findings = withoutRepeatedCauses(all, durationMs);
   const ranked = rankFindings(findings, durationMs);
   return {
@@ -149,7 +154,10 @@ function diagnoseWith(
     ...configFindings(allFacts, ofNodes),
     ...states.flatMap((state) => textFindings(state, allFacts)),
     ...unknownWarningFindings(warnings.all, warnings.failedStarts),
-  ].map((each) => ({ ...each, toChange: each.toChange.map((fix) => inTermsOfVersion(fix, allFacts)) }));
+  ].map((each) => ({
+    ...each,
+    toChange: each.toChange.map((fix) => reworded(fix, (text) => inTermsOfVersion(text, allFacts))),
+  }));
   const isAnswered = (point: OpenPoint) =>
     allFacts.answeredNotes!.includes(pointText(point)) ||
     (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], allFacts));

@@ -1,5 +1,6 @@
 /** An entry in the table of known causes, which serves real logs and simulated runs alike. */
 import type { FactKind } from './facts.ts';
+import type { ManualRepair } from './manualRepairs.ts';
 import type { SymptomId } from './symptoms.ts';
 
 export interface Cause {
@@ -12,6 +13,9 @@ export interface Cause {
   readonly fix: string;
   /** Replaces a `fix` that can destroy data or state, until the evidence proves the cause. */
   readonly cautiousFix?: string;
+  /** The commands that `fix` and `cautiousFix` advise. */
+  readonly repair?: ManualRepair;
+  readonly cautiousRepair?: ManualRepair;
   /** What to change in the files, if `fix` is about a cluster that has already failed. */
   readonly prevention?: string;
   /** The symptoms for which it is a candidate. */
@@ -60,15 +64,7 @@ export function withNames(text: string, names: CauseNames = {}): string {
   );
 }
 
-export function fixFor({ fix, cautiousFix = fix }: Cause, isConfirmed: boolean): string {
-  return isConfirmed ? fix : cautiousFix;
-}
-
 /** The fix as a clause: in lower case and without its full stop. */
 export function fixClauseOf({ fix }: Cause): string {
   return withNames(fix[0]!.toLowerCase() + fix.slice(1, -1));
 }
-
-/** Follows each advice to monitor a master anew. Without its password, a Sentinel marks the master as down. */
-export const RESTORE_SETTINGS =
-  'REMOVE drops the settings of that master, so restore auth-user, auth-pass and the timeouts with SENTINEL SET';

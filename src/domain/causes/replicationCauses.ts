@@ -1,12 +1,14 @@
 /** Known causes that stop replication or make it destroy data. */
 import { AOF_PRECAUTION } from '../deployment/changes/tradeOffs.ts';
 import type { Cause } from './cause.ts';
+import { FORCE_FAILOVER, PROMOTE_SERVER, stepsText } from './manualRepairs.ts';
 
 export const replicationCycle: Cause = {
   id: 'replication-cycle',
   title: 'replicas follow each other, or a replica follows itself',
   meaning: 'No server in the cycle is a master, and each waits for data from the next.',
-  fix: 'Run REPLICAOF NO ONE on the server with the newest data. Then correct the script or file that sets replicaof.',
+  fix: `Run ${stepsText(PROMOTE_SERVER, 'the server with the newest data')}. Then correct the script or file that sets replicaof.`,
+  repair: PROMOTE_SERVER,
   cautiousFix:
     'Run ROLE on every server to see which one it follows. Correct the script or file that sets replicaof.',
   symptoms: ['master-has-no-link'],
@@ -19,7 +21,8 @@ export const masterIsReplica: Cause = {
   id: 'master-is-replica',
   title: 'the server that is taken for the master is a replica',
   meaning: 'It refuses writes, and gives no data to its own replicas while its link is down.',
-  fix: 'Point the replicas and Sentinels at the real master. Only if there is none, run REPLICAOF NO ONE on the server with the newest data.',
+  fix: `Point the replicas and Sentinels at the real master. Only if there is none, run ${stepsText(PROMOTE_SERVER, 'the server with the newest data')}.`,
+  repair: PROMOTE_SERVER,
   cautiousFix: 'Find the real master with ROLE, and point the replicas and Sentinels at it.',
   symptoms: ['master-has-no-link', 'client-writes-to-replica'],
   sideEffects: ['master-silent', 'master-down'],
@@ -54,7 +57,8 @@ export const masterLoading: Cause = {
   title: 'the master was loading its data',
   meaning:
     'It refuses reads and writes until that ends. Sentinel takes LOADING for a valid reply, so this starts no failover.',
-  fix: 'Wait, or run SENTINEL FAILOVER <name> if a replica has the data. Since Redis 7.0, sentinel master-reboot-down-after-period replaces a master that restarted.',
+  fix: `Wait, or run ${stepsText(FORCE_FAILOVER)} if a replica has the data. Since Redis 7.0, sentinel master-reboot-down-after-period replaces a master that restarted.`,
+  repair: FORCE_FAILOVER,
 };
 
 export const replicaBufferLimit: Cause = {

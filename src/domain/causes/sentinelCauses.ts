@@ -1,13 +1,16 @@
 /** Known causes in what the Sentinels know: addresses, names, peers and replicas. */
 
-import { type Cause, RESTORE_SETTINGS } from './cause.ts';
+import type { Cause } from './cause.ts';
+import {
+  MONITOR_ANEW,
+  REPLACE_MASTER,
+  RESET_SENTINELS,
+  SET_DOWN_AFTER,
+  STOP_MONITORING,
+  stepsText,
+} from './manualRepairs.ts';
 
-export const noSentinel: Cause = {
-  id: 'no-sentinel',
-  title: 'there is no Sentinel',
-  meaning: 'Replication alone promotes no replica.',
-  fix: 'Run three Sentinels on three separate hosts.',
-};
+export { noSentinel } from './noSentinel.ts';
 
 export const tooFewSentinels: Cause = {
   id: 'too-few-sentinels',
@@ -39,8 +42,10 @@ export const savedAddressesOutdated: Cause = {
   title: 'the addresses that Sentinel saved are outdated',
   meaning:
     'Sentinel learns new addresses only through a server that it reaches, so it cannot recover when all have changed.',
-  fix: `Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. ${RESTORE_SETTINGS}. Give the nodes stable addresses.`,
-  cautiousFix: `Compare sentinel.conf with the present addresses. Only if all have changed, run SENTINEL REMOVE <name> and SENTINEL MONITOR on each Sentinel. ${RESTORE_SETTINGS}. Give the nodes stable addresses.`,
+  fix: `With the address of the current master, run ${stepsText(MONITOR_ANEW)}. Give the nodes stable addresses.`,
+  repair: MONITOR_ANEW,
+  cautiousFix: `Compare sentinel.conf with the present addresses. Only if all have changed, run ${stepsText(MONITOR_ANEW)}. Give the nodes stable addresses.`,
+  cautiousRepair: MONITOR_ANEW,
   prevention: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   symptoms: ['saved-nodes-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
@@ -74,9 +79,10 @@ export const staleSentinels: Cause = {
   title: 'Sentinels that no longer exist still count for the majority',
   meaning:
     'Sentinel never forgets a peer. Each one that returns with a new ID and address raises the majority.',
-  fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
-  cautiousFix:
-    'Only if they are gone permanently, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
+  fix: `Run ${stepsText(RESET_SENTINELS)}, while the master is up. Keep sentinel.conf across restarts.`,
+  repair: RESET_SENTINELS,
+  cautiousFix: `Only if they are gone permanently, run ${stepsText(RESET_SENTINELS)}, while the master is up. Keep sentinel.conf across restarts.`,
+  cautiousRepair: RESET_SENTINELS,
   prevention:
     'Keep sentinel.conf in a volume. Mount a directory instead of the file, and create the file only if it is missing.',
   symptoms: ['peer-replaced', 'too-few-votes'],
@@ -93,7 +99,8 @@ export const sentinelStateLost: Cause = {
   title: 'Sentinel came back with a new ID, so it has lost its saved state',
   meaning:
     'It has forgotten the replicas, the other Sentinels and every failover. It learns of them only through the master in its file, so it cannot replace that master if it is down.',
-  fix: `Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, run SENTINEL REMOVE <name> and SENTINEL MONITOR with a server that is a master. ${RESTORE_SETTINGS}.`,
+  fix: `Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, take the address of the server that the replicas follow, and run ${stepsText(MONITOR_ANEW)}.`,
+  repair: MONITOR_ANEW,
   cautiousFix: 'Keep sentinel.conf on a volume, and create it only if it is missing.',
   sideEffects: ['no-agreement', 'master-silent', 'peers-unknown', 'replicas-unknown', 'no-good-replica'],
   notSimulated: 'it needs a start script that rewrites the file. The test uses logs that were written for it',
@@ -103,9 +110,10 @@ export const staleReplicas: Cause = {
   id: 'stale-replicas',
   title: 'Sentinel still lists replicas that no longer exist',
   meaning: 'This does not prevent a failover. Sentinel makes any server that gets such an address a replica.',
-  fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
-  cautiousFix:
-    'Only if they are gone permanently, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
+  fix: `Run ${stepsText(RESET_SENTINELS)}, while the master is up. Give the replicas stable addresses.`,
+  repair: RESET_SENTINELS,
+  cautiousFix: `Only if they are gone permanently, run ${stepsText(RESET_SENTINELS)}, while the master is up. Give the replicas stable addresses.`,
+  cautiousRepair: RESET_SENTINELS,
   symptoms: ['replica-replaced', 'replica-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
   excludedBy: [
@@ -205,7 +213,8 @@ export const replicasOutdated: Cause = {
   title: 'no replica was in sync recently enough',
   meaning:
     'Sentinel skips a replica that lost its link more than 10 × down-after-milliseconds before the master failed. Older versions also skip one that has not synced since its start.',
-  fix: 'Start the master again. Only if its data is gone, run REPLICAOF NO ONE on the replica with the newest data and monitor that one.',
+  fix: `Start the master again. Only if its data is gone, take the address of the replica with the newest data, and run ${stepsText(REPLACE_MASTER)}.`,
+  repair: REPLACE_MASTER,
   symptoms: ['no-good-replica'],
   confirmedBy: ['replicas-outdated'],
   typicalFacts: ['replicas-up'],
@@ -284,7 +293,8 @@ export const clustersMerged: Cause = {
   title: 'the Sentinels of one cluster control a server of another',
   meaning:
     'Sentinel never forgets an address. When a server of another cluster gets it, as pods do, Sentinel makes that server a replica.',
-  fix: 'Save the data of both clusters. Give each its own password and master name, and stable addresses. Then run SENTINEL RESET on every Sentinel. Only if a full resync has replaced data, restore a backup.',
+  fix: `Save the data of both clusters. Give each its own password and master name, and stable addresses. Then run ${stepsText(RESET_SENTINELS)}. Only if a full resync has replaced data, restore a backup.`,
+  repair: RESET_SENTINELS,
   cautiousFix:
     'Check with ROLE which master each server follows. Give each cluster its own password and master name, and stable addresses.',
   sideEffects: ['master-down', 'master-flaps', 'reconfigured-repeatedly', 'replica-replaced'],
@@ -297,7 +307,8 @@ export const replicaMonitored: Cause = {
   title: 'a replica is monitored as a master under a second name',
   meaning:
     'Sentinel marks a master that reports the role of a replica as down after down-after-milliseconds plus 20 s, although it answers. It finds replicas by itself.',
-  fix: 'If <master> is meant to be a replica, run SENTINEL REMOVE <name> on each Sentinel, and delete the lines for <name> from your files. All Sentinels and clients must use the other name.',
+  fix: `If <master> is meant to be a replica, run ${stepsText(STOP_MONITORING)}, and delete the lines for <name> from your files. All Sentinels and clients must use the other name.`,
+  repair: STOP_MONITORING,
   sideEffects: ['master-down', 'master-silent', 'no-good-replica', 'replicas-unknown'],
   notSimulated: 'the test uses logs that were written for it',
 };
@@ -329,7 +340,8 @@ export const downAfterDiffers: Cause = {
   id: 'down-after-differs',
   title: 'the other Sentinels wait longer before they mark the master as down',
   meaning: 'Each Sentinel has its own down-after-milliseconds, and the quorum waits for the slower ones.',
-  fix: 'Run SENTINEL SET <name> down-after-milliseconds with one value on every Sentinel.',
+  fix: `Run ${stepsText(SET_DOWN_AFTER)}, with one value for all.`,
+  repair: SET_DOWN_AFTER,
   sideEffects: ['no-agreement'],
   confirmedBy: ['others-wait-longer'],
   excludedBy: ['quorum-marks-down', 'quorum-logs-down', 'down-after-equal', 'views-differ'],

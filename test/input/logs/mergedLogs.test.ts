@@ -60,6 +60,14 @@ test.each<[string, Format]>([
   expect(findings.flatMap(({ toChange, causes = [] }) => [...toChange, ...causes])).toEqual([]);
 });
 
+test('next to such a log, no finding advises a change of role', () => {
+  const monitors = (host) => `1:X 09 Apr 2026 03:00:00.000 # +monitor master shop ${host} 6379 quorum 2`;
+  const sentinels = { 's1.log': monitors('10.0.0.1'), 's2.log': monitors('10.0.0.2') };
+  const fixesIn = (files) => explainTexts(files).findings.find(({ subject }) => subject === 'shop')!.toChange;
+  expect(fixesIn(sentinels)).toEqual([expect.stringContaining('SENTINEL MONITOR shop')]);
+  expect(fixesIn({ ...sentinels, ...filesOf(({ raw }) => `all | ${raw}`) })).toEqual([]);
+});
+
 test.each([
   ['redis-master', 'redis-master redis', 'redis-master redis'],
   ['redis-0', 'ip-10-0-1-5 redis-0', 'ip-10-0-2-7 redis-0'],

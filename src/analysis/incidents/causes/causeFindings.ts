@@ -1,10 +1,10 @@
 /** Turns the known causes that imported logs show into findings. */
 
-import { fixFor } from '../../../domain/causes/cause.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { capitalize, formatNumber } from '../../../util/text/format.ts';
-import { type Finding, type Step, step } from '../../explain/explanation.ts';
+import { type Step, step } from '../../explain/explanation.ts';
+import { adviceFor, adviceText } from '../diagnosis/advice.ts';
 import type { Facts } from '../diagnosis/fact.ts';
 import {
   namesOf,
@@ -14,6 +14,7 @@ import {
   shortList,
   symptomNotes,
 } from '../diagnosis/notes.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import { countOf, lastTimeOf } from './nodeLogs.ts';
 import type { Match, SymptomSignature } from './signature.ts';
@@ -51,7 +52,7 @@ function evaluated(signature: SymptomSignature, matches: readonly Match[], allFa
 }
 
 /** Certain causes come first, then likely ones, then open symptoms, then minor ones and those that were over. */
-export function causeFindings(found: readonly SignatureMatches[], allFacts: Facts): Finding[] {
+export function causeFindings(found: readonly SignatureMatches[], allFacts: Facts): DraftFinding[] {
   const rankOf = ({ signature, matches, notes }: Evaluated) => {
     if (signature.isMinor || matches.every(({ isMinor }) => isMinor) || hasEnded(matches)) return MINOR_RANK;
     if (notes === undefined) return isOpen(matches) ? 2 : 0;
@@ -73,7 +74,7 @@ function hasEnded(matches: readonly Match[]): boolean {
   return matches.every(({ endedBy }) => endedBy !== undefined);
 }
 
-function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding {
+function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): DraftFinding {
   const lines = matches.flatMap((match) => match.lines);
   const [first] = matches as [Match];
   const observer = first.lines[0]!.node;
@@ -82,7 +83,7 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding
     'cause' in signature
       ? {
           follows: [sentence(signature.cause.meaning, names)],
-          fixes: [sentence(fixFor(signature.cause, !isOpen(matches) && !hasEnded(matches)), names)],
+          fixes: [adviceFor(signature.cause, names, !isOpen(matches) && !hasEnded(matches))],
           unknown: [],
         }
       : ofSymptom!;
@@ -103,6 +104,7 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding
       ? `${label}: ${signature.cause.title}`
       : (ofSymptom!.verdict ?? capitalize(signature.title));
   const isGeneral = matches.some(({ fix }) => fix === undefined);
+  const ownFixes = matches.flatMap(({ fix }) => fix ?? []);
   const ends = matches.flatMap(({ endedBy }) => endedBy ?? []);
   return {
     kind: 'cause',
@@ -123,7 +125,7 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding
           : notes.follows),
     ],
     toChange: [
-      ...distinct(matches.map(({ fix }) => fix)).slice(0, MAX_NAMED),
+      ...[...groupBy(ownFixes, adviceText).values()].map(([first]) => first!).slice(0, MAX_NAMED),
       ...(isGeneral ? notes.fixes : []),
     ],
     unknown: [...notes.unknown, ...distinct(matches.map(({ unknown }) => unknown)).slice(0, MAX_NAMED)],

@@ -1,6 +1,8 @@
 import { isNumeric } from '../../../../models/network/address.ts';
+import { END_SELF_REPLICATION, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { replicationCycle } from '../../../domain/causes/replicationCauses.ts';
 import { promotionUndone, wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
+import { adviceWith } from '../diagnosis/advice.ts';
 import { linkLocalNotesOf } from './masterAddresses.ts';
 import {
   addressOf,
@@ -39,7 +41,11 @@ function findOwnReplica(log: NodeLog): Match[] {
       address: addressOf(first),
       name: master,
       follows: `Sentinel also lists the master of ${master} as a replica, and told it to replicate from itself`,
-      fix: `If ROLE shows that ${host} still follows itself, run SENTINEL RESET ${master} on each Sentinel, then REPLICAOF NO ONE on ${host}. Remove old known-replica lines, and give each server one address`,
+      fix: adviceWith(
+        END_SELF_REPLICATION,
+        `If ROLE shows that <host> still follows itself, run ${stepsText(END_SELF_REPLICATION, '<host>')}. Remove old known-replica lines, and give each server one address`,
+        { name: master, host },
+      ),
       ...(isNumeric(host) ? {} : { unknown: `whether ${host} stands for several hosts in an edited log` }),
     },
   ];

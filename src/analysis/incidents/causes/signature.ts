@@ -1,8 +1,10 @@
 /** The signature of known causes in logs. */
+
 import type { Cause } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import type { SymptomId } from '../../../domain/causes/symptoms.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
+import type { Advice } from '../diagnosis/advice.ts';
 import { linesMatching, masterBefore, type NodeLog, recoveryAfter } from './nodeLogs.ts';
 
 /** One occurrence of a signature. */
@@ -18,7 +20,7 @@ export interface Match {
   /** What follows from these lines in particular, as a sentence without a full stop. */
   readonly follows?: string;
   /** A fix for these lines in particular. It replaces the meaning and the fix of the cause. */
-  readonly fix?: string;
+  readonly fix?: Advice;
   /** What the lines leave open, and what would settle it. */
   readonly unknown?: string;
   /** Set if the log shows a problem that this occurrence cannot explain. */

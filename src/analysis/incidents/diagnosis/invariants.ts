@@ -1,7 +1,7 @@
 /** What must hold across all nodes, whichever log, reply or config file tells of them. */
 
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
-import { type Cause, fixFor } from '../../../domain/causes/cause.ts';
+import type { Cause } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import {
   clustersMerged,
@@ -11,9 +11,10 @@ import {
 import { isMasked } from '../../../domain/liveState/liveState.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
-import type { Finding } from '../../explain/explanation.ts';
+import { adviceFor } from './advice.ts';
 import type { Fact, Facts, MemberEntry, SentinelId } from './fact.ts';
 import { factStep, namesOf, sentence, splitAddress } from './notes.ts';
+import type { DraftFinding } from './requests.ts';
 import { USUAL_SENTINELS, viewFacts } from './viewFacts.ts';
 
 interface Violation {
@@ -151,7 +152,7 @@ function factsOf({ cause, kind, memberEntries }: Violation): Fact[] {
   }));
 }
 
-function findingOf(violation: Violation): Finding {
+function findingOf(violation: Violation): DraftFinding {
   const { cause, memberEntries, follows, isCertain } = violation;
   const names = formatList(distinct(memberEntries.map(({ name }) => name)));
   return {
@@ -166,7 +167,7 @@ function findingOf(violation: Violation): Finding {
     ahead: null,
     causes: [cause.id],
     follows: [follows, sentence(cause.meaning)],
-    toChange: [sentence(fixFor(cause, isCertain), namesOf(memberEntries[0]!))],
+    toChange: [adviceFor(cause, namesOf(memberEntries[0]!), isCertain)],
     unknown: [],
   };
 }
@@ -265,7 +266,7 @@ function namingFacts(
 export function checkInvariants(
   { memberEntries = [], ids = [] }: Facts,
   asked: Parameters<typeof namingFacts>[1],
-): { readonly allFacts: Facts; readonly findings: readonly Finding[] } {
+): { readonly allFacts: Facts; readonly findings: readonly DraftFinding[] } {
   const violations = [
     ...sharedAddresses(memberEntries),
     ...firstOfEach(mixedInstallations(memberEntries), ({ follows }) => follows),

@@ -4,7 +4,8 @@ import { KNOWN_CAUSES } from '../../../domain/causes/allCauses.ts';
 import { FACTS } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { type Finding, step } from '../../explain/explanation.ts';
+import { step } from '../../explain/explanation.ts';
+import { adviceFor } from './advice.ts';
 import type { Facts } from './fact.ts';
 import { factStep, ruleStep, sentence, shorten } from './notes.ts';
 import type { DraftFinding } from './requests.ts';
@@ -18,9 +19,9 @@ const base = { at: 0, until: null, ahead: null, follows: [], toChange: [], unkno
 export function configFindings(
   { facts, ruleFindings = [] }: Facts,
   others: readonly DraftFinding[],
-): Finding[] {
+): DraftFinding[] {
   const named = new Set(others.flatMap(({ causes = [] }) => causes));
-  const ofExcerpts = KNOWN_CAUSES.flatMap((cause): Finding[] => {
+  const ofExcerpts = KNOWN_CAUSES.flatMap((cause): DraftFinding[] => {
     const fact = facts.find(
       ({ kind }) => [cause.confirmedBy, cause.typicalFacts].flat().includes(kind) && FACTS[kind].isDefect,
     );
@@ -47,7 +48,7 @@ export function configFindings(
             : 'Nothing in the input ties this to the time of a symptom',
           sentence(cause.meaning),
         ],
-        toChange: [sentence(cause.fix)],
+        toChange: [adviceFor(cause)],
         isMinor: true,
       },
     ];
@@ -55,7 +56,7 @@ export function configFindings(
   const ofRules = ruleFindings
     .filter(({ isError, cause }) => isError && !named.has(cause?.id ?? ''))
     .map(
-      (each): Finding => ({
+      (each): DraftFinding => ({
         ...base,
         kind: 'cause',
         subject: each.rule,
@@ -73,7 +74,7 @@ export function configFindings(
 export function unknownWarningFindings(
   lines: readonly ImportedLine[],
   last: readonly ImportedLine[],
-): Finding[] {
+): DraftFinding[] {
   const kinds = [
     ...groupBy(
       [...last, ...lines.toReversed()],

@@ -1,11 +1,13 @@
 /** Words the evaluation of a symptom. */
 
-import { type Cause, type CauseNames, fixFor, withNames } from '../../../domain/causes/cause.ts';
+import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explain/explanation.ts';
+import type { Advice } from './advice.ts';
+import { adviceFor, reworded } from './advice.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
 
@@ -20,7 +22,7 @@ export interface SymptomNotes {
   /** The facts that decided it. */
   readonly steps: readonly Step[];
   readonly follows: readonly string[];
-  readonly fixes: readonly string[];
+  readonly fixes: readonly Advice[];
   readonly unknown: readonly string[];
 }
 
@@ -75,11 +77,11 @@ function stepsOf({ facts, ruleFindings }: Evaluation): Step[] {
   ];
 }
 
-function candidateFix(cause: Cause, { question, causes }: Evaluation): string {
+function conditionOf(cause: Cause, { question, causes }: Evaluation): string {
   const kind = question === null ? null : typicalAnswer(question, cause);
-  if (kind === null) return `if ${cause.title}: ${fixFor(cause, false)}`;
+  if (kind === null) return `if ${cause.title}:`;
   const isShared = causes.some((other) => other !== cause && other.typicalFacts?.includes(kind));
-  return `if ${FACTS[kind].text}${isShared ? ', one possibility' : ''}: ${cause.title}. ${fixFor(cause, false)}`;
+  return `if ${FACTS[kind].text}${isShared ? ', one possibility' : ''}: ${cause.title}.`;
 }
 
 /** Each produces the symptom whatever else is wrong. */
@@ -136,9 +138,10 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
       ...base,
       verdict: `${isConfirmed ? 'Cause' : 'Likely cause'}: ${formatList(causes.map(({ title }) => title))}`,
       follows: [...causes.map(({ meaning }) => sentence(meaning, names)), ...rest],
-      fixes: causes.map((cause) =>
-        sentence(ruleFindings.find((each) => each.cause === cause)?.fix ?? fixFor(cause, isConfirmed), names),
-      ),
+      fixes: causes.map((cause) => {
+        const found = ruleFindings.find((each) => each.cause === cause);
+        return found ? sentence(found.fix, names) : adviceFor(cause, names, isConfirmed);
+      }),
       unknown: [],
     };
   const settle = request === null ? 'No known question is left' : `To settle it, add ${request}`;
@@ -152,7 +155,12 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
     ...base,
     verdict: null,
     follows: causes.length > 1 && request !== null ? [] : rest,
-    fixes: causes.map((cause) => sentence(candidateFix(cause, evaluation), names)),
+    fixes: causes.map((cause) =>
+      reworded(
+        adviceFor(cause, names, false),
+        (fix) => `${withNames(conditionOf(cause, evaluation), names)} ${fix}`,
+      ),
+    ),
     unknown: [`${open}. ${settle}`],
   };
 }

@@ -1,7 +1,9 @@
 /** Open points with a request that the input may already meet. */
+
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
 import type { ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
 import type { Finding } from '../../explain/explanation.ts';
+import type { Advice } from './advice.ts';
 import type { Facts } from './fact.ts';
 
 interface Request {
@@ -14,7 +16,7 @@ interface Request {
 }
 
 export type OpenPoint = string | Request;
-export type DraftFinding = Finding<OpenPoint>;
+export type DraftFinding = Omit<Finding<OpenPoint>, 'toChange'> & { readonly toChange: readonly Advice[] };
 
 export function ask(open: string, request: string, needs: Request['needs'], count = 1): Request {
   return { open, request, needs, count };

@@ -16,7 +16,7 @@ import {
   linkText,
   obstacleOf,
 } from '../diagnosis/entries.ts';
-import { shortList } from '../diagnosis/notes.ts';
+import { sentence, shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { linkDownNotes, MAX_PLAUSIBLE_AGE_MS } from './serverFindings.ts';
@@ -190,7 +190,7 @@ function reportedFindings({ node, label, master, argument }: View, entry: Fields
       unknown: [
         `whether both addresses lead to one server. run_id in its INFO and runid in SENTINEL MASTER ${argument} would settle it`,
       ],
-      fixes: [`if they do: ${certainCause(masterNamedDifferently).fixes[0]}`],
+      fixes: [`if they do: ${sentence(masterNamedDifferently.fix)}`],
     });
   // While the master is down, every link is.
   if (entry['master-link-status'] === 'err' && !hasFlag(master, 's_down') && !hasFlag(entry, 'master_down'))

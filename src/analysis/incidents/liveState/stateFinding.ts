@@ -9,6 +9,8 @@ import {
 } from '../../../domain/liveState/liveState.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import type { Diagnosis } from '../../explain/explanation.ts';
+import type { Advice } from '../diagnosis/advice.ts';
+import { adviceFor } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/fact.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { OpenPoint } from '../diagnosis/requests.ts';
@@ -25,7 +27,7 @@ export interface StateFinding {
   readonly follows?: readonly string[];
   /** Each names what would settle it. */
   readonly unknown?: readonly OpenPoint[];
-  readonly fixes?: readonly string[];
+  readonly fixes?: readonly Advice[];
   /** The ids of known causes. Several are candidates. */
   readonly causes?: readonly string[];
   /** Set if several causes produce it. Their evaluation adds to the notes, and sets `causes` and `diagnosis`. */
@@ -72,7 +74,7 @@ export function certainCause(cause: Cause, names: CauseNames = {}) {
   return {
     causes: [cause.id],
     follows: [sentence(cause.meaning, names)],
-    fixes: [sentence(cause.fix, names)],
+    fixes: [adviceFor(cause, names)],
   };
 }
 

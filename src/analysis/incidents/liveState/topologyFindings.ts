@@ -1,7 +1,7 @@
 /** What the replies of several nodes show together about who is master and who follows whom. */
 
 import { leadsBack } from '../../../../models/network/address.ts';
-import { RESTORE_SETTINGS } from '../../../domain/causes/cause.ts';
+import { FOLLOW_MASTER, MONITOR_ANEW, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { masterIsReplica, replicationCycle } from '../../../domain/causes/replicationCauses.ts';
 import { duplicateId } from '../../../domain/causes/sentinelCauses.ts';
 import {
@@ -16,6 +16,7 @@ import {
 } from '../../../domain/liveState/liveState.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
+import { adviceWith } from '../diagnosis/advice.ts';
 import { entryLabel } from '../diagnosis/entries.ts';
 import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
@@ -108,7 +109,11 @@ function disagreementFindings(views: readonly View[], state: LiveState): StateFi
           : [ask('which server has the newest writes', 'INFO replication on both', 'INFO', 2)]),
       ],
       fixes: [
-        `choose the master and one address for it. On each Sentinel that names another, run SENTINEL REMOVE ${name} and SENTINEL MONITOR. ${RESTORE_SETTINGS}`,
+        adviceWith(
+          MONITOR_ANEW,
+          `choose one address of the master that the replicas follow. Run ${stepsText(MONITOR_ANEW)}`,
+          { name },
+        ),
       ],
     },
   ];
@@ -177,7 +182,10 @@ function twoMasterFindings(servers: readonly NodeState[], state: LiveState): Sta
         ? ['whether a failover was just ending. A second snapshot would settle it']
         : ifSimultaneous(state, 'ROLE'),
       fixes: [
-        'save what only the wrong master has. Then run REPLICAOF on it, with the address that the Sentinels name',
+        adviceWith(
+          FOLLOW_MASTER,
+          `save what only the wrong master has. Then run ${stepsText(FOLLOW_MASTER)}, with the address that the Sentinels name`,
+        ),
       ],
     },
   ];
@@ -250,7 +258,12 @@ function chainFindings(state: LiveState): StateFinding[] {
         follows: [
           'Sentinel discovers only the direct replicas of a master. It cannot promote or redirect one that it does not know',
         ],
-        fixes: ['unless the chain is intended, run REPLICAOF with the address of the master on each of them'],
+        fixes: [
+          adviceWith(
+            FOLLOW_MASTER,
+            `unless the chain is intended, run ${stepsText(FOLLOW_MASTER, 'each of them')}, with the address of the master`,
+          ),
+        ],
       },
     ];
   });

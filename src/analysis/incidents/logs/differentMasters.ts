@@ -1,11 +1,12 @@
 /** Finds Sentinels whose logs name different masters under one name, without a failover between them. */
 
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
-import { RESTORE_SETTINGS } from '../../../domain/causes/cause.ts';
+import { MONITOR_ANEW, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { sortSteps, step } from '../../explain/explanation.ts';
 import type { NodeLog } from '../causes/nodeLogs.ts';
+import { adviceWith } from '../diagnosis/advice.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import { type LoggedSpan, spansOf } from '../history/history.ts';
 
@@ -50,7 +51,11 @@ function findingOf(name: string, all: readonly Monitored[]): DraftFinding[] {
       ahead: null,
       follows: ['Clients get a different address, depending on the Sentinel that they ask'],
       toChange: [
-        `if they are of one cluster, choose its master. On each Sentinel that names another, run SENTINEL REMOVE ${name} and SENTINEL MONITOR. ${RESTORE_SETTINGS}`,
+        adviceWith(
+          MONITOR_ANEW,
+          `if they are of one cluster, choose the master that the replicas follow. Run ${stepsText(MONITOR_ANEW)}`,
+          { name },
+        ),
       ],
       unknown: [
         'whether these are different servers, and which has the newest writes. INFO replication on each would settle it',

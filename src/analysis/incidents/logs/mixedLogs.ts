@@ -1,11 +1,12 @@
 /** Limits what is concluded from a log whose sources cannot be told apart. */
+
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
+import { changesRole } from '../diagnosis/advice.ts';
 import { shortList } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { LogView } from './logView.ts';
 
-const CHANGES_ROLE = /\b(?:REPLICAOF|SLAVEOF|FAILOVER|SENTINEL MONITOR)\b/;
 const ERROR =
   /error|\bfail(?:ed|ure)|unable to (?!PSYNC)|can't (?!SYNC)|cannot|could not|denied|crashed|out of memory|buffer limits/i;
 
@@ -31,7 +32,7 @@ export function withMixedLogs(findings: readonly DraftFinding[], { logs }: LogVi
   return [
     ...findings.map((each) => ({
       ...each,
-      toChange: each.toChange.filter((fix) => !CHANGES_ROLE.test(fix)),
+      toChange: each.toChange.filter((fix) => !changesRole(fix)),
     })),
     {
       // The events of Sentinels name their subject, so they still tell the incident.

@@ -2,7 +2,7 @@
 import { backlogTooSmall } from '../../../domain/causes/replicationCauses.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatMs, pluralize } from '../../../util/text/format.ts';
-import { type Finding, type Step, sortSteps, step } from '../../explain/explanation.ts';
+import { type Step, sortSteps, step } from '../../explain/explanation.ts';
 import { hasGap, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
@@ -35,7 +35,7 @@ function withSteps(steps: readonly Step[], added: readonly Step[]): Step[] {
   return sortSteps([...kept, ...added.filter((other) => !steps.some((each) => isSame(each, other)))]);
 }
 
-function periodStep({ at, until, title, isMinor }: Finding): Step {
+function periodStep({ at, until, title, isMinor }: DraftFinding): Step {
   return step(at, null, title, {
     numbers: until === null ? {} : { lengthMs: until - at },
     importance: isMinor ? 'medium' : 'high',
@@ -47,14 +47,14 @@ export class OutageAccounts {
   readonly #view: LogView;
   readonly #logs: readonly NodeLog[];
   readonly #incidents: readonly LogIncident[];
-  readonly #periods: Set<Finding>;
+  readonly #periods: Set<DraftFinding>;
   readonly #resyncs: Set<Resync>;
 
   constructor(
     view: LogView,
     logs: readonly NodeLog[],
     incidents: readonly LogIncident[],
-    periods: readonly Finding[],
+    periods: readonly DraftFinding[],
   ) {
     this.#view = view;
     this.#logs = logs;
@@ -119,7 +119,7 @@ export class OutageAccounts {
   }
 
   /** The periods and the full resyncs that are part of no outage of a master. */
-  rest(): { periods: Finding[]; resyncs: Finding[] } {
+  rest(): { periods: DraftFinding[]; resyncs: DraftFinding[] } {
     const resyncs = [...this.#resyncs].filter(({ isFirst }) => !isFirst);
     return {
       periods: [...this.#periods],
@@ -133,7 +133,7 @@ export class OutageAccounts {
     );
   }
 
-  #takePeriods({ master, host, to, startT, endT }: LogIncident, untilT: number): Finding[] {
+  #takePeriods({ master, host, to, startT, endT }: LogIncident, untilT: number): DraftFinding[] {
     const periods = [...this.#periods].filter(({ kind, subject, at, until, steps }) => {
       // A period that outlasts a failover is still a problem, and keeps its finding.
       if (kind !== 'period' || (to !== null && until === null) || (until ?? Infinity) < startT) return false;
@@ -216,7 +216,7 @@ function withoutReplicaNotes({ to, promotedT }: Promotion, resyncs: readonly Res
       ];
 }
 
-function resyncFinding(resyncs: readonly Resync[]): Finding {
+function resyncFinding(resyncs: readonly Resync[]): DraftFinding {
   const last = resyncs.at(-1)!;
   const more = resyncs.length > 1 ? ` (the last of ${pluralize(resyncs.length, 'full resync')})` : '';
   return {

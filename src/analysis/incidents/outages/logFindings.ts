@@ -9,7 +9,6 @@ import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatMs, formatNumber } from '../../../util/text/format.ts';
 import type { Evidence } from '../../explain/evidence.ts';
-import type { Finding } from '../../explain/explanation.ts';
 import { failoverFinding } from '../../explain/failoverFinding.ts';
 import type { NodeLog } from '../causes/nodeLogs.ts';
 import type { Facts } from '../diagnosis/fact.ts';
@@ -154,7 +153,7 @@ const MIN_FAILOVERS = 3;
 const MAX_STEPS = 6;
 
 /** Counts in one Sentinel's log, because two logs may show one failover at different times. */
-function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident[]): Finding[] {
+function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident[]): DraftFinding[] {
   return [...groupBy(incidents, ({ master }) => master)].flatMap(([master, own]) => {
     const switches = own.flatMap(({ episodes }) => {
       const switched = episodes.filter(
@@ -182,7 +181,7 @@ function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident
       unknown: [
         'whether the failovers have one cause. The logs of the masters, and SLOWLOG GET and LATENCY DOCTOR on them, would show restarts and stalls longer than down-after-milliseconds',
       ],
-    } satisfies Finding;
+    } satisfies DraftFinding;
   });
 }
 
@@ -192,7 +191,7 @@ export function logFindings(
   logs: readonly NodeLog[],
   evidence: Evidence,
   allFacts: Facts,
-  known: readonly Finding[],
+  known: readonly DraftFinding[],
 ): DraftFinding[] {
   const all = logIncidentsOf(view);
   const accounts = new OutageAccounts(view, logs, all, known);
@@ -217,11 +216,13 @@ export function logFindings(
   const { periods, resyncs } = accounts.rest();
   // A +reboot alone shows no harm, so it follows an outage that does.
   const hasHarm = findings.some(({ harm }) => (harm?.downMs ?? 0) >= SLOW_PHASE_MS);
-  const isBareRestart = ({ diagnosis, steps }: Finding) =>
+  const isBareRestart = ({ diagnosis, steps }: DraftFinding) =>
     diagnosis?.symptom === 'master-restarted' &&
     steps.every(({ node }) => view.sentinels.includes(node ?? ''));
   const told: DraftFinding[] = [
-    ...periods.map((each): Finding => (hasHarm && isBareRestart(each) ? { ...each, isMinor: true } : each)),
+    ...periods.map(
+      (each): DraftFinding => (hasHarm && isBareRestart(each) ? { ...each, isMinor: true } : each),
+    ),
     ...differentMasterFindings(logs),
     ...repeatedFailoverFindings(view, all),
     ...findings,

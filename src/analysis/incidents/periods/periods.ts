@@ -2,8 +2,9 @@
 
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { formatMs } from '../../../util/text/format.ts';
-import { type Finding, sortSteps, step } from '../../explain/explanation.ts';
+import { sortSteps, step } from '../../explain/explanation.ts';
 import { addressOf } from '../causes/nodeLogs.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { LoggedSpan } from '../history/history.ts';
 
 export interface Period {
@@ -74,8 +75,8 @@ function stateText({ aspect, value, event }: LoggedSpan): string {
 
 export function periodFinding(
   { fromT, toT, spans, endedBy }: Period,
-  texts: Partial<Finding> & Pick<Finding, 'title'>,
-): Finding {
+  texts: Partial<DraftFinding> & Pick<DraftFinding, 'title'>,
+): DraftFinding {
   const steps = spans.map((span) =>
     step(span.line.t, span.line.node, stateText(span), {
       importance: span.line.t < fromT ? 'medium' : 'high',

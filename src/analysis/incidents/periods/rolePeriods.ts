@@ -3,9 +3,9 @@
 import { replicationCycle } from '../../../domain/causes/replicationCauses.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
-import type { Finding } from '../../explain/explanation.ts';
 import { addressOf, logAt, type NodeLog } from '../causes/nodeLogs.ts';
-import { sentence } from '../diagnosis/notes.ts';
+import { adviceFor } from '../diagnosis/advice.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
 import { isSinceStart, type LoggedSpan, PROMOTED, spansOf } from '../history/history.ts';
 import { lengthOf, MIN_PERIOD_MS, nodesOf, periodFinding, periodsOf, withSlack } from './periods.ts';
 
@@ -24,7 +24,7 @@ function restartNotes(logs: readonly NodeLog[], spans: readonly LoggedSpan[]): s
   });
 }
 
-function cycles(logs: readonly NodeLog[], history: readonly LoggedSpan[]): Finding[] {
+function cycles(logs: readonly NodeLog[], history: readonly LoggedSpan[]): DraftFinding[] {
   const links = spansOf(history, 'master').filter(({ event }) => !event);
   const select = (now: LoggedSpan[]) =>
     now.filter((first) => {
@@ -42,7 +42,7 @@ function cycles(logs: readonly NodeLog[], history: readonly LoggedSpan[]): Findi
       title: `Cause: a cycle of replicas. ${formatList(nodes)} followed ${nodes.length > 1 ? 'each other' : 'itself'}${lengthOf(period)}`,
       causes: [replicationCycle.id],
       follows: restartNotes(logs, period.spans),
-      toChange: [sentence(replicationCycle.fix)],
+      toChange: [adviceFor(replicationCycle)],
     });
   });
 }
@@ -53,7 +53,7 @@ function withoutMaster(
   history: readonly LoggedSpan[],
   name: string,
   members: readonly string[],
-): Finding[] {
+): DraftFinding[] {
   const unplaced = logs
     .filter(({ node, isSentinel, addresses }) => node && !isSentinel && !addresses[0])
     .map(({ node }) => node);
@@ -90,7 +90,7 @@ function withoutMaster(
 }
 
 /** `sinceT` is when the two servers were first known to belong together. Each is a master before it is set up. */
-function twoMasters(pair: readonly NodeLog[], sinceT: number): Finding[] {
+function twoMasters(pair: readonly NodeLog[], sinceT: number): DraftFinding[] {
   const roles = pair.flatMap((log) => spansOf(log.history, 'role', 'master'));
   return periodsOf(roles, (now) => (now.length > 1 ? now : []))
     .filter(({ fromT, toT }) => toT - Math.max(fromT, sinceT) >= MIN_PERIOD_MS)
@@ -116,7 +116,7 @@ function twoMasters(pair: readonly NodeLog[], sinceT: number): Finding[] {
     });
 }
 
-export function rolePeriodFindings(logs: readonly NodeLog[]): Finding[] {
+export function rolePeriodFindings(logs: readonly NodeLog[]): DraftFinding[] {
   const history = logs.flatMap((log) => log.history);
   const mentions = logs
     .flatMap((log) => [...log.events.values()].flat())

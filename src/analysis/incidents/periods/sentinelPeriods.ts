@@ -4,9 +4,9 @@ import { nodeUnreachable } from '../../../domain/causes/accessCauses.ts';
 import { tooFewSentinels } from '../../../domain/causes/sentinelCauses.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
-import type { Finding } from '../../explain/explanation.ts';
 import { addressOf, eventsOf, logAt, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
 import { USUAL_SENTINELS } from '../diagnosis/viewFacts.ts';
 import { type LoggedSpan, spansOf } from '../history/history.ts';
 import { majorityOf } from '../liveState/peerFindings.ts';
@@ -22,7 +22,7 @@ import {
 
 const overlaps = ({ line, toT }: LoggedSpan, period: Period) => line.t <= period.toT && toT >= period.fromT;
 
-function partitions(logs: readonly NodeLog[], marks: readonly LoggedSpan[]): Finding[] {
+function partitions(logs: readonly NodeLog[], marks: readonly LoggedSpan[]): DraftFinding[] {
   const nodeById = new Map(logs.flatMap(({ node, ids }) => ids.map((id) => [id, node])));
   const targetOf = ({ event }: LoggedSpan) => nodeById.get(event!.name);
   const select = (now: LoggedSpan[]) =>
@@ -66,7 +66,7 @@ function withoutQuorum(
   logs: readonly NodeLog[],
   name: string,
   spans: readonly LoggedSpan[],
-): Finding[] {
+): DraftFinding[] {
   const logged = (event: string, from = logs) =>
     from.flatMap((each) => eventsOf(each, event)).filter(({ master }) => master === name);
   const peers = [...logged('+sentinel'), ...logged('+sdown')].filter(({ type }) => type === 'sentinel');
@@ -103,7 +103,7 @@ function withoutQuorum(
   });
 }
 
-export function sentinelPeriodFindings(logs: readonly NodeLog[]): Finding[] {
+export function sentinelPeriodFindings(logs: readonly NodeLog[]): DraftFinding[] {
   const spans = logs
     .flatMap(({ history }) => [...spansOf(history, 'mark', 'down'), ...spansOf(history, 'quorum')])
     .map(withSlack);
@@ -116,7 +116,7 @@ export function sentinelPeriodFindings(logs: readonly NodeLog[]): Finding[] {
         own.filter(({ line }) => line.node === log.node),
       ),
     );
-    const isRepeat = (each: Finding, index: number) =>
+    const isRepeat = (each: DraftFinding, index: number) =>
       all
         .slice(0, index)
         .some(({ at, isMinor }) => isMinor === each.isMinor && Math.abs(at - each.at) < MIN_PERIOD_MS);

@@ -1,4 +1,6 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
+import { withNames } from '../../../domain/causes/cause.ts';
+import { RESET_SENTINELS, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { majorityLost, staleSentinels } from '../../../domain/causes/sentinelCauses.ts';
 import { quorumFix } from '../advice.ts';
 import {
@@ -44,7 +46,7 @@ export const quorumNeedsAll: SimulatedRule = {
                 at: sentinelOptionPosition(monitors[0], 'known-sentinel'),
                 cause: staleSentinels,
                 message: `The known-sentinel lines of ${name} raise the majority to ${majority(length + retired)}, and only ${length} Sentinels are in these files.`,
-                fix: 'Remove the lines of retired Sentinels, or run SENTINEL RESET on one Sentinel after the other.',
+                fix: `Remove the lines of retired Sentinels, or run ${withNames(stepsText(RESET_SENTINELS), { name })}.`,
                 consequence: { explains: lacksVotes },
                 fault: null,
               },

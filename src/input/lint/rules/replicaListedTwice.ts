@@ -1,5 +1,7 @@
 import { isNumeric } from '../../../../models/network/address.ts';
 import { servicePortOf } from '../../../../models/tls.ts';
+import { withNames } from '../../../domain/causes/cause.ts';
+import { RESET_SENTINELS, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { bindAddressOf } from '../../../domain/deployment/config/bindDirective.ts';
 import { findNodeName, type RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { isClusterIpHost } from '../../../domain/deployment/platforms/pods.ts';
@@ -44,7 +46,7 @@ export const replicaListedTwice: StaticRule = {
   when: 'Valkey 8.0 to 9.0 uses dual-channel replication, and Sentinel knows a server by another host than its own IP.',
   costs: 'A failover can make the new master a replica of itself, which stops writes.',
   outcome: 'writes-stop',
-  fix: 'Set dual-channel-replication-enabled no, or run the servers on Valkey 9.1. Then send SENTINEL RESET to one Sentinel at a time.',
+  fix: `Set dual-channel-replication-enabled no, or run the servers on Valkey 9.1. Then run ${withNames(stepsText(RESET_SENTINELS))}.`,
   source: 'dualChannelReplHandleHandshake; https://github.com/valkey-io/valkey/pull/2846',
   notSimulated: 'not-simulated',
   find: (context) =>

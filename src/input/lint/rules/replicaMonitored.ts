@@ -1,3 +1,5 @@
+import { withNames } from '../../../domain/causes/cause.ts';
+import { STOP_MONITORING, stepsText } from '../../../domain/causes/manualRepairs.ts';
 import { masterIsReplica } from '../../../domain/causes/replicationCauses.ts';
 import { replicaMonitored as secondName } from '../../../domain/causes/sentinelCauses.ts';
 import { findRedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
@@ -58,7 +60,7 @@ export const replicaMonitored: StaticRule = {
         fix:
           rightName === undefined
             ? `Use the address of ${root} in every sentinel monitor line of ${name}.`
-            : `Remove the lines for ${name}, and send SENTINEL REMOVE ${name} to each running Sentinel. Sentinel finds the replicas of ${rightName} by itself.`,
+            : `Remove the lines for ${name}, and run ${withNames(stepsText(STOP_MONITORING), { name })}. Sentinel finds the replicas of ${rightName} by itself.`,
         ...(rightName !== undefined && { cause: secondName }),
         ...(lacksQuorum && { consequence: 'stops-writes' as const }),
       })),

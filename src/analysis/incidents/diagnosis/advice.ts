@@ -1,0 +1,24 @@
+/** A fix that changes a role stays marked until the report is concluded, because doubtful evidence removes it. */
+import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
+import type { ManualRepair } from '../../../domain/causes/manualRepairs.ts';
+
+export type Advice = string | { readonly text: string; readonly changesRole: true };
+
+export const adviceText = (advice: Advice): string => (typeof advice === 'string' ? advice : advice.text);
+
+export const changesRole = (advice: Advice): boolean => typeof advice !== 'string' && advice.changesRole;
+
+export function reworded(advice: Advice, reword: (text: string) => string): Advice {
+  return typeof advice === 'string' ? reword(advice) : { ...advice, text: reword(advice.text) };
+}
+
+/** Fills in the names, and drops the full stop. */
+export function adviceWith(repair: ManualRepair | undefined, text: string, names?: CauseNames): Advice {
+  const filled = withNames(text, names).replace(/\.$/, '');
+  return repair?.changesRole ? { text: filled, changesRole: true } : filled;
+}
+
+export function adviceFor(cause: Cause, names?: CauseNames, isConfirmed = true): Advice {
+  if (isConfirmed || cause.cautiousFix === undefined) return adviceWith(cause.repair, cause.fix, names);
+  return adviceWith(cause.cautiousRepair, cause.cautiousFix, names);
+}
