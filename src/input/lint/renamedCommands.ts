@@ -21,6 +21,9 @@ import type { Hit } from './rule.ts';
 const REQUIRED_COMMANDS = ['PING', 'INFO', 'SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC'];
 const HELLO_COMMANDS = ['PUBLISH', 'SUBSCRIBE'];
 
+const enablingFix = (command: string): string =>
+  `Enable ${command} on every server with rename-command ${command} NEW_NAME, and add a matching sentinel rename-command.`;
+
 function isKnown(command: string, { master }: Monitor, { node }: RedisDraft): boolean {
   const name = master.renamedCommands[command] ?? command;
   return commandOf(commandNames(node.config.renamedCommands), name) === command;
@@ -36,13 +39,23 @@ function fixFor(command: string, { master }: Monitor, { node }: RedisDraft): str
     return `Remove sentinel rename-command ${master.name} ${command} from every Sentinel.`;
   const [name] = [...names].find(([, original]) => original === command) ?? [];
   return name === undefined
-    ? `Enable ${command} on every server with rename-command ${command} NEW_NAME, and add a matching sentinel rename-command.`
+    ? enablingFix(command)
     : `Add "sentinel rename-command ${master.name} ${command} ${name}" to every Sentinel.`;
 }
 
 function isDisabled(command: string, { node }: RedisDraft): boolean {
   const names = commandNames(node.config.renamedCommands);
   return commandOf(names, command) !== command && ![...names.values()].includes(command);
+}
+
+function disabledText(
+  commands: readonly string[],
+  servers: readonly RedisDraft[],
+): Pick<Hit, 'message' | 'detail'> {
+  return {
+    message: `A promotion needs ${formatList(commands)}, which rename-command disables on ${formatList(servers.map(nameOf))}.`,
+    detail: 'As configured, no Sentinel can promote such a server.',
+  };
 }
 
 function unknownCommandsText(
@@ -52,14 +65,26 @@ function unknownCommandsText(
 ): Pick<Hit, 'message' | 'detail'> {
   const [list, names] = [formatList(commands), formatList(servers.map(nameOf))];
   if (commands.every((command) => servers.every((server) => isDisabled(command, server))))
-    return {
-      message: `A promotion needs ${list}, which rename-command disables on ${names}.`,
-      detail: 'As configured, no Sentinel can promote such a server.',
-    };
+    return disabledText(commands, servers);
   return {
     message: `${nameOf(monitor.sentinel)} sends ${list} under ${commands.length === 1 ? 'a name' : 'names'} that ${names} ${servers.length === 1 ? 'does' : 'do'} not recognize.`,
     detail: 'It cannot promote a replica.',
   };
+}
+
+/** No Sentinel can make up for these, so the server's own file settles it. */
+export function findDisabledCommands(server: RedisDraft): Hit[] {
+  const commands = REQUIRED_COMMANDS.filter((command) => isDisabled(command, server));
+  if (commands.length === 0) return [];
+  const at = directivePosition(server, ...commands.map((command) => `rename-command ${command}`));
+  return [
+    {
+      at,
+      ...disabledText(commands, [server]),
+      cause: renamedCommand,
+      fix: commands.map(enablingFix).join(' '),
+    },
+  ];
 }
 
 export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {

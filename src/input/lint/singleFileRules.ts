@@ -1,11 +1,17 @@
 /** The rules that one config file settles, and the parts of other rules that it settles. */
 
-import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
+import { isTlsPort, outgoingTransportOf } from '../../../models/tls.ts';
+import { nodeUnreachable, protectedMode } from '../../domain/causes/accessCauses.ts';
+import { withNames } from '../../domain/causes/cause.ts';
+import { replicaMonitored as secondName } from '../../domain/causes/sentinelCauses.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ConfKind } from '../conf/singleConfFile.ts';
 import { PEER_QUESTION_RULE, peerRefusal } from './aclRights.ts';
-import { directivePosition, type LintContext } from './lintContext.ts';
+import { directivePosition, type LintContext, type Monitor, nameOf } from './lintContext.ts';
 import { loginAsReplica } from './logins.ts';
+import { ACCESS_RESTRICTIONS } from './reachability.ts';
+import { findDisabledCommands } from './renamedCommands.ts';
 import type { Hit, LintRule } from './rule.ts';
 import { backlogSmall } from './rules/backlogSmall.ts';
 import { badDirective } from './rules/badDirective.ts';
@@ -23,13 +29,16 @@ import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
 import { memoryLimit } from './rules/memoryLimit.ts';
 import { notChecked } from './rules/notChecked.ts';
 import { noWriteFence } from './rules/noWriteFence.ts';
+import { oldReportsCount } from './rules/oldReportsCount.ts';
 import { openToNetwork } from './rules/openToNetwork.ts';
 import { quorumOne } from './rules/quorumOne.ts';
+import { replicaMonitored } from './rules/replicaMonitored.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
 import { sentinelsAnnounceWrongAddress } from './rules/sentinelsAnnounceWrongAddress.ts';
 import { sentinelsClosed } from './rules/sentinelsClosed.ts';
 import { settingWithoutEffect } from './rules/settingWithoutEffect.ts';
 import { slowDetection } from './rules/slowDetection.ts';
+import { tlsOneSided } from './rules/tlsOneSided.ts';
 
 function partOf(rule: LintRule, find: (context: LintContext) => readonly Hit[]): LintRule {
   return { ...rule, notSimulated: 'other-rule', find };
@@ -48,6 +57,7 @@ export const WHOLE_FILE_RULES: Readonly<Record<ConfKind, readonly LintRule[]>> =
     aboutThisNode(slowDetection),
     downAfterTooShort,
     failoverTimeout,
+    oldReportsCount,
     openToNetwork,
   ],
   redis: [backlogSmall, defaultPassword, openToNetwork],
@@ -70,23 +80,36 @@ function findNoMonitor({ draft, problems }: LintContext): Hit[] {
     }));
 }
 
+/** The directive that keeps other hosts out. Images differ in their default, so protected mode must be stated. */
+function closingDirectiveOf({ node, places }: RedisDraft | SentinelDraft): string | undefined {
+  // Before Redis 7, a bind line turns protected mode off.
+  const stated = places.has('bind') ? 'bind' : 'protected-mode';
+  return ACCESS_RESTRICTIONS.find(
+    ({ directive, applies }) => directive === stated && places.has(stated) && applies(node.config),
+  )?.directive;
+}
+
 function findLocalOnlySentinel(context: LintContext): Hit[] {
   const monitor = monitorsOf(context).find(({ master }) => isRemote(master.host));
-  if (monitor === undefined || !listensLocally(monitor.sentinel.node.config)) return [];
+  const directive = monitor && closingDirectiveOf(monitor.sentinel);
+  if (!directive) return [];
   const message = `This Sentinel accepts only local connections, although it monitors ${monitor.master.host}.`;
   const detail = `Sentinels and clients on other hosts cannot reach it.`;
-  return [{ at: directivePosition(monitor.sentinel, 'bind'), severity: 'warning', message, detail }];
+  const cause = directive === 'bind' ? nodeUnreachable : protectedMode;
+  return [
+    { at: directivePosition(monitor.sentinel, directive), severity: 'warning', message, detail, cause },
+  ];
 }
 
 function findLocalOnlyReplica({ draft }: LintContext): Hit[] {
   return draft.redis
-    .filter(({ node: { config } }) => isRemote(config.replicaof?.host ?? '') && listensLocally(config))
+    .filter((server) => isRemote(server.node.config.replicaof?.host ?? '') && closingDirectiveOf(server))
     .map((server) => ({
-      at: directivePosition(server, 'bind'),
+      at: directivePosition(server, 'bind', 'protected-mode'),
       severity: 'warning',
       message: 'This replica accepts only local connections.',
       detail: 'Sentinels on other hosts cannot reach or promote it.',
-      fix: 'Add the address of this host to bind.',
+      fix: server.places.has('bind') ? 'Add the address of this host to bind.' : 'Set a password.',
     }));
 }
 
@@ -160,6 +183,36 @@ function findQuorumOne(context: LintContext): Hit[] {
     }));
 }
 
+/** Whatever the other nodes use, they must reach this one with TLS, and it reaches them without. */
+function findTlsOneWay({ draft }: LintContext): Hit[] {
+  return [...draft.redis, ...draft.sentinels]
+    .filter(
+      ({ node: { config } }) => isTlsPort(config, config.port) && outgoingTransportOf(config) === 'plain',
+    )
+    .map((each) => ({
+      at: directivePosition(each, 'tls-replication', 'tls-port'),
+      message: `${nameOf(each)} accepts only TLS, but lacks tls-replication yes.`,
+      detail: 'It connects to other nodes without TLS, and announces port 0 to them.',
+    }));
+}
+
+function findOwnReplicaMonitored(context: LintContext): Hit[] {
+  const monitors = monitorsOf(context);
+  return monitors.flatMap(({ at, master: { name, host, port } }) => {
+    const isListed = ({ master }: Monitor) =>
+      master.name !== name && master.knownReplicas.some((each) => each.host === host && each.port === port);
+    const other = monitors.find(isListed)?.master.name;
+    if (other === undefined) return [];
+    const message = `${host}:${port} is monitored as the master ${name}, but this file lists it as a replica of ${other}.`;
+    return {
+      at,
+      message,
+      cause: secondName,
+      fix: withNames(secondName.fix, { name, master: `${host}:${port}` }),
+    };
+  });
+}
+
 /** One file can violate these rules, but cannot show that they hold. */
 export const PARTLY_JUDGED: readonly LintRule[] = [
   doesNotStart,
@@ -175,7 +228,12 @@ export const PARTLY_JUDGED: readonly LintRule[] = [
     ...findLocalOnlyReplica(context),
     ...findReplicaWithoutAddress(context),
   ]),
-  partOf(commandRenamed, findPeerRightsMissing),
+  partOf(commandRenamed, (context) => [
+    ...findPeerRightsMissing(context),
+    ...context.draft.redis.flatMap(findDisabledCommands),
+  ]),
+  partOf(tlsOneSided, findTlsOneWay),
+  partOf(replicaMonitored, findOwnReplicaMonitored),
   partOf(masterWithoutMasterauth, findMissingMasterauth),
   partOf(quorumOne, findQuorumOne),
 ];
