@@ -54,7 +54,7 @@ export function bareMessageOf(pasted: string): BareMessage | null {
   const event = /(?:^|[#*] )([+-][a-z].*)$/.exec(line)?.[1] ?? '';
   if (isSentinelEvent(event)) return { kind: 'sentinel', text: event, isDistinctive: true };
   const text = line.replace(LEVEL, '');
-  // A comment in a configuration file or a script may quote an error.
+  // A comment may quote an error. Only the lines around it tell: see `commentLinesOf`.
   const isDistinctive = !line.startsWith('#');
   if (SENTINEL_ERROR.test(text)) return { kind: 'sentinel', text, isDistinctive };
   if (SERVER_ERROR.test(text)) return { kind: 'server', text, isDistinctive };

@@ -1,6 +1,8 @@
 /** Reads one file in a single pass, and sorts its lines into blocks by the process that wrote them. */
+
 import { maskLogLine } from '../../util/text/knownPasswords.ts';
 import { bareMessageOf } from './bareMessages.ts';
+import { commentLinesOf } from './comments.ts';
 import { entriesOfJson } from './formats/records.ts';
 import { parseHeader, type TableHeader } from './formats/tables.ts';
 import { type BufferedLine, LineBuffer, shapeOf } from './lineBuffer.ts';
@@ -285,15 +287,14 @@ export function scanLog(file: LogFile, isWanted: (localMs: number) => boolean = 
   scanLines(file, scanner);
   scanner.endWrapping();
   const { blocks, loose, isLog, droppedLines } = scanner;
-  // With their level `#`, errors look like comments. A file that has nothing else is no configuration.
-  const hasOnlyMessages =
-    loose.every(({ text }) => /^[#*] |:$/.test(text)) &&
-    loose.some(({ text }) => bareMessageOf(text.replace(/^# /, ''))?.isDistinctive);
+  const comments = commentLinesOf(file.path, loose);
+  const isPastedWarning = ({ line, text }: LooseLine) =>
+    text.startsWith('# ') && !comments.has(line) && bareMessageOf(text.slice(2))?.isDistinctive;
   return {
     path: file.path,
     blocks: [...blocks.values()],
     loose,
-    isLog: isLog || hasOnlyMessages,
+    isLog: isLog || loose.some(isPastedWarning),
     droppedLines,
   };
 }

@@ -244,8 +244,7 @@ export class ClientErrorReader {
     if (setting !== undefined) this.shortTimeout ??= { setting, file, line };
     if (setting !== undefined || SENTINEL_CLIENT.test(text) || DIRECT_CLIENT.test(text))
       this.settingsFile = file;
-    // The first line may be the heading of a post.
-    if ((isSourceCode(text) || (line > 1 && text.startsWith('#'))) && !LOOKUP_FRAME.test(text)) return false;
+    if (isSourceCode(text) && !LOOKUP_FRAME.test(text)) return false;
     if (isOfRedis && IS_ERROR.test(text)) this.lastOfRedis = { file, line };
     const forms: Form[] = [
       ['no-master', LOOKUP_FRAME],

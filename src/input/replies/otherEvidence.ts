@@ -2,6 +2,7 @@
 
 import type { LiveState } from '../../domain/liveState/liveState.ts';
 import { bareMessageOf } from '../logs/bareMessages.ts';
+import { commentLinesOf } from '../logs/comments.ts';
 import { type LogFile, rawLines } from '../logs/textLines.ts';
 import { ClientErrorReader } from './clientErrors.ts';
 import { ConfigReader } from './configExcerpts.ts';
@@ -21,6 +22,12 @@ const REDIS_LOG_LINE = /\d:[XMSC] \d|\d\.\d{3} [#*] |\b(?:redis|valkey)(?:-serve
 /** The reader of logs takes these, in whatever format they come, except as a quote in a sentence. */
 const LOGGED_EVENT = /(?<![a-z] [`"'])(?<![a-z])[+-][a-z-]{4,40} (?:master|slave|sentinel) \S+ \S+ \d/;
 
+function* numberedLines(file: LogFile): Generator<{ line: number; text: string }> {
+  let line = 0;
+  for (const raw of rawLines(file))
+    yield { line: ++line, text: REDIS_LOG_LINE.test(raw) ? '' : plainLine(raw) };
+}
+
 export class OtherEvidenceReader {
   private readonly host = new HostOutputReader();
   private readonly probes = new ProbeReader();
@@ -31,18 +38,20 @@ export class OtherEvidenceReader {
   /** Returns the numbers of the lines that it has read. `skipped` are those of replies. */
   read(file: LogFile, skipped: ReadonlySet<number>): number[] {
     const used: number[] = [];
+    const comments = commentLinesOf(file.path, numberedLines(file));
     let number = 0;
     for (const raw of rawLines(file)) {
       if (skipped.has(++number) || REDIS_LOG_LINE.test(raw) || raw.trim() === '') continue;
       const text = plainLine(raw);
+      // The first line may be the heading of a post.
+      const isOtherText = bareMessageOf(text) === null && (number === 1 || !comments.has(number));
       const isRead =
         this.probes.read(text, file.path, number) ||
         this.config.read(text, file.path, number) ||
         this.host.read(text, file.path, number) ||
-        (bareMessageOf(text) === null && this.client.read(text, file.path, number));
+        (isOtherText && this.client.read(text, file.path, number));
       if (isRead) used.push(number);
-      else if (bareMessageOf(text) === null && !LOGGED_EVENT.test(text))
-        this.remarks.read(text, file.path, number);
+      else if (isOtherText && !LOGGED_EVENT.test(text)) this.remarks.read(text, file.path, number);
     }
     return used;
   }

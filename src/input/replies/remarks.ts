@@ -26,7 +26,6 @@ const FORMS: readonly (readonly [Remark['kind'], RegExp])[] = [
 const MAX_LINES = 5000;
 const MAX_LINE_LENGTH = 2000;
 const MAX_UNKNOWN_ERRORS = 20;
-const CONFIG_COMMENT = /^#(?!#)/;
 /** Python prints this between an exception and the one that wraps it. */
 const WRAPPED = /^(?:During handling of the above exception|The above exception was the direct cause)/;
 
@@ -34,8 +33,7 @@ export class RemarkReader {
   private readonly found: Remark[] = [];
 
   read(whole: string, file: string, line: number): void {
-    // The first line may be the heading of a post.
-    if (isSourceCode(whole) || (line > 1 && CONFIG_COMMENT.test(whole))) return;
+    if (isSourceCode(whole)) return;
     const last = this.found.at(-1);
     if (WRAPPED.test(whole) && last?.kind === 'unknown-error' && last.file === file && line - last.line <= 2)
       this.found.pop();
