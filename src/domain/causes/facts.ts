@@ -15,6 +15,8 @@ export interface FactType {
   readonly isLasting?: true;
   /** Set if it may be from another time, or rests on an excerpt. It then makes a cause likely, not certain. */
   readonly isWeak?: true;
+  /** Set if the cause that it confirms usually comes without it, so that it is no condition for a fix. */
+  readonly isRare?: true;
   /** Set if it only makes causes less likely: silence hides the other faults of a node, and versions may be mixed. */
   readonly isPartial?: true;
   /** Set if it is what an empty answer shows. */
@@ -198,7 +200,7 @@ export const FACTS = {
     weak(group('the Sentinels have different values for requirepass', 'config')),
   ),
   'sentinel-is-open': lasting(group('the Sentinels have no password', 'config')),
-  'listens-locally': weak(link('bind has only loopback addresses', 'config')),
+  'listens-locally': { ...weak(link('bind has only loopback addresses', 'config')), isRare: true },
   'binds-loopback-first': defect(weak(group('bind has a loopback address before another one', 'config'))),
   'monitors-loopback': defect(
     lasting(group('sentinel monitor has a loopback address, and replicaof has another', 'config')),

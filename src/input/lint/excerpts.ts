@@ -24,7 +24,7 @@ import { tlsOneSided } from './rules/tlsOneSided.ts';
 
 /** A variable, or what a reporter puts in the place of a password. Two of them may be equal or not. */
 const HIDDEN = /^[$<{[]|^\W+$|xxx|\*\*|redacted|hidden/i;
-const PASSWORD = /^(?:requirepass|masterauth|primaryauth|sentinel \w+-pass)$/;
+const PASSWORD = /^(?:requirepass|masterauth|sentinel \w+-pass)$/;
 
 function draftOf(excerpts: readonly ConfigExcerpt[], hidesPasswords: boolean): DeploymentDraft {
   const [redis, sentinels]: [RedisDraft[], SentinelDraft[]] = [[], []];

@@ -1,5 +1,7 @@
 /** Finds config files, or parts of them, and command lines of servers in a text. */
+
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { introducedIn, toRedisDirectiveName } from '../../domain/deployment/versions/versionSupport.ts';
 import type { ConfigExcerpt, Directive } from '../../domain/liveState/liveState.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
@@ -29,7 +31,8 @@ function isDirective(text: string): boolean {
   const name = first.toLowerCase();
   if (name === 'sentinel') return SENTINEL_DIRECTIVE.test(text);
   if (Object.hasOwn(STRICT_ARGUMENTS, name)) return STRICT_ARGUMENTS[name]!.test(rest);
-  return name !== '' && canonicalDirective(name) !== null && /^(?:\S+|".*"|<.*>)$/.test(rest);
+  const isKnown = canonicalDirective(name) !== null || introducedIn('redis.conf', name) !== null;
+  return isKnown && /^(?:\S+|".*"|<.*>)$/.test(rest);
 }
 
 export class ConfigReader {
@@ -59,9 +62,11 @@ export class ConfigReader {
       this.blocks.push({ file, directives: [] });
     for (const directive of directives) {
       const [first, ...rest] = wordsOf(directive.trim());
-      const name = first!.toLowerCase();
+      const name = toRedisDirectiveName(first!.toLowerCase());
       const words =
-        name === 'sentinel' ? [`sentinel ${rest[0]!.toLowerCase()}`, ...rest.slice(1)] : [name, ...rest];
+        name === 'sentinel'
+          ? [`sentinel ${toRedisDirectiveName(rest[0]!.toLowerCase())}`, ...rest.slice(1)]
+          : [name, ...rest];
       this.blocks.at(-1)!.directives.push({ words, line });
     }
     this.isOpen = options === undefined;

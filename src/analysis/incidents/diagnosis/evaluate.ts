@@ -157,7 +157,7 @@ export function typicalAnswer(
 ): FactKind | null {
   return (
     [...confirmedBy, ...typicalFacts, ...likelyIf.flat()].find(
-      (kind) => kind !== 'logged' && FACTS[kind].answers.includes(question),
+      (kind) => kind !== 'logged' && !FACTS[kind].isRare && FACTS[kind].answers.includes(question),
     ) ?? null
   );
 }
