@@ -36,11 +36,11 @@ export function commandPlacesOf(editor: FileEditor, origin: NodeOrigin): TextPla
   }
   const scripts =
     [...serviceArgs(service), ...image.entrypoint, ...image.command].join(' ').match(/\S+\.sh\b/g) ?? [];
+  // Later loads share `server.files`, whose `read` must list only what the container has read.
+  const copy = { ...server.files, read: new Set<string>() };
   const files = scripts
     .map((each) => posix.resolve(server.folder, each))
-    .flatMap(
-      (path) => (entryOf(server.files, path)?.kind === 'file' && readFile(server.files, path).origin) || [],
-    );
+    .flatMap((path) => (entryOf(copy, path)?.kind === 'file' && readFile(copy, path).origin) || []);
   return [...own, ...files.flatMap((file) => editor.placeOf(fileStart(file)) ?? [])];
 }
 

@@ -63,19 +63,12 @@ const REDIS_PY_CLIENT = /\b(?:Strict)?Redis\(\s*(?:host\s*=\s*)?(["'])([A-Za-z][
 
 type SourceFiles = readonly { readonly file: string; readonly text: string }[];
 
-/** Cache of each service's Python sources, which several rules need. */
-const pythonSourceCache = new WeakMap<ComposeService, SourceFiles>();
-
 function readPythonSources(service: ComposeService): SourceFiles {
-  const cached = pythonSourceCache.get(service);
-  if (cached !== undefined) return cached;
   const files = service.build === null ? [] : listSourceFiles(service.build.context);
-  const texts = files.flatMap((file) => {
+  return files.flatMap((file) => {
     const opened = extname(file) === '.py' ? readText(file) : null;
     return opened !== null && 'text' in opened ? [{ file, text: opened.text }] : [];
   });
-  pythonSourceCache.set(service, texts);
-  return texts;
 }
 
 /**

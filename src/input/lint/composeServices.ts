@@ -4,6 +4,7 @@
  */
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
+import { memoize } from '../../util/memoize.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
@@ -110,7 +111,7 @@ function resolveNodes(
 }
 
 /** Returns the node addresses that each application of the project is configured with. */
-export function findClientEndpoints(context: LintContext): readonly ClientEndpoint[] {
+export const findClientEndpoints = memoize((context: LintContext): readonly ClientEndpoint[] => {
   const { compose } = context;
   if (compose === null) return [];
   const services = applicationServices(compose.project.services, compose.origins).filter(
@@ -145,7 +146,7 @@ export function findClientEndpoints(context: LintContext): readonly ClientEndpoi
     );
     return [...endpoints, ...fromFiles.filter(({ nodes }) => nodes.every((name) => sentinels.has(name)))];
   });
-}
+});
 
 /** Returns the names of the servers that Sentinels monitor. */
 export function monitoredServers({ groups }: LintContext): ReadonlySet<string> {

@@ -1,6 +1,5 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
-import { cachedLoad } from './loadCache.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
@@ -58,6 +57,7 @@ import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { isRefutable, rejectUnknownRoles } from '../lint/unknownRoles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
+import { cachedLoad } from './loadCache.ts';
 import { reportOutsideSetup } from './outsideSetup.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import { readTarget } from './readTarget.ts';

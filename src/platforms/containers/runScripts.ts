@@ -73,7 +73,7 @@ class Watchdog {
   }
 }
 
-/** Repeating them tells `--watch` and the gate about the files. */
+/** Records the worker's reads in this thread, and repeats them, so that `--watch` and the gate learn of the files. */
 function adoptReads(reads: readonly RecordedRead[]): void {
   for (const read of reads) {
     addRead(read);
@@ -82,7 +82,7 @@ function adoptReads(reads: readonly RecordedRead[]): void {
 }
 
 let stoppedThreads = 0;
-/** A thread that is stopped reports no reads. This one never gives the same result twice, so nothing is kept. */
+/** A stopped worker reports no reads. This read never has the same result twice, so that load is never used again. */
 const noteUnknownReads = recorded('stopped-thread', () => ++stoppedThreads);
 
 /**

@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { unprovenFindingsOf } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { defineCluster, loadDeployment } from '../../../src/index.ts';
 import { readOrError } from '../../../src/util/parsing/diagnostic.ts';
@@ -96,6 +97,22 @@ describe('the next call sees', () => {
     expect(downAfterOf(join(folder, target))).toBe(5000);
     edit(join(folder, file), '5000', '4321');
     expect(downAfterOf(join(folder, target))).toBe(4321);
+  });
+
+  test("an edit of an application's code, which only a lint rule reads", () => {
+    const folder = copyOf(RECOMMENDED, {
+      'compose.yaml': textOf(join(RECOMMENDED, 'compose.yaml')).replace(
+        /^services:\n/m,
+        '$&  app: { build: app }\n',
+      ),
+      'app/Dockerfile': 'FROM python:3.12\nCOPY . .\n',
+      'app/requirements.txt': 'redis\n',
+      'app/app.py': "cache = Redis(host='cache-1')\n",
+    });
+    const rulesOf = () => unprovenFindingsOf(loadLintContext(folder, {})).map(({ rule }) => rule.id);
+    expect(rulesOf()).not.toContain('client-not-following');
+    edit(join(folder, 'app/app.py'), 'cache-1', 'redis-1');
+    expect(rulesOf()).toContain('client-not-following');
   });
 
   test('a new file, and its removal', () => {
