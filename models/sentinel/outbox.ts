@@ -21,6 +21,9 @@ export function mapCommand(state: SentinelState, instance: Instance, request: Re
   if (renamed === null) return request;
   const [command, ...rest] = requestWords(request);
   const name = renamed[command!.toUpperCase()];
+  // A server knows SLAVEOF under this name too.
+  if (request.kind === 'REPLICAOF' && name?.toUpperCase() === 'REPLICAOF')
+    return { ...request, word: 'REPLICAOF' };
   return name === undefined ? request : { kind: 'UNKNOWN', words: [name, ...rest] };
 }
 

@@ -26,7 +26,8 @@ const enablingFix = (command: string): string =>
 
 function isKnown(command: string, { master }: Monitor, { node }: RedisDraft): boolean {
   const name = master.renamedCommands[command] ?? command;
-  return commandOf(commandNames(node.config.renamedCommands), name) === command;
+  const known = commandOf(commandNames(node.config.renamedCommands), name);
+  return known === command || (command === 'SLAVEOF' && known === 'REPLICAOF');
 }
 
 /**
@@ -72,9 +73,11 @@ function unknownCommandsText(
   };
 }
 
-/** No Sentinel can make up for these, so the server's own file settles it. */
+/** Commands that the server has under no name. No Sentinel can make up for them, so its own file settles it. */
 export function findDisabledCommands(server: RedisDraft): Hit[] {
-  const commands = REQUIRED_COMMANDS.filter((command) => isDisabled(command, server));
+  // With sentinel rename-command, a Sentinel can send REPLICAOF in the place of SLAVEOF.
+  const hasSynonym = (command: string) => command === 'SLAVEOF' && !isDisabled('REPLICAOF', server);
+  const commands = REQUIRED_COMMANDS.filter((command) => isDisabled(command, server) && !hasSynonym(command));
   if (commands.length === 0) return [];
   const at = directivePosition(server, ...commands.map((command) => `rename-command ${command}`));
   return [

@@ -192,7 +192,7 @@ function findTlsOneWay({ draft }: LintContext): Hit[] {
     .map((each) => ({
       at: directivePosition(each, 'tls-replication', 'tls-port'),
       message: `${nameOf(each)} accepts only TLS, but lacks tls-replication yes.`,
-      detail: 'It connects to other nodes without TLS, and announces port 0 to them.',
+      detail: 'It connects to other nodes without TLS, and by default announces port 0 to them.',
     }));
 }
 

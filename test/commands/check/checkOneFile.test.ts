@@ -42,6 +42,11 @@ test.each([
   [[...SOUND, 'user default on nopass ~* &* alldbs +@all'], ['old-down-reports-count']],
   [[SOUND[0]!], ['slow-detection', 'failover-timeout']],
   [['replicaof 10.0.0.1 6379', 'appendonly yes'], []],
+  [['replicaof 10.0.0.1 6379', 'rename-command SLAVEOF ""'], []],
+  [
+    ['replicaof 10.0.0.1 6379', 'rename-command SLAVEOF ""', 'rename-command REPLICAOF ""'],
+    ['command-renamed'],
+  ],
   [['replicaof 10.0.0.1 6379', 'bind 127.0.0.1'], ['replica-unusable']],
   [['requirepass example'], ['master-without-masterauth', 'default-password']],
   [['dual-channel-replication-enabled yes', 'port 6379'], []],
