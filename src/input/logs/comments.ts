@@ -8,7 +8,7 @@ interface NumberedText {
 const CODE_FILE = /\.(?:conf|cfg|ini|env|toml|ya?ml|j2|sh|py|rb)$/;
 /** A directive, a command, a key, an assignment, an item or a section. A sentence ends with a mark. */
 const CODE =
-  /^(?:[a-z_][\w.-]*[ :=(]|\w+ ?=|(?:RUN|FROM|COPY|CMD|ENV|ENTRYPOINT) |- \S|\[\w+\]$)(?!.* [a-z]+[.?!:]$)/;
+  /^(?:[a-z_][\w.-]*[ :=(]|\w+ ?=|(?:SENTINEL|RUN|FROM|COPY|CMD|ENV|ENTRYPOINT) |- \S|\[\w+\]$)(?!.* [a-z]+[.?!:]$)/;
 /** A comment may be set off by an empty line. */
 const MAX_DISTANCE_LINES = 2;
 

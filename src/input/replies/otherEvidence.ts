@@ -38,13 +38,15 @@ export class OtherEvidenceReader {
   /** Returns the numbers of the lines that it has read. `skipped` are those of replies. */
   read(file: LogFile, skipped: ReadonlySet<number>): number[] {
     const used: number[] = [];
-    const comments = commentLinesOf(file.path, numberedLines(file));
+    // Finding them takes a second pass over the file, which most logs do not need.
+    let comments: Set<number> | undefined;
     let number = 0;
     for (const raw of rawLines(file)) {
       if (skipped.has(++number) || REDIS_LOG_LINE.test(raw) || raw.trim() === '') continue;
       const text = plainLine(raw);
+      if (text.startsWith('#')) comments ??= commentLinesOf(file.path, numberedLines(file));
       // The first line may be the heading of a post.
-      const isOtherText = bareMessageOf(text) === null && (number === 1 || !comments.has(number));
+      const isOtherText = bareMessageOf(text) === null && (number === 1 || !comments?.has(number));
       const isRead =
         this.probes.read(text, file.path, number) ||
         this.config.read(text, file.path, number) ||

@@ -30,6 +30,7 @@ describe.each([
   test.each([
     'port 26379\n\nLINE\n# So we need this.\nsentinel resolve-hostnames yes',
     'port 26379\nLINE',
+    'Our file.\n\nLINE\nSENTINEL resolve-hostnames yes',
     '#!/bin/sh\n\nLINE\n"$@"',
     'Our service.\n\nLINE\nrestart: always',
     'Our code.\n\nLINE\nRETRIES = 3',
