@@ -1,5 +1,6 @@
 /** Changes that may cure a failed run or operation. They act in memory, so they can be tried on any kind of input. */
 
+import { commandsText, ENABLE_AOF } from '../../domain/causes/manualRepairs.ts';
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import { withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
@@ -155,9 +156,10 @@ function restartPolicyRepairOf(context: LintContext): Repair | null {
   const nodes = manual.map(nameOf);
   if (nodes.length === 0) return null;
   const lacksAof = manual.some(({ node }) => node.kind === 'redis' && !node.config.appendonly);
+  const precaution = `, but enable the AOF first (with ${commandsText(ENABLE_AOF)}), as a master that restarts at once can empty its replicas`;
   return {
     cause: `Docker does not start ${nodes[0]} after a reboot`,
-    text: `Set restart: unless-stopped on ${formatList(nodes)}${lacksAof ? ', but enable the AOF first (with CONFIG SET), as a master that restarts at once can empty its replicas' : ''}`,
+    text: `Set restart: unless-stopped on ${formatList(nodes)}${lacksAof ? precaution : ''}`,
     at: manual[0]!.node.at,
     operations: [{ do: 'restart-policy', nodes }],
   };

@@ -4,6 +4,7 @@
  */
 
 import { type EventContext, eventsOf, findMonitoredMaster } from '../../analysis/explain/eventContext.ts';
+import { commandsText, FORCE_FAILOVER } from '../../domain/causes/manualRepairs.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
@@ -35,7 +36,7 @@ export function splitViewsNote(context: EventContext): RunNote | null {
     );
   return defectNote(
     `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge.`,
-    'While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master',
+    `While no failover is in progress, run ${commandsText(FORCE_FAILOVER)} on a Sentinel that reports the right master`,
     'S-HELLO-10',
   );
 }

@@ -2,8 +2,8 @@
 
 interface ManualStep {
   /** `the server` is the one that the advice is about. */
-  readonly on: 'each Sentinel' | 'one Sentinel' | 'the server' | 'each other server';
-  /** The user fills in HOST, PORT, QUORUM, PASSWORD and VALUE, and `withNames` the rest. */
+  readonly on: 'each Sentinel' | 'one Sentinel' | 'each server' | 'the server' | 'each other server';
+  /** The user fills in HOST, PORT, QUORUM, PASSWORD, SETTING and VALUE, and `withNames` the rest. */
   readonly commands: readonly string[];
   /** The time between one node and the next. */
   readonly pauseSec?: number;
@@ -19,21 +19,22 @@ export interface ManualRepair {
 }
 
 const REMOVE: ManualStep = { on: 'each Sentinel', commands: ['SENTINEL REMOVE <name>'] };
+const MONITOR: ManualStep = {
+  on: 'each Sentinel',
+  commands: ['SENTINEL MONITOR <name> HOST PORT QUORUM', 'SENTINEL SET <name> auth-pass PASSWORD'],
+};
+const FAILOVER: ManualStep = { on: 'one Sentinel', commands: ['SENTINEL FAILOVER <name>'] };
 const PROMOTE: ManualStep = { on: 'the server', commands: ['REPLICAOF NO ONE'] };
+
+export const START_MONITORING: ManualRepair = { steps: [MONITOR] };
 
 export const STOP_MONITORING: ManualRepair = { steps: [REMOVE] };
 
 /** A Sentinel that still has the old address, with a higher epoch, would pass it to those that are done. */
 export const MONITOR_ANEW: ManualRepair = {
-  steps: [
-    REMOVE,
-    {
-      on: 'each Sentinel',
-      commands: ['SENTINEL MONITOR <name> HOST PORT QUORUM', 'SENTINEL SET <name> auth-pass PASSWORD'],
-    },
-  ],
+  steps: [REMOVE, MONITOR],
   changesRole: true,
-  caveat: 'REMOVE also drops auth-user and the timeouts, so set them again',
+  caveat: 'REMOVE drops all settings of that master, such as auth-user and the timeouts, so set them again',
 };
 
 export const PROMOTE_SERVER: ManualRepair = { steps: [PROMOTE], changesRole: true };
@@ -60,13 +61,37 @@ export const END_SELF_REPLICATION: ManualRepair = {
 };
 
 export const FORCE_FAILOVER: ManualRepair = {
-  steps: [{ on: 'one Sentinel', commands: ['SENTINEL FAILOVER <name>'] }],
+  steps: [FAILOVER],
   changesRole: true,
+};
+
+/** Of equal replicas, Sentinel takes the lowest run ID, so failovers alone may never reach this server. */
+export const FAIL_OVER_TO_SERVER: ManualRepair = {
+  steps: [{ on: 'the server', commands: ['CONFIG SET replica-priority 1'] }, FAILOVER],
+  changesRole: true,
+};
+
+export const ENABLE_AOF: ManualRepair = {
+  steps: [{ on: 'each server', commands: ['CONFIG SET appendonly yes'] }],
+};
+
+export const SET_ON_SERVERS: ManualRepair = {
+  steps: [{ on: 'each server', commands: ['CONFIG SET SETTING VALUE', 'CONFIG REWRITE'] }],
+};
+
+export const SET_ON_SENTINELS: ManualRepair = {
+  steps: [{ on: 'each Sentinel', commands: ['SENTINEL SET <name> SETTING VALUE'] }],
 };
 
 export const SET_DOWN_AFTER: ManualRepair = {
   steps: [{ on: 'each Sentinel', commands: ['SENTINEL SET <name> down-after-milliseconds VALUE'] }],
 };
+
+/** The first two words of each command, for a sentence that says itself where and when to run them. */
+export function commandsText({ steps }: ManualRepair): string {
+  const commands = steps.flatMap((step) => step.commands);
+  return commands.map((command) => command.split(' ', 2).join(' ')).join(' and ');
+}
 
 /** The words that follow "run", without a full stop. `server` is how the sentence names `the server`. */
 export function stepsText({ steps, caveat }: ManualRepair, server = 'it'): string {

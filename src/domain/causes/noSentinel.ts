@@ -1,4 +1,4 @@
-/** The lab loads this cause at first. A bundler cannot drop the others of its topic, whose fixes are computed. */
+/** Kept apart from the other causes about Sentinels, so that the first download of the lab does not include those. */
 import type { Cause } from './cause.ts';
 
 export const noSentinel: Cause = {

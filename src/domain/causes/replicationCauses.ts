@@ -1,7 +1,7 @@
 /** Known causes that stop replication or make it destroy data. */
 import { AOF_PRECAUTION } from '../deployment/changes/tradeOffs.ts';
 import type { Cause } from './cause.ts';
-import { FORCE_FAILOVER, PROMOTE_SERVER, stepsText } from './manualRepairs.ts';
+import { commandsText, FORCE_FAILOVER, PROMOTE_SERVER, stepsText } from './manualRepairs.ts';
 
 export const replicationCycle: Cause = {
   id: 'replication-cycle',
@@ -47,7 +47,7 @@ export const masterRestarted: Cause = {
   id: 'master-restarted',
   title: 'the master started again from its disk, as a master',
   meaning: 'Writes that were not on its disk are lost, also on the replicas that resync from it.',
-  fix: `Run SENTINEL FAILOVER before a planned restart. If the AOF is off, set appendonly yes on every server${AOF_PRECAUTION}.`,
+  fix: `Run ${commandsText(FORCE_FAILOVER)} before a planned restart. If the AOF is off, set appendonly yes on every server${AOF_PRECAUTION}.`,
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };

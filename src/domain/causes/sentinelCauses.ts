@@ -2,6 +2,8 @@
 
 import type { Cause } from './cause.ts';
 import {
+  commandsText,
+  FORCE_FAILOVER,
   MONITOR_ANEW,
   REPLACE_MASTER,
   RESET_SENTINELS,
@@ -318,7 +320,7 @@ export const outsideControl: Cause = {
   title: 'an operator or a script changes roles or resets Sentinel',
   meaning:
     'Sentinel and that program can undo each other’s work. The operators of spotahome and OT-CONTAINER-KIT do this in their loops, and choose a master without regard to its data.',
-  fix: 'Look for the same time in the log of the operator or the script. Use SENTINEL FAILOVER to change roles.',
+  fix: `Look for the same time in the log of the operator or the script. Use ${commandsText(FORCE_FAILOVER)} to change roles.`,
   notSimulated: 'the test uses logs that were written for it',
   sideEffects: ['master-down'],
   confirmedBy: ['demoted'],

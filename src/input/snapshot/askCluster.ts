@@ -2,6 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { leadsBack } from '../../../models/network/address.ts';
+import { withNames } from '../../domain/causes/cause.ts';
+import { START_MONITORING, stepsText } from '../../domain/causes/manualRepairs.ts';
 import {
   addressIn,
   type Endpoint,
@@ -139,7 +141,7 @@ function checkStart({ failure, kind, info, masters, errors }: AskedNode, address
   throw error === undefined
     ? refuse(
         `the Sentinel ${address} monitors no master`,
-        'Name another Sentinel, or run SENTINEL MONITOR on this one.',
+        `Name another Sentinel, or run ${withNames(stepsText(START_MONITORING))} that monitors none.`,
       )
     : refuse(
         `the Sentinel ${address} refuses ${error.command}: ${error.text}`,

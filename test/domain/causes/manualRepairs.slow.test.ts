@@ -7,14 +7,22 @@ import * as table from '../../../src/domain/causes/manualRepairs.ts';
 import { defineCluster } from '../../../src/library/defineCluster.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
-const { stepsText, ...REPAIRS } = table;
+const { stepsText, commandsText, ...REPAIRS } = table;
 const PASSWORD = 'fig-and-walnut';
 const HOSTS = { r1: '10.0.0.11', r2: '10.0.0.12', r3: '10.0.0.13' };
 const SENTINELS = ['s1', 's2', 's3'];
 const SOUND = 'sentinel monitor m 10.0.0.11 6379 2';
 
-function start({ monitors = [SOUND, SOUND, SOUND], lines = [] }, seed) {
-  const server = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-timeout 15'];
+function start(
+  {
+    monitors = [SOUND, SOUND, SOUND],
+    lines = [],
+    serverLines = [],
+    clients = [{ name: 'app', write: '1s' }],
+  },
+  seed,
+) {
+  const server = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-timeout 15', ...serverLines];
   const replica = [...server, `replicaof ${HOSTS.r1} 6379`];
   const sentinel = (index) => [
     ...monitors[index].split('\n'),
@@ -28,7 +36,7 @@ function start({ monitors = [SOUND, SOUND, SOUND], lines = [] }, seed) {
     sentinels: Object.fromEntries(SENTINELS.map((name, index) => [name, sentinel(index)])),
     wiring: { addresses: { ...HOSTS, s1: '10.0.0.21', s2: '10.0.0.22', s3: '10.0.0.23' } },
   };
-  const scenario = { name: 'broken', topology, duration: '1s', clients: [{ name: 'app', write: '1s' }] };
+  const scenario = { name: 'broken', topology, duration: '1s', clients };
   const folder = writeFiles({ 'broken.yaml': JSON.stringify(scenario) });
   return defineCluster({ from: join(folder, 'broken.yaml') }).start({ seed });
 }
@@ -37,11 +45,12 @@ const send = (run, node, command) => run.inject({ command: [node, ...command.spl
 const runningServers = (run) => run.servers.filter((node) => run.server(node).status === 'running');
 
 /** As a person would type them: one node after the other, with the placeholders filled in. */
-function play(run, { steps }, { server = 'r1', master = 'r1', name = 'm' }) {
-  const values = { HOST: HOSTS[master], PORT: '6379', QUORUM: '2', PASSWORD, VALUE: '3000' };
+function play(run, { steps }, { server = 'r1', master = 'r1', name = 'm', setting = {} }) {
+  const values = { HOST: HOSTS[master], PORT: '6379', QUORUM: '2', PASSWORD, VALUE: '3000', ...setting };
   const nodes = {
     'each Sentinel': SENTINELS,
     'one Sentinel': ['s1'],
+    'each server': runningServers(run),
     'the server': [server],
     'each other server': runningServers(run).filter((node) => node !== server),
   };
@@ -109,8 +118,64 @@ function makeCycle(run) {
   run.inject({ start: SENTINELS });
 }
 
-/** By repair, the states for which it is advised. `isHarmless` marks one that survives a crash as it is. */
+function restartServers(run) {
+  run.inject({ crash: run.servers });
+  run.advance('100ms');
+  run.inject({ start: run.servers });
+  run.advance('500ms');
+}
+
+const waitTenMinutes = (run) => {
+  for (const node of ['s2', 's3']) send(run, node, 'SENTINEL SET m down-after-milliseconds 600000');
+};
+const SAME_EPOCH = `${SOUND}\nsentinel config-epoch m 3\nsentinel current-epoch 3`;
+
+/**
+ * By repair, the states for which it is advised. `isHarmless` marks one that survives a crash as it is, and `master: null`
+ * one after which any server may be the master. `finish` is what the user does next, and returns false if it does harm.
+ */
 const STATES = {
+  START_MONITORING: {
+    'no Sentinel monitors the master': {
+      damage(run) {
+        for (const node of SENTINELS) send(run, node, 'SENTINEL REMOVE m');
+      },
+    },
+  },
+  ENABLE_AOF: {
+    'only the edited files have appendonly yes, and the servers restart': {
+      serverLines: ['appendonly yes'],
+      master: null,
+      damage(run) {
+        for (const node of run.servers) send(run, node, 'CONFIG SET appendonly no');
+      },
+      finish(run) {
+        run.advance('10s');
+        const { keys } = run.server('r1');
+        for (const key of ['a', 'b', 'c']) send(run, 'r1', `SET ${key} 1`);
+        run.advance('3s');
+        restartServers(run);
+        return run.server('r1').keys >= keys + 3;
+      },
+    },
+  },
+  SET_ON_SERVERS: {
+    'no server may be promoted, and all restart': {
+      serverLines: ['replica-priority 0'],
+      setting: { SETTING: 'replica-priority', VALUE: '100' },
+      finish: restartServers,
+    },
+  },
+  SET_ON_SENTINELS: {
+    'two Sentinels wait ten minutes': {
+      damage: waitTenMinutes,
+      setting: { SETTING: 'down-after-milliseconds' },
+    },
+  },
+  FAIL_OVER_TO_SERVER: {
+    'r2 should be the master': { server: 'r2', master: 'r2', isHarmless: true },
+    'r3 should be the master': { server: 'r3', master: 'r3', isHarmless: true },
+  },
   MONITOR_ANEW: {
     'all addresses have changed': SAVED_ADDRESSES,
     'two Sentinels name another master': { monitors: [SOUND, OUTDATED, OUTDATED] },
@@ -152,13 +217,7 @@ const STATES = {
       damage: (run) => send(run, 'r1', 'CONFIG SET replica-priority 1'),
     },
   },
-  SET_DOWN_AFTER: {
-    'two Sentinels wait ten minutes': {
-      damage(run) {
-        for (const node of ['s2', 's3']) send(run, node, 'SENTINEL SET m down-after-milliseconds 600000');
-      },
-    },
-  },
+  SET_DOWN_AFTER: { 'two Sentinels wait ten minutes': { damage: waitTenMinutes } },
   STOP_MONITORING: {
     'a replica is monitored under a second name': {
       name: 'spare',
@@ -166,7 +225,17 @@ const STATES = {
       isHarmless: true,
     },
   },
-  FORCE_FAILOVER: { 'a master that should be replaced': { isHarmless: true } },
+  FORCE_FAILOVER: {
+    'a master that should be replaced': { isHarmless: true },
+    'two views have the same epoch': {
+      monitors: [
+        `${SAME_EPOCH}\n${knownPeer('10.0.0.22', 'b')}\n${knownPeer('10.0.0.23', 'c')}`,
+        OUTDATED,
+        OUTDATED,
+      ],
+      master: null,
+    },
+  },
 };
 
 function broken(state, seed) {
@@ -179,8 +248,10 @@ function broken(state, seed) {
 function survivesAfter(repair, state, seed = 1) {
   const run = broken(state, seed);
   play(run, repair, state);
+  if (state.finish?.(run) === false) return false;
   // The server whose data the advice means to keep must not be replaced on the way.
-  return survivesCrash(run, repair.steps.length === 0 || state.isHarmless ? null : (state.master ?? 'r1'));
+  const { master = state.isHarmless ? null : 'r1' } = state;
+  return survivesCrash(run, repair.steps.length === 0 ? null : master);
 }
 
 test('every repair is played', () => {
@@ -212,6 +283,25 @@ test('REMOVE and MONITOR on one Sentinel after the other let the old address ret
   const run = broken(SAVED_ADDRESSES, 1);
   play(run, { steps: [{ ...monitor, commands }] }, {});
   expect(SENTINELS.map((node) => run.sentinel(node).master)).toEqual(Array(3).fill('10.0.9.11'));
+});
+
+test('failovers alone do not make every server the master', () => {
+  const run = start({ clients: [] }, 1);
+  const masters = [];
+  for (let count = 0; count < 6; count++) {
+    play(run, REPAIRS.FORCE_FAILOVER, {});
+    run.advance('40s');
+    masters.push(agreedMaster(run));
+  }
+  expect(masters).not.toContain(null);
+  expect(new Set(masters).size).toBe(2);
+});
+
+test('a Sentinel can send REPLICAOF to servers that have disabled SLAVEOF', () => {
+  const serverLines = ['rename-command SLAVEOF ""'];
+  const lines = ['sentinel rename-command m SLAVEOF REPLICAOF'];
+  expect(survivesAfter({ steps: [] }, { serverLines })).toBe(false);
+  expect(survivesAfter({ steps: [] }, { serverLines, lines })).toBe(true);
 });
 
 test('a cause words the repair that it names, and names one for each command with arguments', () => {

@@ -6,8 +6,7 @@ import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explain/explanation.ts';
-import type { Advice } from './advice.ts';
-import { adviceFor, reworded } from './advice.ts';
+import { type Advice, adviceFor, reworded } from './advice.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
 

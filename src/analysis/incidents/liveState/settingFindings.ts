@@ -2,6 +2,7 @@
 
 import { replicaPassword } from '../../../domain/causes/accessCauses.ts';
 import { fixClauseOf } from '../../../domain/causes/cause.ts';
+import { commandsText, SET_ON_SENTINELS } from '../../../domain/causes/manualRepairs.ts';
 import {
   type Fields,
   type LiveState,
@@ -92,7 +93,7 @@ export function settingFindings(state: LiveState): StateFinding[] {
       shown,
       follows: ['Sentinels do not share these settings. Each acts on its own values'],
       unknown: ifSimultaneous(state, `SENTINEL MASTER ${name}`),
-      fixes: [`run SENTINEL SET ${name} with the same values on every Sentinel`],
+      fixes: [`run ${commandsText(SET_ON_SENTINELS)} ${name} with the same values on every Sentinel`],
     }));
   });
   const ofServers = serverGroups(state).flatMap((servers) =>

@@ -9,8 +9,7 @@ import {
 } from '../../../domain/liveState/liveState.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import type { Diagnosis } from '../../explain/explanation.ts';
-import type { Advice } from '../diagnosis/advice.ts';
-import { adviceFor } from '../diagnosis/advice.ts';
+import { type Advice, adviceFor } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/fact.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { OpenPoint } from '../diagnosis/requests.ts';

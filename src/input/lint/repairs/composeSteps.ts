@@ -1,5 +1,12 @@
 /** The steps that bring edited files into the containers of a running Compose project. */
 
+import { withNames } from '../../../domain/causes/cause.ts';
+import {
+  commandsText,
+  FAIL_OVER_TO_SERVER,
+  SET_ON_SERVERS,
+  stepsText,
+} from '../../../domain/causes/manualRepairs.ts';
 import { mountOf } from '../../../platforms/containers/containerFiles.ts';
 import { imageFromName } from '../../../platforms/containers/images/knownImages.ts';
 import { formatList } from '../../../util/text/format.ts';
@@ -135,7 +142,7 @@ export function recreateProject(
       .map((invocation) => composeCommand(invocation, [verb]));
   return [
     {
-      text: `Stop the applications. If ${masters} is not the master now, use SENTINEL FAILOVER until it is. Run SAVE there.`,
+      text: `Stop the applications. If ${masters} is not the master now, run ${withNames(stepsText(FAIL_OVER_TO_SERVER))}. Once it is, restore its priority with ${commandsText(SET_ON_SERVERS)}. Run SAVE there.`,
     },
     {
       text: `Remove the containers, but not their volumes.${copies.length > 0 ? ' Go on only if the copy has worked.' : ''}`,

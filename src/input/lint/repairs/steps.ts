@@ -1,5 +1,13 @@
 /** What to do on a running cluster, so that edited files cost no data. */
 
+import {
+  commandsText,
+  ENABLE_AOF,
+  FORCE_FAILOVER,
+  SET_ON_SENTINELS,
+  SET_ON_SERVERS,
+  stepsText,
+} from '../../../domain/causes/manualRepairs.ts';
 import { SUBSTITUTE_FILE_RULE } from '../../../util/parsing/problems.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { serverDataFolder, serversSharingData } from '../dataFolders.ts';
@@ -21,7 +29,7 @@ function enableAof(before: LintContext, after: LintContext): Instruction {
   );
   const except = moved.length === 0 ? '' : ` except ${formatList(moved)} (still in a shared folder)`;
   return {
-    text: `Before any restart, run CONFIG SET appendonly yes on each server${except}, or it starts empty. Wait until INFO persistence shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.`,
+    text: `Before any restart, run ${stepsText(ENABLE_AOF)}${except}, or it starts empty. Wait until INFO persistence shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.`,
   };
 }
 
@@ -44,7 +52,7 @@ export function instructionsFor(
           // A higher quorum or min-replicas-to-write cannot be met without them.
           ...when(has('new-nodes'), 'Start the new nodes first, and wait until the Sentinels list them.'),
           {
-            text: 'Restart one node at a time, and wait until it is in sync. Run SENTINEL FAILOVER before you restart the master.',
+            text: `Restart one node at a time, and wait until it is in sync. Run ${commandsText(FORCE_FAILOVER)} before you restart the master.`,
           },
           ...(compose === null ? [] : [updateServices(compose)]),
         ];
@@ -73,5 +81,4 @@ export function instructionsFor(
 }
 
 /** Applies to all the instructions. */
-export const OWN_CONFIG_CAVEAT =
-  'A node that keeps its own copy of its config does not read the edits. Give it the new values with SENTINEL SET, or with CONFIG SET and CONFIG REWRITE.';
+export const OWN_CONFIG_CAVEAT = `A node that keeps its own copy of its config does not read the edits. Give it the new values with ${commandsText(SET_ON_SENTINELS)}, or with ${commandsText(SET_ON_SERVERS)}.`;
