@@ -35,6 +35,11 @@ export function recorded<Args extends readonly unknown[], Result>(
 export const repeatRead = ({ name, args }: Omit<RecordedRead, 'result'>): unknown =>
   readers.get(name)!(...args);
 
+let unrepeatableCount = 0;
+
+/** For work that a time limit has stopped. This read never has the same result twice, so that work is always done again. */
+export const markAsUnrepeatable = /* @__PURE__ */ recorded('unrepeatable', () => ++unrepeatableCount);
+
 /** Returns the function that ends the recording and gives its reads, in their order. Recordings can be nested. */
 export function startRecording(): () => RecordedRead[] {
   const recording = new Map<string, RecordedRead>();

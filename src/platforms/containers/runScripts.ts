@@ -5,7 +5,7 @@ import type { Worker } from 'node:worker_threads';
 import { distFile } from '../../util/distFile.ts';
 import { currentFileOverrides, isTrackingReads } from '../../util/parsing/readFiles.ts';
 import type { RecordedRead } from '../../util/recordedReads.ts';
-import { addRead, recorded, repeatRead } from '../../util/recordedReads.ts';
+import { addRead, markAsUnrepeatable, repeatRead } from '../../util/recordedReads.ts';
 import { rememberSecrets } from '../../util/text/knownPasswords.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
 import type { ScriptWorkerInput, ScriptWorkerMessage } from './firstStart/thread.ts';
@@ -81,10 +81,6 @@ function adoptReads(reads: readonly RecordedRead[]): void {
   }
 }
 
-let stoppedThreads = 0;
-/** A stopped worker reports no reads. This read never has the same result twice, so that load is never used again. */
-const noteUnknownReads = recorded('stopped-thread', () => ++stoppedThreads);
-
 /**
  * Returns the start result of every container. `starts` holds the results of those that need no shell. A
  * container that exceeds a limit fails as `endless`.
@@ -122,7 +118,8 @@ export function runScripts(
       rememberSecrets(received.message.secrets);
     } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
       if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) {
-        noteUnknownReads();
+        // The worker has not reported its reads.
+        markAsUnrepeatable();
         break;
       }
       port1.postMessage(null);

@@ -8,6 +8,7 @@ import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
 import { currentFileOverrides } from '../../../util/parsing/readFiles.ts';
+import { markAsUnrepeatable } from '../../../util/recordedReads.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { CLUSTER_APIS } from './clusterApis.ts';
 import { quotedHelmMessage } from './helmMessage.ts';
@@ -108,7 +109,10 @@ export function helmTemplate(release: ChartRelease, templates: () => string): st
   if (code === 'ENOENT' || status === NOT_FOUND_STATUS)
     refuseChart(at, 'it needs helm, which is not on the PATH', `install Helm 3.16 or newer, or ${pipe}`);
   const hint = `look for a loop in the templates, or ${pipe}`;
-  if (code === 'ETIMEDOUT') refuseChart(at, `helm template takes over ${TIME_LIMIT_SEC} s`, hint);
+  if (code === 'ETIMEDOUT') {
+    markAsUnrepeatable();
+    refuseChart(at, `helm template takes over ${TIME_LIMIT_SEC} s`, hint);
+  }
   if (code === 'ENOBUFS') refuseChart(at, `helm template writes over ${OUTPUT_LIMIT_MIB} MiB`, hint);
   if (/^(?:fatal error|runtime).*(?:memory|stack|pthread_create)/m.test(stderr))
     refuseChart(at, 'helm template runs out of memory', hint);
