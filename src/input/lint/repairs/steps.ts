@@ -52,7 +52,7 @@ export function instructionsFor(
           // A higher quorum or min-replicas-to-write cannot be met without them.
           ...when(has('new-nodes'), 'Start the new nodes first, and wait until the Sentinels list them.'),
           {
-            text: `Restart one node at a time, and wait until it is in sync. Run ${commandsText(FORCE_FAILOVER)} before you restart the master.`,
+            text: `Restart one node at a time, and wait until it is in sync. Run ${commandsText(FORCE_FAILOVER)} before you restart the master. That can rewrite its config file, so check the edits there first.`,
           },
           ...(compose === null ? [] : [updateServices(compose)]),
         ];
