@@ -2,6 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { evaluateProperties, subjectProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
@@ -11,10 +12,11 @@ import {
   compareWaits,
 } from '../../scripts/measure/shortcuts/differences.ts';
 import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
-import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
+import { builtInChecksOf, judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
-import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
+import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { firstOfEach } from '../../src/util/sorted.ts';
 import { runCli } from '../support/cli.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
@@ -63,6 +65,36 @@ test.each(['basic', 'recommended'])(
       expect(shared.document.toPlain()).toEqual(fresh.document.toPlain());
       expect(shared.verdicts).toEqual(fresh.verdicts);
     }
+  },
+);
+
+test.each([
+  ['examples/redis-ha', []],
+  ['examples/kubernetes', [{ name: 'min-replicas-to-write', value: '3' }]],
+])(
+  'on %s, a run that goes on for more time ends as one that had this time from the start',
+  (path, change) => {
+    const base = withTestClients(prepare(path, { change }));
+    const properties = subjectProperties(base.scenario.deployment);
+    const checks = { ...builtInChecksOf(base), properties, evaluateProperties };
+    const runOf = (each, isExtended) => singleFaultRun(base, each, each.seed, isExtended).prepared.scenario;
+    const cases = singleFaultCases(base, 1).cases.filter(
+      (each) =>
+        each.nodes.includes(each.master) &&
+        isDeepStrictEqual(runOf(each, false).timeline, runOf(each, true).timeline),
+    );
+    const continued = firstOfEach(cases, ({ kind, isAfterFailover }) => `${kind} ${isAfterFailover}`).filter(
+      (each) => {
+        const judged = judgeCase(base, each, checks);
+        if (judged.run.prepared.scenario.durationUs === runOf(each, false).durationUs) return false;
+        const fresh = judgeRun(judged.run, checks, true);
+        expect(judged.document.toPlain()).toEqual(fresh.document.toPlain());
+        expect(judged.verdicts).toEqual(fresh.verdicts);
+        expect(judged.events).toBeLessThanOrEqual(fresh.events);
+        return true;
+      },
+    );
+    expect(continued).not.toEqual([]);
   },
 );
 

@@ -169,30 +169,43 @@ export const allowsEarlyStop = ({ requirements }: RunChecks): boolean =>
 export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions =>
   allowsSampling(requirements) ? { turnsUnder: expectationsOnEachRun(requirements) } : {};
 
+/** True if the judged run has reached its end, and `longer` differs from it only in a later end. */
+function isContinuedBy({ run, document }: JudgedRun, longer: ArbitraryRun): boolean {
+  const { timeline, durationUs, resyncWait } = run.prepared.scenario;
+  // The wait for resyncs has a state of its own, which depends on the end.
+  if (resyncWait !== undefined || document.durationMs < durationUs / 1000) return false;
+  return JSON.stringify(timeline) === JSON.stringify(longer.prepared.scenario.timeline);
+}
+
 /**
- * If a built-in check fails, the run is repeated with time for a second failover attempt and for recovery, and only
- * that result counts. Calls with the same `base` and `checks` objects share their start-ups.
+ * If a built-in check fails, the run gets time for a second failover attempt and for recovery, and only that result
+ * counts. Calls with the same `base` and `checks` objects share their start-ups.
  */
 export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks: RunChecks): JudgedCase {
   const stopsEarly = allowsEarlyStop(checks);
   let events = 0;
-  const judge = (isExtended: boolean) => {
+  let observed: ObservedExperiment | undefined;
+  /** With `shorter`, the run is the extended one. */
+  const judge = (shorter?: JudgedRun) => {
+    const isExtended = shorter !== undefined;
     const run = singleFaultRun(base, faultCase, faultCase.seed, isExtended);
-    const resumed = stopsEarly ? resume(base, faultCase, run, checks) : undefined;
-    const judged = judgeRun(run, checks, stopsEarly, resumed);
+    if (observed && shorter && isContinuedBy(shorter, run))
+      observed.experiment.simulation.endAt(run.prepared.scenario.durationUs);
+    else if (stopsEarly) observed = resume(base, faultCase, run, checks);
+    const judged = judgeRun(run, checks, stopsEarly, observed);
     events += judged.events;
     return withOutcome({ ...judged, events }, checks, isExtended);
   };
-  const first = judge(false);
+  const first = judge();
   const failedIn = ({ verdicts }: JudgedRun) =>
     checks.questions.filter((_, index) => verdicts[index]!.violation !== null);
   if (!failedIn(first).some(dependsOnDuration)) return first;
   if (first.isLooping && failedIn(first).includes('comes-back')) return first;
-  const extended = judge(true);
-  // More time is no excuse for lost data. The rewind has invalidated the first run's document.
+  const extended = judge(first);
+  // More time is no excuse for lost data. The extended run has invalidated the document of the first.
   return failedIn(first).every((name) => dependsOnDuration(name) || failedIn(extended).includes(name))
     ? extended
-    : judge(false);
+    : judge();
 }
 
 export interface SingleFaultResult extends Pick<JudgedCase, 'run' | 'outcome' | 'scriptAssumptions'> {

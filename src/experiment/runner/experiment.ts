@@ -52,7 +52,7 @@ export class Experiment {
     const isLooping = loopDetectorOf(simulation);
     const wait = resyncWaitOf(simulation);
     const stopWhen = () => isSteady(simulation) || isLooping() || wait?.isOver() === true;
-    const fromUs = timelineEndUs(simulation) + SECOND_US;
+    const fromUs = Math.max(simulation.nowUs, timelineEndUs(simulation) + SECOND_US);
     return this.runUntil({ fromUs, stepUs: SECOND_US, stopWhen });
   }
 
