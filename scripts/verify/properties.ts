@@ -19,7 +19,8 @@ import { printText, printToStderr, startProgress, wantsColour } from '../../src/
 import { propertiesThatHold, propertyNamed } from '../../src/cli/testPlan.ts';
 import { UsageError } from '../../src/cli/usageError.ts';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
-import { searchReportText } from '../../src/commands/test/report/testReport.ts';
+import { reportLines } from '../../src/commands/test/report/reportLayout.ts';
+import { searchReport } from '../../src/commands/test/report/testReport.ts';
 import { faultKindsFor } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { EnvironmentError } from '../../src/util/environmentError.ts';
@@ -122,7 +123,10 @@ async function searchTarget({ path, share }: (typeof TARGETS)[number], options: 
   const saved = saveCounterexamples(result.findings, plan, out);
   const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + result.runs), '--time', '30m'];
   const context = { plan, next, maxLines: Number.POSITIVE_INFINITY, skipped: [] };
-  printText(output, searchReportText({ ...context, summary: result, saved }, createPaint(output.colour)));
+  printText(
+    output,
+    reportLines(searchReport({ ...context, summary: result, saved }, createPaint(output.colour))).join('\n'),
+  );
   if (result.interrupted) return 130;
   return saved.length > 0 ? 1 : 0;
 }

@@ -6,7 +6,7 @@ import type { Defect, FoundDefects } from '../analysis/diagnosis/defects/defect.
 import { cureOf, defectsFixText, defectsText, defectText } from '../analysis/diagnosis/defects/defect.ts';
 import { notSimulated, triedFixText } from '../analysis/explain/fixText.ts';
 import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
-import type { TestDiagnosis } from '../analysis/repair/causeOfTest.ts';
+import type { FirstDiagnosis } from '../analysis/repair/causeOfTest.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
@@ -70,7 +70,7 @@ function untoldOf(defects: readonly Defect[], told: readonly Defect[]): Defect[]
   );
 }
 
-const otherDefectsText = ({ cause, otherDefects }: TestDiagnosis): string =>
+const otherDefectsText = ({ cause, otherDefects }: FirstDiagnosis): string =>
   untoldOf(otherDefects, cause.defects)
     .flatMap((each) => defectText(each) ?? [])
     .join('; ');
@@ -196,26 +196,29 @@ export function knownAdviceLines(
     .flat();
 }
 
-/** The rows that are known before the search for a Fix. */
-function causeRowsOf(diagnosis: TestDiagnosis): CauseAndFix {
-  const { cause, seeksCause, version } = diagnosis;
-  const [own, others] = [causeText(cause), otherDefectsText(diagnosis)];
-  const unknown = seeksCause ? 'None was found in replays of the failing runs.' : undefined;
+/** The Cause, which is printed before the search for a Fix. */
+export function causeRowOf(diagnosis: FirstDiagnosis | undefined): Pick<CauseAndFix, 'cause'> {
+  if (diagnosis === undefined) return {};
+  const unknown = diagnosis.seeksCause ? 'None was found in replays of the failing runs.' : undefined;
+  return { cause: causeText(diagnosis.cause) ?? (otherDefectsText(diagnosis) || unknown) };
+}
+
+export const causeAndFixOfTest = (advice: FailureAdvice | undefined): CauseAndFix => ({
+  ...causeRowOf(advice),
+  ...fixRowsOf(advice),
+});
+
+/** All that follows the Cause. */
+export function fixRowsOf(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
+  if (advice === undefined) return {};
+  const { cause, version } = advice;
+  const others = otherDefectsText(advice);
+  const also = [revealedDefectsText(advice), causeText(cause) === undefined ? '' : others];
   return {
-    cause: own ?? (others || unknown),
-    also: own === undefined ? undefined : others,
+    also: also.filter(Boolean).join('; '),
     defect: defectsText(cause) || others || undefined,
     runCause: reasonsText(cause) || undefined,
     version,
-  };
-}
-
-export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
-  if (advice === undefined) return {};
-  const rows = causeRowsOf(advice);
-  return {
-    ...rows,
-    also: [revealedDefectsText(advice), rows.also].filter(Boolean).join('; '),
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
     fixes: [{ text: fixText(advice, placementFix) }],
     cost: costText(advice),

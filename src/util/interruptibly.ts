@@ -12,7 +12,8 @@ export function allowInterruptions(runner: Runner): void {
 }
 
 /**
- * The work must write no files, because an interruption skips its `finally` blocks.
+ * The work must write no files, because an interruption skips its `finally` blocks. Node can lose a signal that comes
+ * just as the work begins or ends, so pass only work that takes long.
  * @throws InterruptedError after Ctrl-C.
  */
 export async function interruptibly<Result>(work: () => Result): Promise<Result> {

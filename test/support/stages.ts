@@ -47,7 +47,7 @@ const withExplanation =
   };
 
 /** `test` seeks the cause and the fix, but does not shrink, try other seeds or save a run. */
-export const runWithoutReplay = withExplanation((...args) => explainWithProgress(...args, null));
+export const runWithoutReplay = withExplanation((...args) => explainWithProgress(...args, { folder: null }));
 
 /** The same as data. */
 export const testResultOf = async (...args) =>

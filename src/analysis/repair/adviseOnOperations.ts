@@ -15,6 +15,7 @@ import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Suspect } from '../diagnosis/defects/fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from '../diagnosis/defects/fileSuspects.ts';
 import { replay } from '../diagnosis/replay.ts';
+import type { Revision } from '../remedies/revision.ts';
 import { revisionOfRun } from '../remedies/revisionOfRun.ts';
 import { withDeployment } from '../search/replayRun.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
@@ -66,14 +67,19 @@ function findSurvivingSet(
 }
 
 /** At least one operation must have failed. */
+export function causeOfOperations(operations: OperationResults, revision: Revision): RunCause {
+  const { run, outcome } = failedOperationsOf(operations)[0]!.failure!;
+  return causeOf(replay(run.prepared, run.seed), { missed: [figureOfOutcome(outcome)], revision });
+}
+
+/** At least one operation must have failed. */
 export function adviseOnOperations(
   prepared: PreparedRun,
   operations: OperationResults,
   seed: number,
   revision = revisionOfRun(prepared),
+  cause = causeOfOperations(operations, revision),
 ): OperationAdvice {
-  const { run, outcome } = failedOperationsOf(operations)[0]!.failure!;
-  const cause = causeOf(replay(run.prepared, run.seed), { missed: [figureOfOutcome(outcome)], revision });
   if (hasUnknownRoles(prepared.scenario.deployment)) return { cause, defects: [] };
   const set = findSurvivingSet(prepared, suspectsIn(revision), operations, seed);
   return { cause, defects: set.map(({ defect }) => defect) };

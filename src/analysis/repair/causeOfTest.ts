@@ -3,18 +3,23 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { lazy } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { RunCause } from '../diagnosis/cause.ts';
 import { causeOf } from '../diagnosis/cause.ts';
+import { causeText } from '../diagnosis/causeText.ts';
 import { cureOf, type Defect, defectOfFinding } from '../diagnosis/defects/defect.ts';
 import { decidingVersionOf, findDefects } from '../diagnosis/defects/findDefects.ts';
 import { startDefectOf } from '../diagnosis/defects/fittingDefects.ts';
 import { harmOfMissed, harmsOf } from '../diagnosis/harms.ts';
 import type { Replay } from '../diagnosis/replay.ts';
 import { replay } from '../diagnosis/replay.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { assumedVersionPartsOf } from '../remedies/idealParts.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
+import type { Counterexample } from '../search/searchTasks.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import { revisionOfTest } from './revisionOfTest.ts';
 import { startErrorsOf } from './startErrors.ts';
@@ -27,13 +32,19 @@ export interface TestCause {
   readonly cause: RunCause;
 }
 
-export interface TestDiagnosis extends TestCause {
+/** What the row of the Cause needs. */
+export interface FirstDiagnosis extends TestCause {
+  /** Those of `TestDiagnosis`. They may be left out if `cause` has a text of its own. */
+  readonly otherDefects: readonly Defect[];
+  /** True if a built-in check fails, for which replays can show a cause. */
+  readonly seeksCause: boolean;
+}
+
+export interface TestDiagnosis extends FirstDiagnosis {
   /** The defects behind the other failed checks, or the other errors with which a node exits. They may repeat. */
   readonly otherDefects: readonly Defect[];
   /** The largest part of the outage, if only thresholds have failed, and one is on the downtime. */
   readonly downtimeCause: DowntimePart | null;
-  /** True if a built-in check fails, for which replays can show a cause. */
-  readonly seeksCause: boolean;
   /** Set if the version is assumed, and the failing runs pass on another. */
   readonly version: string | undefined;
 }
@@ -53,7 +64,24 @@ export function causeOfTest({ summary }: RecordedSearch, revision: Revision): Te
   return { run, cause: cause.harm?.needsFix || cause.defects.length > 0 ? cause : UNKNOWN };
 }
 
-function otherDefectsOf({ summary }: RecordedSearch, revision: Revision, worst: TestCause): Defect[] {
+function defectsBehind(
+  { prepared, seed }: Counterexample,
+  missed: FigureName,
+  revision: Revision,
+): readonly Defect[] {
+  const run = replay(prepared, seed);
+  const harms = harmsOf(run, [missed]);
+  const harm = harms.find(({ figure }) => figure === harmOfMissed(missed, run)) ?? harms[0];
+  const found = findDefects(run, harm, revision.prepared() ? { revision } : {});
+  // What only the state of this run shows may follow from the defects of the worst.
+  return cureOf(found) ? found.defects : [];
+}
+
+async function otherDefectsOf(
+  { summary }: RecordedSearch,
+  revision: Revision,
+  worst: TestCause,
+): Promise<Defect[]> {
   if (worst.run === undefined)
     return startErrorsOf(revision)
       .filter(({ repairs }) => repairs.length > 0)
@@ -61,16 +89,19 @@ function otherDefectsOf({ summary }: RecordedSearch, revision: Revision, worst: 
   const failures = failedWorstFirst(summary.findings).flatMap(({ check, counterexample }) =>
     counterexample ? { ...counterexample, missed: figureOfCheck(check) } : [],
   );
-  const others = firstOfEach(failures, ({ index, missed }) => `${index} ${missed}`).slice(1);
-  return others.flatMap(({ prepared, seed, missed }) => {
-    if (missed === undefined) return [];
-    const run = replay(prepared, seed);
-    const harms = harmsOf(run, [missed]);
-    const harm = harms.find(({ figure }) => figure === harmOfMissed(missed, run)) ?? harms[0];
-    const found = findDefects(run, harm, revision.prepared() ? { revision } : {});
-    // What only the state of this run shows may follow from the defects of the worst.
-    return cureOf(found) ? found.defects : [];
-  });
+  const defects: Defect[] = [];
+  for (const { missed, ...run } of firstOfEach(failures, ({ index, missed }) => `${index} ${missed}`).slice(
+    1,
+  ))
+    if (missed !== undefined)
+      defects.push(...(await interruptibly(() => defectsBehind(run, missed, revision))));
+  return defects;
+}
+
+async function versionBehind({ run, cause }: TestCause): Promise<string | undefined> {
+  if (run === undefined || assumedVersionPartsOf(run.prepared.scenario.deployment).length === 0)
+    return undefined;
+  return interruptibly(() => decidingVersionOf(run, cause.harm));
 }
 
 function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
@@ -81,16 +112,26 @@ function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
     : null;
 }
 
-export async function diagnoseTest(prepared: PreparedRun, test: RecordedSearch): Promise<TestDiagnosis> {
+/** `onCause` is called as soon as the Cause is known. */
+export async function diagnoseTest(
+  prepared: PreparedRun,
+  test: RecordedSearch,
+  onCause?: (diagnosis: FirstDiagnosis) => void,
+): Promise<TestDiagnosis> {
   const revision = revisionOfTest(prepared, 'memory');
   const worst = await interruptibly(() => causeOfTest(test, revision));
-  const { run, cause } = worst;
-  return {
+  const findOthers = lazy(() => otherDefectsOf(test, revision, worst));
+  const first = {
     ...worst,
-    otherDefects: await interruptibly(() => otherDefectsOf(test, revision, worst)),
-    downtimeCause: downtimeCauseIn(test),
+    otherDefects: causeText(worst.cause) === undefined ? await findOthers() : [],
     seeksCause: failedChecksOf(test).some((name) => test.plan.questions.includes(name)),
-    version: run && (await interruptibly(() => decidingVersionOf(run, cause.harm))),
+  };
+  onCause?.(first);
+  return {
+    ...first,
+    otherDefects: await findOthers(),
+    downtimeCause: downtimeCauseIn(test),
+    version: await versionBehind(worst),
   };
 }
 

@@ -9,7 +9,6 @@ import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { BROKEN_CLUSTER, brokenClusterClauses } from '../../analysis/verdict/brokenCluster.ts';
 import { failureClauses } from '../../analysis/verdict/faultSummary.ts';
 import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
-import { causeAndFixLines } from '../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -25,36 +24,37 @@ import {
   startProgress,
 } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
-import { earlyFailureLine, headlineOf, noteLines } from '../../cli/screen.ts';
+import { earlyFailureLine } from '../../cli/screen.ts';
 import { suggestedArgs } from '../../cli/suggestedCommand.ts';
-import { causeAndFixOfTest, knownAdviceLines } from '../../cli/testAdvice.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
 import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '../../cli/testSetup.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles, scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
-import { isStartFailure, verdictFields } from '../../domain/verdict/verdict.ts';
+import { isStartFailure } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
+import { InterruptedError } from '../../util/environmentError.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { clausesText } from '../../util/text/clauses.ts';
 import { pluralize } from '../../util/text/format.ts';
-import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
 import { changedRow } from './baseline/report.ts';
 import type { ExplainedTest } from './explainTest.ts';
 import { testAnnotations, testJson, testJunit } from './report/ciOutputs.ts';
-import { counterexampleLines } from './report/counterexampleBlock.ts';
-import { deploymentReportText } from './report/deploymentReport.ts';
+import { deploymentReport } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
 import { explainWithProgress } from './report/progress.ts';
-import { inconclusiveSentences, speedText } from './report/reportLayout.ts';
-import { searchReportText } from './report/testReport.ts';
+import { quietReport } from './report/quietReport.ts';
+import { type Report, reportLines, speedText } from './report/reportLayout.ts';
+import { searchReport } from './report/testReport.ts';
 import {
+  baselineNoteLines,
   type MissingBaseline,
+  markdownWithBaselineNote,
   missingBaselineJson,
-  withBaselineNote,
   withBaselineWarning,
 } from './report/withoutBaseline.ts';
 
@@ -66,19 +66,37 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  const testAlone = async (missing: MissingBaseline) =>
-    reportTest(withBaselineWarning(await runTest(request, host), missing), request, host, missing);
+  const testAlone = async (missing?: MissingBaseline) => (await testAndReport(request, host, missing)).status;
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
-  if (!request.watch) return reportTest(await runTest(request, host), request, host);
+  if (!request.watch) return testAlone();
   let previous: JudgedTest | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
-    const tested = await runTest(request, host);
-    await reportTest(tested, request, host);
-    if (previous !== undefined && !tested.summary.interrupted)
-      (request.json ? printToStderr : printText)(output, changedRow(previous, tested).join('\n'));
-    previous = tested;
+    const { test } = await testAndReport(request, host);
+    // A signal that ends synchronous work does not reach `interrupted`.
+    if (test.isAdviceInterrupted && !host.interrupted.aborted)
+      throw new InterruptedError('Stopped watching.');
+    if (previous !== undefined && !test.summary.interrupted)
+      (request.json ? printToStderr : printText)(output, changedRow(previous, test).join('\n'));
+    previous = test;
   });
   return EXIT_INTERRUPTED;
+}
+
+/** Prints the start of a report before the search for a Fix. A document is printed whole, afterwards. */
+async function testAndReport(
+  request: TestRequest,
+  host: CommandHost,
+  missing?: MissingBaseline,
+): Promise<{ test: FinishedTest; status: number }> {
+  const warned = (test: FinishedTest) => (missing ? withBaselineWarning(test, missing) : test);
+  let printedLines: number | undefined;
+  const printStart = (test: FinishedTest): void => {
+    const lines = reportOf(warned(test), request, host.output, missing).start();
+    printLines(host.output, lines);
+    printedLines = lines.length;
+  };
+  const test = warned(await runTest(request, host, request.json || request.md ? undefined : printStart));
+  return { test, status: await reportTest(test, request, host, { missing, printedLines }) };
 }
 
 /** Planning simulates failovers, which takes long on a large input. So the note and the progress begin before those. */
@@ -112,8 +130,12 @@ interface FinishedTest extends ExplainedTest {
   readonly warnings: readonly string[];
 }
 
-/** Loads, judges and explains. `interrupted` stops the search early. */
-export async function runTest(request: TestRequest, host: CommandHost): Promise<FinishedTest> {
+/** Loads, judges and explains. `interrupted` stops the search early. `onCause` is that of `explainTest`. */
+export async function runTest(
+  request: TestRequest,
+  host: CommandHost,
+  onCause?: (test: FinishedTest) => void,
+): Promise<FinishedTest> {
   const { worker, output } = host;
   const base = await interruptibly(() => prepareDespiteFailedStarts(request.target, request));
   const out = writableRunFolder(request.out);
@@ -151,7 +173,14 @@ export async function runTest(request: TestRequest, host: CommandHost): Promise<
   })
     .then(({ judge }) => judge())
     .finally(progress.clear);
-  return { ...(await explainWithProgress(base, judged, request, host, out)), warnings };
+  const options = { folder: out, onCause: (test: ExplainedTest) => onCause?.({ ...test, warnings }) };
+  return { ...(await explainWithProgress(base, judged, request, host, options)), warnings };
+}
+
+interface ReportOptions {
+  readonly missing?: MissingBaseline | undefined;
+  /** The length of the report's start, if that is on the screen already. */
+  readonly printedLines?: number | undefined;
 }
 
 /** Gives the result in the requested formats, and returns the exit status. */
@@ -159,26 +188,32 @@ export async function reportTest(
   test: FinishedTest,
   request: TestRequest,
   { labFolder, output, interrupted }: CommandHost,
-  missing?: MissingBaseline,
+  options: ReportOptions = {},
 ): Promise<number> {
-  const { plan, summary, verdict } = test;
+  const { plan, summary, verdict, isAdviceInterrupted } = test;
   if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
-  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
   if (summary.interrupted) printToStderr(output, `Interrupted after ${pluralize(summary.runs, 'run')}`);
-  printTest(test, request, output, missing);
-  if (request.lab) {
+  printTest(test, request, output, options);
+  if (isAdviceInterrupted) printToStderr(output, 'Interrupted before the search for a fix had ended');
+  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
+  if (request.lab && !isAdviceInterrupted) {
     const { findingInputs } = await import('./labInputs.ts');
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(test.saved, summary.findings, plan), labFolder, output, interrupted);
   }
-  return summary.interrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
+  return summary.interrupted || isAdviceInterrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
+}
+
+/** The added newline keeps a last line that is empty. */
+function printLines(output: Output, lines: readonly string[]): void {
+  if (lines.length > 0) printText(output, `${lines.join('\n')}\n`);
 }
 
 function printTest(
   test: FinishedTest,
   request: TestRequest,
   output: Output,
-  missing?: MissingBaseline,
+  { missing, printedLines }: ReportOptions,
 ): void {
   if (request.json) {
     const baseline = missing && missingBaselineJson(missing);
@@ -186,36 +221,29 @@ function printTest(
     printToStderr(output, speedText(test.summary));
     return;
   }
-  const paint = createPaint(output.colour && !request.md);
-  const parts = request.quiet ? quietLines(test, paint) : [reportText(test, request, paint).trimEnd()];
-  const all = missing ? withBaselineNote(parts, missing, request) : parts;
-  if (all.length > 0) printText(output, all.join('\n'));
+  const report = reportOf(test, request, output, missing);
+  const lines = printedLines === undefined ? reportLines(report) : report.rest(printedLines);
+  if (missing && request.md) printText(output, markdownWithBaselineNote(lines, missing));
+  else printLines(output, [...lines, ...baselineNoteLines(missing)]);
 }
 
-function quietLines(test: ExplainedTest, paint: Paint): string[] {
-  const { plan, summary, verdict, saved, knownFailures, advice } = test;
-  const result = verdict === 'INCONCLUSIVE' ? inconclusiveSentences(summary) : '';
-  const { lines, rest } = headlineOf({ verdict, result, knownFailures }, paint);
-  const hasHeadline =
-    verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0;
-  const failed = saved.filter(({ finding }) => finding.verdict === 'falsified');
-  return [
-    ...(hasHeadline ? [...lines, ...knownAdviceLines(test), ...noteLines(rest)] : []),
-    ...failed.flatMap((each) => counterexampleLines(each, plan, paint, advice)),
-    ...causeAndFixLines(causeAndFixOfTest(advice)),
-  ];
-}
-
-function reportText(test: FinishedTest, request: TestRequest, paint: Paint): string {
+function reportOf(
+  test: FinishedTest,
+  request: TestRequest,
+  output: Output,
+  missing?: MissingBaseline,
+): Report {
   const { plan, summary, knownFailures, advice } = test;
-  const maxLines = linesLeftAfter(test.warnings, request.verbose);
+  const paint = createPaint(output.colour && !request.md);
+  if (request.quiet) return quietReport(test, paint);
+  const maxLines = linesLeftAfter([...test.warnings, ...baselineNoteLines(missing)], request.verbose);
   let next = continueCommandArgs(request, summary);
   if (plan.questions.length === 0)
-    return searchReportText({ ...test, next, maxLines, skipped: skippedProperties(request, plan) }, paint);
+    return searchReport({ ...test, next, maxLines, skipped: skippedProperties(request, plan) }, paint);
   if (advice?.fixFlags || knownFailures.some(isStartFailure))
     next = suggestedArgs('check', request, advice?.fixFlags ?? []);
   else if (plan.space.kind === 'single') next = suggestedArgs('survive', request, clientArgs(request));
-  return deploymentReportText({ ...test, next, maxLines }, paint);
+  return deploymentReport({ ...test, next, maxLines }, paint);
 }
 
 /**

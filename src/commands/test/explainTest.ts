@@ -1,6 +1,8 @@
-/** Finds the cause and the fix of a judged test, and saves its runs. */
+/** Saves the runs of a judged test, finds its Cause, and then searches for its Fix. */
 
 import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
+import type { OperationAdvice } from '../../analysis/repair/adviseOnOperations.ts';
+import type { FirstDiagnosis } from '../../analysis/repair/causeOfTest.ts';
 import {
   originOfTarget,
   type SavedCounterexample,
@@ -26,78 +28,122 @@ export interface ExplainedTest extends JudgedTest {
   readonly operations: OperationReport | null;
   readonly saved: readonly SavedCounterexample[];
   readonly splitVote: SavedSplitVote | null;
+  /** Set if a check has failed, unless Ctrl-C came before its Cause was known. */
+  readonly diagnosis?: FirstDiagnosis | undefined;
+  /** Set once the search for the Fix of those checks has ended. */
   readonly advice?: FailureAdvice | undefined;
+  /** Set if Ctrl-C has come after the runs, but before the Fix. */
+  readonly isAdviceInterrupted?: true;
 }
 
-async function withFailedOperation(
+export interface ExplainOptions {
+  /** Null if no run can be saved. */
+  readonly folder: string | null;
+  /** Called once the runs are saved and the Cause is known, if a search for a Fix follows. */
+  readonly onCause?: ((test: ExplainedTest) => void) | undefined;
+}
+
+interface DiagnosedOperations {
+  readonly report: OperationReport | null;
+  /** Set if the search for the Fix of an operation is still to come. It completes the report. */
+  readonly findFix?: () => Promise<OperationReport>;
+}
+
+async function diagnoseOperations(
   base: PreparedRun,
   { operations, plan }: JudgedTest,
   folder: string | null,
-): Promise<OperationReport | null> {
+): Promise<DiagnosedOperations> {
   const [worst] = operations ? failedOperationsOf(operations) : [];
-  if (!operations || !worst) return operations;
+  if (!operations || !worst) return { report: operations };
   const { run, check, text, state } = worst.failure!;
-  const { adviseOnOperations } = await import('../../analysis/repair/adviseOnOperations.ts');
-  const advice = await interruptibly(() => adviseOnOperations(base, operations, plan.seed));
   const texts = {
     name: `counterexample-${SURVIVES_RESTARTS}`,
     about: `${text} after ${operationCaseText(worst, base.scenario.deployment)}`,
     expect: [`{ check: ${check} }`],
   };
   const replay = folder === null ? null : saveRun(run, originOfTarget(base), folder, texts);
-  return { ...operations, failure: { ...advice, state, replay } };
+  const { adviseOnOperations, causeOfOperations } = await import(
+    '../../analysis/repair/adviseOnOperations.ts'
+  );
+  const { revisionOfRun } = await import('../../analysis/remedies/revisionOfRun.ts');
+  const revision = revisionOfRun(base);
+  const cause = await interruptibly(() => causeOfOperations(operations, revision));
+  const reportWith = (advice: OperationAdvice) => ({ ...operations, failure: { ...advice, state, replay } });
+  const findFix = async () =>
+    reportWith(await interruptibly(() => adviseOnOperations(base, operations, plan.seed, revision, cause)));
+  // A rare race can escape the replays of one run. Only the search then gives the Cause its defect.
+  if (cause.defects.length === 0) return { report: await findFix() };
+  return { report: reportWith({ cause, defects: [] }), findFix };
 }
 
-async function adviceOn(
+const hasFailedCheck = ({ summary, knownFailures }: JudgedTest): boolean =>
+  verdictOfSearch(
+    summary,
+    knownFailures.filter((each) => isStartFailure(each) || each.mayRefute),
+  ) === 'FAIL';
+
+/** Everything but the Cause of the failed checks, and the searches for a Fix. */
+async function saveAndExplain(
   base: PreparedRun,
   test: JudgedTest,
-  setup: TestSetup,
-  isDefaultTest: boolean,
-): Promise<FailureAdvice> {
-  const { diagnoseTest } = await import('../../analysis/repair/causeOfTest.ts');
-  const diagnosis = await diagnoseTest(base, test);
-  const { adviseOnFailure } = await import('../../analysis/repair/adviseOnFailure.ts');
-  return adviseOnFailure(base, test, diagnosis, setup, isDefaultTest);
+  folder: string | null,
+): Promise<[test: ExplainedTest, findOperationFix: DiagnosedOperations['findFix']]> {
+  const { plan, summary } = test;
+  const saved = folder === null ? [] : saveCounterexamples(summary.findings, plan, folder);
+  const splitVote = test.splitVote && saveSplitVote(test.splitVote, plan, folder);
+  const reportsOperation = test.knownFailures.some(
+    (each) => isOperationFailure(each) && (!hasFailedCheck(test) || each.required),
+  );
+  const { report: operations, findFix }: DiagnosedOperations = reportsOperation
+    ? await diagnoseOperations(base, test, folder)
+    : { report: test.operations };
+  const knownFailures = await explainFailures(test.knownFailures, {
+    operation: operations?.failure,
+    libraries: test.ownLibraries,
+    splitVoteReplay: splitVote?.replay,
+    search: test,
+  });
+  return [{ ...test, saved, splitVote, operations, knownFailures }, findFix];
 }
 
-/** `folder` is null if no run can be saved. */
+async function withOperations(test: ExplainedTest, operations: OperationReport): Promise<ExplainedTest> {
+  const knownFailures = await explainFailures(test.knownFailures, { operation: operations.failure });
+  return { ...test, operations, knownFailures };
+}
+
+function stopIfAborted({ stop }: TestSetup): void {
+  if (stop.aborted) throw new InterruptedError('Interrupted.');
+}
+
 export async function explainTest(
   base: PreparedRun,
-  test: JudgedTest,
+  judged: JudgedTest,
   setup: TestSetup,
   { require, client }: TestSettings,
-  folder: string | null,
+  { folder, onCause }: ExplainOptions,
 ): Promise<ExplainedTest> {
-  const { plan, summary, knownFailures, splitVote } = test;
-  const hasFailedCheck =
-    verdictOfSearch(
-      summary,
-      knownFailures.filter((each) => isStartFailure(each) || each.mayRefute),
-    ) === 'FAIL';
-  const operations: OperationReport | null = knownFailures.some(
-    (each) => isOperationFailure(each) && (!hasFailedCheck || each.required),
-  )
-    ? await withFailedOperation(base, test, folder)
-    : test.operations;
-  const isDefaultTest = plan.space.kind === 'single' && require.length === 0 && !client?.length;
-  const advice =
-    summary.interrupted || !hasFailedCheck
-      ? undefined
-      : await adviceOn(base, test, setup, isDefaultTest).catch((error) =>
-          error instanceof InterruptedError ? undefined : Promise.reject(error),
-        );
-  const vote = splitVote && saveSplitVote(splitVote, plan, folder);
-  return {
-    ...test,
-    operations,
-    advice,
-    knownFailures: await explainFailures(knownFailures, {
-      operation: operations?.failure,
-      libraries: test.ownLibraries,
-      splitVoteReplay: vote?.replay,
-      search: test,
-    }),
-    saved: folder === null ? [] : saveCounterexamples(summary.findings, plan, folder),
-    splitVote: vote,
+  let [test, findOperationFix] = await saveAndExplain(base, judged, folder);
+  const tellCause = (diagnosis?: FirstDiagnosis): void => {
+    test = { ...test, diagnosis };
+    onCause?.(test);
+    stopIfAborted(setup);
+    setup.progress(0);
   };
+  try {
+    if (!judged.summary.interrupted && hasFailedCheck(judged)) {
+      const { diagnoseTest } = await import('../../analysis/repair/causeOfTest.ts');
+      const diagnosis = await diagnoseTest(base, judged, tellCause);
+      const { adviseOnFailure } = await import('../../analysis/repair/adviseOnFailure.ts');
+      const isDefaultTest = judged.plan.space.kind === 'single' && require.length === 0 && !client?.length;
+      const advice = await adviseOnFailure(base, judged, diagnosis, setup, isDefaultTest);
+      // A search that was cut short shows nothing, not even that there is no fix.
+      stopIfAborted(setup);
+      test = { ...test, advice };
+    } else if (findOperationFix) tellCause();
+    return findOperationFix ? await withOperations(test, await findOperationFix()) : test;
+  } catch (error) {
+    if (error instanceof InterruptedError) return { ...test, isAdviceInterrupted: true };
+    throw error;
+  }
 }

@@ -1,7 +1,8 @@
 /** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { deploymentReportText } from '../../../src/commands/test/report/deploymentReport.ts';
+import { deploymentReport } from '../../../src/commands/test/report/deploymentReport.ts';
+import { reportLines } from '../../../src/commands/test/report/reportLayout.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { type DeploymentShape, writeDeployment } from '../../support/composeDeployment.ts';
@@ -24,10 +25,14 @@ async function runChecks(shape: DeploymentShape) {
   const findingOf = (name: string) => summary.findings.find(({ check }) => check.name === name)!;
   return {
     findingOf,
-    text: deploymentReportText(
-      { summary: { ...summary, coveredRuns: plan.space.cases.length }, plan, next: [], maxLines: 30 },
-      createPaint(false),
-    ).replace(/^(PASS|FAIL).*(\n {6}.*)*/, (verdict) => verdict.replaceAll('\n      ', ' ')),
+    text: reportLines(
+      deploymentReport(
+        { summary: { ...summary, coveredRuns: plan.space.cases.length }, plan, next: [], maxLines: 30 },
+        createPaint(false),
+      ),
+    )
+      .join('\n')
+      .replace(/^(PASS|FAIL).*(\n {6}.*)*/, (verdict) => verdict.replaceAll('\n      ', ' ')),
   };
 }
 

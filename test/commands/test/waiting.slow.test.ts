@@ -1,9 +1,10 @@
 /** What `test` shows and obeys before its report. These need a process of their own, for the signal. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { passingProject } from '../../analysis/repair/projects.ts';
 import { writeFleet } from '../../support/fleet.ts';
 
 function start(cwd, ...flags) {
@@ -24,6 +25,9 @@ function start(cwd, ...flags) {
     interrupt: async () => child.kill('SIGINT') && (await closed)[0],
   };
 }
+
+const savedRunsIn = (folder) =>
+  readdirSync(join(folder, 'found')).map((name) => readFileSync(join(folder, 'found', name), 'utf8'));
 
 test('a long down-after gets its note before the first run, where Ctrl-C already works', async () => {
   const { seen, until, interrupt } = start(writeFleet(20), '--change', 'down-after-milliseconds=1h');
@@ -53,3 +57,24 @@ test('--watch outlasts bad input, and says how the figures moved', async () => {
   expect(await interrupt()).toBe(130);
   expect(seen.stdout.match(/^PASS/gm)).toHaveLength(2);
 });
+
+test.each([[[]], [['--watch']]])(
+  'Ctrl-C during the search for a fix leaves a whole report, with %j',
+  async (flags) => {
+    // The test ends with the first run, because the Sentinels cannot start. That of its repair would take hours.
+    const folder = passingProject();
+    const conf = join(folder, 'sentinel.conf');
+    writeFileSync(conf, readFileSync(conf, 'utf8').replace('sentinel resolve-hostnames yes\n', ''));
+    const { seen, until, interrupt } = start(folder, '--runs', '100000', ...flags);
+    await until('stdout', /^Cause /m);
+    const printed = seen.stdout;
+    const saved = savedRunsIn(folder);
+    expect(await interrupt()).toBe(130);
+    expect(seen.stdout.startsWith(printed)).toBe(true);
+    expect(seen.stdout).toMatch(/^FAIL .*^Next .*\n$/ms);
+    expect(seen.stdout).not.toMatch(/^Fix /m);
+    expect(seen.stderr).toContain('Interrupted before the search for a fix had ended');
+    expect(saved).not.toEqual([]);
+    expect(savedRunsIn(folder)).toEqual(saved);
+  },
+);

@@ -241,7 +241,7 @@ async function compare(
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
   }
-  const explain = () => explainWithProgress(base, tests[1], request, host, null);
+  const explain = () => explainWithProgress(base, tests[1], request, host, { folder: null });
   const judged = await judgeChange(change, tests, request.accept ?? [], explain, out);
   const inRepository = <Value>(value: Value): Value =>
     JSON.parse(

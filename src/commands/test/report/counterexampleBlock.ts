@@ -1,10 +1,11 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
-import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
-import { failedChecksOf } from '../../../analysis/repair/trials.ts';
-import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
-import { explainCounterexample } from '../../../analysis/search/counterexampleCauses.ts';
+import type { FirstDiagnosis } from '../../../analysis/repair/causeOfTest.ts';
+import {
+  type ExplainedCounterexample,
+  explainCounterexample,
+} from '../../../analysis/search/counterexampleCauses.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
@@ -23,13 +24,7 @@ import { timelineEntryText } from '../../../domain/runResult/actions/timelineEnt
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
-import {
-  capitalizeAdvice,
-  formatNumber,
-  formatRoughTime,
-  formatTime,
-  pluralize,
-} from '../../../util/text/format.ts';
+import { formatNumber, formatRoughTime, formatTime, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
@@ -159,47 +154,39 @@ function block(label: string, texts: readonly string[]): string[] {
 function bugNoticeLines(
   { finding: { check }, counterexample: { prepared } }: SavedCounterexample,
   causes: readonly Cause[],
-  tried: FailureAdvice | undefined,
+  diagnosis: FirstDiagnosis | undefined,
 ): string[] {
   if (check.property?.holds !== true) return [];
   const isExplained =
     check.property.dependsOnSettings ||
-    tried?.suspect ||
+    diagnosis?.cause.defects.length ||
     causes.some(({ lasting }) => lasting) ||
     knownViolationOf(check.name, prepared.scenario.deployment) !== null;
   return block('', isExplained ? [] : [SIMULATOR_BUG_NOTICE]);
 }
 
-/** Untried fixes, unless one was found. Advice on the placement replaces that of the causes, which know only the events. */
-function fixesOf(
-  { finding: { check }, counterexample }: SavedCounterexample,
-  causes: readonly Cause[],
-  tried: FailureAdvice | undefined,
-): string[] {
-  if (tried?.result && !failedChecksOf(tried.result).includes(check.name)) return [];
-  if (tried?.suspect && tried.hasOtherCause) return [];
-  const advice = adviceOn(check, counterexample.prepared.scenario);
-  // Hints from the events would contradict a known cause.
-  const hints = tried?.suspect ? [] : causes.flatMap(({ lasting, toChange }) => lasting?.fix ?? toChange);
-  const fixes = [...new Set(hints.map(capitalizeAdvice))];
-  return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
-}
+export const mainCauseOf = (causes: readonly Cause[]): Cause | undefined =>
+  causes.find(isMissingFromTimeline) ?? causes[0];
 
 const filesOfPlan = ({ space }: SearchPlan): LintContext | null =>
   space.kind === 'clusters' ? null : filesOf(space.base);
+
+export const explainSaved = (
+  { finding, counterexample }: SavedCounterexample,
+  plan: SearchPlan,
+): ExplainedCounterexample => explainCounterexample(finding.check, counterexample, () => filesOfPlan(plan));
 
 /** The whole block. */
 export function counterexampleLines(
   saved: SavedCounterexample,
   plan: SearchPlan,
   paint: Paint,
-  tried?: FailureAdvice,
+  diagnosis?: FirstDiagnosis,
 ): string[] {
-  const { finding, counterexample, replayArgs, explainArgs } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOfPlan(plan));
+  const { counterexample, replayArgs, explainArgs } = saved;
+  const { document, causes } = explainSaved(saved, plan);
   const command = (label: string, args: readonly string[]) =>
     `  ${label.padEnd(LABEL_WIDTH)}${shellCommand(args)}`;
-  const fixes = fixesOf(saved, causes, tried);
   return [
     ...titleLines(saved, plan, paint),
     '',
@@ -209,8 +196,7 @@ export function counterexampleLines(
     ),
     ...block('Result', counterexample.violation === null ? [] : [counterexample.violation]),
     ...block('Why', causes.filter(isMissingFromTimeline).flatMap(causeLines)),
-    ...block('Hint', fixes.length > 1 ? fixes.map((fix) => `- ${fix}`) : fixes),
-    ...bugNoticeLines(saved, causes, tried),
+    ...bugNoticeLines(saved, causes, diagnosis),
     '',
     command('Explain', explainArgs),
     command('Replay', replayArgs),
@@ -223,10 +209,10 @@ export function briefCounterexampleLines(
   plan: SearchPlan,
   paint: Paint,
   maxLines: number,
-  tried?: FailureAdvice,
+  diagnosis?: FirstDiagnosis,
 ): string[] {
   const { finding, counterexample } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOfPlan(plan));
+  const { document, causes } = explainSaved(saved, plan);
   const { otherSeeds, shrinks } = counterexample;
   const unshrunk = shrinks === null && finding.check.property ? ' (not shrunk)' : '';
   const again = otherSeeds ? `, which ${otherSeedsText(otherSeeds)}` : '';
@@ -238,13 +224,8 @@ export function briefCounterexampleLines(
     freeLines -= lines.length;
     return lines;
   };
-  const notice = firstThatFits(bugNoticeLines(saved, causes, tried));
-  const [main] = [...causes.filter(isMissingFromTimeline), ...causes];
-  // A hint for any other cause of the run would not cure this failure.
-  const hinted = main === undefined ? [] : [main];
-  const statedBelow = adviceOn(finding.check, counterexample.prepared.scenario);
-  const fixes = fixesOf(saved, hinted, tried).filter((text) => !statedBelow.includes(text));
-  const fix = firstThatFits(block('Hint', fixes.slice(0, 1)));
+  const notice = firstThatFits(bugNoticeLines(saved, causes, diagnosis));
+  const main = mainCauseOf(causes);
   const format = (lines: readonly TimelineLine[]) => formatTimeline(lines, paint, briefTime);
   const faults = firstThatFits(format(faultLines(saved, plan)));
   const effects = [finding.check.property && counterexample.violation, main?.title].flatMap((text) =>
@@ -254,7 +235,7 @@ export function briefCounterexampleLines(
   const withFailovers = [...faultLines(saved, plan), ...failoverLines(document)];
   const losses = main?.kind === 'lost-writes' ? lostWriteLines([main], false) : [];
   const timeline = firstThatFits(format([...withFailovers, ...losses]), format(withFailovers), faults);
-  return [...title, ...timeline, ...effects, ...fix, ...notice];
+  return [...title, ...timeline, ...effects, ...notice];
 }
 
 function titleLines(saved: SavedCounterexample, plan: SearchPlan, paint: Paint): string[] {

@@ -21,7 +21,7 @@ import { capitalize, formatList, pluralize } from '../../../util/text/format.ts'
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
 import { checkTableLines } from './checkTable.ts';
-import { assembleReport, inconclusiveSentences, type ReportContext } from './reportLayout.ts';
+import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';
 import { briefSubjectRows, detailedSubjectRows, formatRows, type Row } from './subjectRows.ts';
 
 const MAX_NAMED_KINDS = 3;
@@ -165,7 +165,7 @@ function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly R
   return [...failedRows(failed, plan), ...marked(marks), ...passedRow(search, subjects)];
 }
 
-export function deploymentReportText(context: ReportContext, paint: Paint): string {
+export function deploymentReport(context: ReportContext, paint: Paint): Report {
   const { summary: search, plan, knownFailures = [], splitVote = null, operations = null } = context;
   const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
   const verdict = verdictOfSearch(search, knownFailures);

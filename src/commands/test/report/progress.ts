@@ -7,18 +7,18 @@ import { startProgress } from '../../../cli/printing.ts';
 import { setupWith } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { TestRequest } from '../arguments.ts';
-import { type ExplainedTest, explainTest } from '../explainTest.ts';
+import { type ExplainedTest, type ExplainOptions, explainTest } from '../explainTest.ts';
 
 export function explainWithProgress(
   base: PreparedRun,
   judged: JudgedTest,
   request: TestRequest,
   host: CommandHost,
-  out: string | null,
+  options: ExplainOptions,
 ): Promise<ExplainedTest> {
   const { time, ...untimed } = request;
   const fixing = startProgress(host.output, MAX_REPAIR_RUNS, null, 'up to ');
   const sameExtent = time === undefined ? request : { ...untimed, runs: judged.summary.runs };
   const setup = setupWith(fixing, 'trying fixes', sameExtent, host);
-  return explainTest(base, judged, setup, request, out).finally(fixing.clear);
+  return explainTest(base, judged, setup, request, options).finally(fixing.clear);
 }

@@ -1,15 +1,24 @@
-/** Puts a report of `sentinelsim test` together, and shortens it to the available lines. */
+/** Puts the two parts of a report of `sentinelsim test` together, and shortens them to the available lines. */
 
 import { dirname } from 'node:path';
-import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
+import { figureOfCheck, howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { failedWorstFirst } from '../../../analysis/verdict/faultSummary.ts';
+import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
-import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
-import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
-import { causeAndFixOfTest, failedTitlesOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
+import {
+  footerLines,
+  LABEL_WIDTH,
+  labelledRow,
+  nextRow,
+  shortFooterLines,
+  unreadOptionItems,
+} from '../../../cli/footer.ts';
+import { clampLines, fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
+import { causeRowOf, failedTitlesOf, fixRowsOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { paragraphOf } from '../../../util/text/clauses.ts';
@@ -19,6 +28,7 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
+import { briefHintLines, hintLines } from './hints.ts';
 
 export interface ReportContext extends Partial<ExplainedTest> {
   readonly plan: SearchPlan;
@@ -27,6 +37,18 @@ export interface ReportContext extends Partial<ExplainedTest> {
   readonly next: readonly string[];
   /** Infinite with `--verbose`. */
   readonly maxLines: number;
+}
+
+/** The start can be printed before the search for a Fix, and the rest after it. */
+export interface Report {
+  /** From the verdict to the Cause. It leaves lines for the Fix. */
+  start(): string[];
+  rest(startLines: number): string[];
+}
+
+export function reportLines({ start, rest }: Report): string[] {
+  const lines = start();
+  return [...lines, ...rest(lines.length)];
 }
 
 interface ReportParts {
@@ -90,7 +112,7 @@ export function speedText(search: SearchSummary): string {
 function footerOf(
   { runs, coveredRuns, timingDependence }: SearchSummary,
   { space, seed }: SearchPlan,
-  isBrief: boolean,
+  length: 'whole' | 'brief' | 'one-line',
   next: readonly string[],
 ): string[] {
   const seeds =
@@ -104,8 +126,12 @@ function footerOf(
   const localClient = base.scenario.clients.find(({ isAdded, at }) => isAdded && at !== null);
   const place =
     base.scenario.deployment.kubernetes === undefined ? "on the master's host" : "in the master's pod";
+  const assumptions = space.kind === 'single' ? assumptionsOf(base.scenario) : assumptionsOfRun(base);
+  if (length === 'one-line')
+    return shortFooterLines({ assumptions, alsoAssumes: [method], dependence: timingDependence, next });
+  const isBrief = length === 'brief';
   return footerLines({
-    assumptions: space.kind === 'single' ? assumptionsOf(base.scenario) : assumptionsOfRun(base),
+    assumptions,
     isBrief,
     alsoAssumes: [
       ...unreadOptionItems(base.scenario),
@@ -148,70 +174,161 @@ function savedLines(runs: readonly SavedCounterexample[]): string[] {
   return file === undefined ? [] : labelledText('Saved', `the worst runs, in ${dirname(file)}/`);
 }
 
+/** The advice on known failures, up to the Cause of a failed operation. Its Fix takes a search too. */
+export function earlyKnownAdviceLines(context: Partial<ExplainedTest>, isVerbose = false): string[] {
+  const { knownFailures = [], operations } = context;
+  if (!operations?.failure) return knownAdviceLines(context, isVerbose);
+  const index = knownFailures.findIndex(isOperationFailure);
+  const { fix: _, replay: __, ...operation } = knownFailures[index]!;
+  return knownAdviceLines(
+    { ...context, knownFailures: [...knownFailures.slice(0, index), operation] },
+    isVerbose,
+  );
+}
+
 /** The rows keep this many lines when a counterexample needs room. */
 const MIN_ROW_LINES = 4;
+/** The title of a counterexample, its fault and its repair. They come before those rows. */
+const MIN_RUN_LINES = 3;
+/** For the rows from Fix to Hint. What they leave goes to the assumptions. */
+const RESERVED_FIX_LINES = 7;
+/** Several harms mostly have several defects, each with its repair. */
+const SEVERAL_HARMS_LINES = 3;
+/** Those lines leave the first row, the count of the others, and the least of a counterexample. */
+const MIN_BODY_LINES = 3 + MIN_RUN_LINES;
 
-export function assembleReport(
-  context: ReportContext,
-  paint: Paint,
-  { headline: { lines: verdict, rest }, notes = [], placementFix, rows, method, alsoNext = [] }: ReportParts,
-): string {
-  const { summary: search, saved = [], plan, next, maxLines, advice, knownFailures = [] } = context;
-  if (search.runs === 0) return 'No run finished.';
-  const isVerbose = maxLines === Number.POSITIVE_INFINITY;
-  const cannotStart = knownFailures.some(isStartFailure);
-  const runs = distinctRuns(saved);
-  const failed = runs.filter(hasFailed);
-  const replays = replayCommands(runs, context, isVerbose);
-  const isBrief = !isVerbose && failed.length === 0 && !cannotStart;
-  const known =
-    failed.length === 0 || isVerbose || knownFailures[0]?.required
-      ? knownAdviceLines(context, isVerbose)
-      : [];
-  const after =
-    plan.space.kind === 'around' && (failed.length === 0 || isVerbose)
-      ? afterLines(context.nextCrash?.(), plan.space.base.scenario.deployment, false)
-      : [];
-  const tail = [
-    '',
-    ...after,
-    ...known,
-    ...(known.length > 0 && failed.length > 0
-      ? labelledText('Finding', `Not met: ${formatList(failedTitlesOf(search))}.`)
-      : []),
-    // The rest of a failure's headline says how its run ends.
-    ...(failed.length > 0 ? labelledText('Result', rest.join(' ')) : []),
-    ...causeAndFixLines(causeAndFixOfTest(advice, placementFix)),
-    ...withLabelColumn('Replay', replays, LABEL_WIDTH),
-    ...noteLines([[...(failed.length > 0 ? [] : rest), ...notes].join(' ')]),
-    ...(isBrief && known.length === 0 ? savedLines(runs) : []),
-    ...method,
-    ...(isVerbose
-      ? [
-          ...labelledRow(
-            'Reached',
-            Object.entries(search.reached).map(([name, runs]) => `${name} ${formatNumber(runs)}`),
-          ),
-          ...labelledText('Speed', speedText(search)),
-        ]
-      : []),
-    ...footerOf(search, plan, isBrief, [
-      ...(isBrief ? ['--verbose', ...alsoNext] : []),
-      shellCommand(advice?.fixFlags || cannotStart ? next : (failed[0]?.explainArgs ?? next)),
-    ]),
-  ];
-  // The figures of a cluster that lacks nodes are only consequences.
-  if (cannotStart && !isVerbose) return [...verdict, ...tail].join('\n');
-  const freeLines = maxLines - verdict.length - 1 - tail.length;
-  const detailLines = freeLines - Math.min(rows.flat().length, MIN_ROW_LINES) - 1;
-  const blocks = isVerbose
-    ? failed.map((each) => counterexampleLines(each, plan, paint, advice))
-    : failed.slice(0, 1).map((each) => briefCounterexampleLines(each, plan, paint, detailLines, advice));
-  const details = blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
-  const table = fitBlocks(
-    rows,
-    Math.max(1, freeLines - details.length),
-    (count) => `  and ${count} more (--verbose)`,
-  );
-  return [...verdict, '', ...table, ...details, ...tail].join('\n');
+const hasSeveralHarms = ({ findings }: SearchSummary): boolean =>
+  new Set(failedWorstFirst(findings).map(({ check }) => figureOfCheck(check))).size > 1;
+
+class Layout {
+  readonly #context: ReportContext;
+  readonly #parts: ReportParts;
+  readonly #runs: readonly SavedCounterexample[];
+  readonly #failed: readonly SavedCounterexample[];
+  readonly #isVerbose: boolean;
+  readonly #cannotStart: boolean;
+  readonly #isBrief: boolean;
+  readonly #showsKnown: boolean;
+
+  constructor(context: ReportContext, parts: ReportParts) {
+    const { saved = [], knownFailures = [], maxLines } = context;
+    this.#context = context;
+    this.#parts = parts;
+    this.#runs = distinctRuns(saved);
+    this.#failed = this.#runs.filter(hasFailed);
+    this.#isVerbose = maxLines === Number.POSITIVE_INFINITY;
+    this.#cannotStart = knownFailures.some(isStartFailure);
+    this.#isBrief = !this.#isVerbose && this.#failed.length === 0 && !this.#cannotStart;
+    this.#showsKnown = this.#failed.length === 0 || this.#isVerbose || Boolean(knownFailures[0]?.required);
+  }
+
+  get #knownLines(): string[] {
+    return this.#showsKnown ? knownAdviceLines(this.#context, this.#isVerbose) : [];
+  }
+
+  /** The rows up to the Cause: those of the start, and those that follow the Fix of an operation. */
+  #causeLines(): [early: string[], late: string[]] {
+    const { summary, plan, nextCrash, diagnosis, operations } = this.#context;
+    const hasFailedRun = this.#failed.length > 0;
+    const after =
+      plan.space.kind === 'around' && (!hasFailedRun || this.#isVerbose)
+        ? afterLines(nextCrash?.(), plan.space.base.scenario.deployment, false)
+        : [];
+    const known = this.#knownLines;
+    const lines = [
+      ...after,
+      ...known,
+      ...(known.length > 0 && hasFailedRun
+        ? labelledText('Finding', `Not met: ${formatList(failedTitlesOf(summary))}.`)
+        : []),
+      // The rest of a failure's headline says how its run ends.
+      ...(hasFailedRun ? labelledText('Result', this.#parts.headline.rest.join(' ')) : []),
+      ...causeAndFixLines(causeRowOf(diagnosis)),
+    ];
+    if (!this.#showsKnown || !operations?.failure) return [lines, []];
+    const count = after.length + earlyKnownAdviceLines(this.#context, this.#isVerbose).length;
+    return [lines.slice(0, count), lines.slice(count)];
+  }
+
+  #hintLines(): string[] {
+    if (this.#isVerbose) return hintLines(this.#failed, this.#context);
+    return this.#cannotStart ? [] : briefHintLines(this.#failed[0], this.#context);
+  }
+
+  /** The rows from Replay on. */
+  #endLines(lacksRoom: boolean): string[] {
+    const { summary, plan, next, advice } = this.#context;
+    const { headline, notes = [], method, alsoNext = [] } = this.#parts;
+    const [failed] = this.#failed;
+    const followsFix = advice?.fixFlags || this.#cannotStart;
+    const command = shellCommand(followsFix ? next : (failed?.explainArgs ?? next));
+    const footer = this.#isBrief
+      ? footerOf(summary, plan, 'brief', ['--verbose', ...alsoNext, command])
+      : footerOf(summary, plan, lacksRoom ? 'one-line' : 'whole', [command]);
+    return [
+      ...withLabelColumn('Replay', replayCommands(this.#runs, this.#context, this.#isVerbose), LABEL_WIDTH),
+      ...noteLines([[...(failed ? [] : headline.rest), ...notes].join(' ')]),
+      ...(this.#isBrief && this.#knownLines.length === 0 ? savedLines(this.#runs) : []),
+      ...method,
+      ...(this.#isVerbose ? statisticsLines(summary) : []),
+      ...footer,
+    ];
+  }
+
+  /** The table and the failing runs. */
+  #bodyLines(maxLines: number, paint: Paint): string[] {
+    const { plan, diagnosis } = this.#context;
+    const { rows } = this.#parts;
+    const besideRows = maxLines - Math.min(rows.flat().length, MIN_ROW_LINES) - 1;
+    const runLines = Math.max(besideRows, Math.min(MIN_RUN_LINES, maxLines - 2));
+    const blocks = this.#isVerbose
+      ? this.#failed.map((each) => counterexampleLines(each, plan, paint, diagnosis))
+      : this.#failed
+          .slice(0, 1)
+          .map((each) => briefCounterexampleLines(each, plan, paint, runLines, diagnosis));
+    const details = blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+    const omitted = (count: number) => `  and ${count} more (--verbose)`;
+    return [...fitBlocks(rows, Math.max(1, maxLines - details.length), omitted), ...details];
+  }
+
+  start(paint: Paint): string[] {
+    const { maxLines, summary, diagnosis, operations } = this.#context;
+    const verdict = this.#parts.headline.lines;
+    const [early, late] = this.#causeLines();
+    // The figures of a cluster that lacks nodes are only consequences.
+    if (this.#cannotStart && !this.#isVerbose) return [...verdict, '', ...early];
+    const restLines =
+      diagnosis || operations?.failure
+        ? RESERVED_FIX_LINES + this.#endLines(true).length
+        : this.#hintLines().length + this.#endLines(false).length;
+    const freeLines = maxLines - verdict.length - 2 - early.length - late.length - restLines;
+    const spareLines = diagnosis && hasSeveralHarms(summary) ? Math.max(0, freeLines - MIN_BODY_LINES) : 0;
+    const bodyLines = freeLines - Math.min(spareLines, SEVERAL_HARMS_LINES);
+    return [...verdict, '', ...this.#bodyLines(bodyLines, paint), '', ...early];
+  }
+
+  /** Without room, the assumptions get shorter, then the Hint goes, and at last the end of the advice. */
+  rest(startLines: number): string[] {
+    const { maxLines, advice } = this.#context;
+    const [, late] = this.#causeLines();
+    const fix = [...late, ...causeAndFixLines(fixRowsOf(advice, this.#parts.placementFix))];
+    const hinted = [...fix, ...this.#hintLines()];
+    const whole = [...hinted, ...this.#endLines(false)];
+    if (startLines + whole.length <= maxLines) return whole;
+    const end = this.#endLines(true);
+    const freeLines = maxLines - startLines - end.length;
+    if (hinted.length <= freeLines) return [...hinted, ...end];
+    return [...clampLines(fix, Math.max(freeLines, RESERVED_FIX_LINES), LABEL_WIDTH), ...end];
+  }
+}
+
+function statisticsLines(summary: SearchSummary): string[] {
+  const reached = Object.entries(summary.reached).map(([name, runs]) => `${name} ${formatNumber(runs)}`);
+  return [...labelledRow('Reached', reached), ...labelledText('Speed', speedText(summary))];
+}
+
+export function assembleReport(context: ReportContext, paint: Paint, parts: ReportParts): Report {
+  if (context.summary.runs === 0) return { start: () => ['No run finished.'], rest: () => [] };
+  const layout = new Layout(context, parts);
+  return { start: () => layout.start(paint), rest: (startLines) => layout.rest(startLines) };
 }

@@ -13,7 +13,7 @@ import {
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
-import { assembleReport, inconclusiveSentences, type ReportContext } from './reportLayout.ts';
+import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';
 
 const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {
   held: '✓',
@@ -107,7 +107,7 @@ function countRows(findings: readonly SearchFinding[], paint: Paint): string[][]
 
 const ROW_ORDER: readonly SearchFinding['verdict'][] = ['falsified', 'held', 'not tested'];
 
-export function searchReportText(context: PropertyReportContext, paint: Paint): string {
+export function searchReport(context: PropertyReportContext, paint: Paint): Report {
   const { summary: search, plan, skipped, knownFailures = [] } = context;
   const { findings } = search;
   const title = `  ${'Check'.padEnd(NAME_WIDTH)}${'Exercised in'.padStart(RUNS_WIDTH)}   `;

@@ -4,7 +4,6 @@ import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { escapeMarkdown } from '../../../util/text/escapes.ts';
-import type { TestRequest } from '../arguments.ts';
 
 export interface MissingBaseline {
   readonly path: string;
@@ -41,12 +40,9 @@ export function missingBaselineJson(missing: MissingBaseline): object {
   };
 }
 
-export function withBaselineNote(
-  parts: readonly string[],
-  missing: MissingBaseline,
-  { md }: TestRequest,
-): string[] {
-  if (!md) return [...parts, labelledText('Baseline', noteOf(missing)).join('\n')];
-  // An indented block keeps any text of the report from being read as Markdown.
-  return [`${escapeMarkdown(noteOf(missing))}\n\n${parts.join('\n').trimEnd().replace(/^/gm, '    ')}`];
-}
+export const baselineNoteLines = (missing: MissingBaseline | undefined): string[] =>
+  missing ? labelledText('Baseline', noteOf(missing)) : [];
+
+/** An indented block keeps any text of the report from being read as Markdown. */
+export const markdownWithBaselineNote = (report: readonly string[], missing: MissingBaseline): string =>
+  `${escapeMarkdown(noteOf(missing))}\n\n${report.join('\n').trimEnd().replace(/^/gm, '    ')}`;

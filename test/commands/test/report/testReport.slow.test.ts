@@ -7,7 +7,8 @@ import { NO_FIGURES } from '../../../../src/analysis/search/subjectFigures.ts';
 import type { CheckTally } from '../../../../src/analysis/search/tally.ts';
 import { propertyNamed } from '../../../../src/cli/testPlan.ts';
 import { testAnnotations, testJson, testJunit } from '../../../../src/commands/test/report/ciOutputs.ts';
-import { searchReportText } from '../../../../src/commands/test/report/testReport.ts';
+import { reportLines } from '../../../../src/commands/test/report/reportLayout.ts';
+import { searchReport } from '../../../../src/commands/test/report/testReport.ts';
 import { readRequirements } from '../../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
@@ -107,10 +108,9 @@ function report(
   files: readonly SavedCounterexample[],
   reportContext = context,
 ) {
-  return searchReportText(
-    { ...reportContext, summary: searchOf(findings), saved: files },
-    createPaint(false),
-  );
+  return reportLines(
+    searchReport({ ...reportContext, summary: searchOf(findings), saved: files }, createPaint(false)),
+  ).join('\n');
 }
 
 describe('terminal report', () => {
