@@ -14,6 +14,7 @@ import {
 import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
 import { builtInChecksOf, judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
+import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { firstOfEach } from '../../src/util/sorted.ts';
@@ -97,6 +98,18 @@ test.each([
     expect(continued).not.toEqual([]);
   },
 );
+
+test('a run that is continued at any instant stops when one from the start does', () => {
+  const base = prepare('examples/basic');
+  const prepared = { ...base, scenario: { ...base.scenario, durationUs: 200_000_000 } };
+  const steadyUs = new Experiment(prepared, 1).runUntilSteady().nowUs;
+  expect(steadyUs).toBeLessThan(prepared.scenario.durationUs);
+  for (const earlierUs of [0, 500_000, 1_500_000]) {
+    const experiment = new Experiment(prepared, 1);
+    experiment.simulation.runTo(steadyUs - earlierUs);
+    expect(experiment.runUntilSteady().nowUs).toBe(steadyUs);
+  }
+});
 
 test('an explicit --runs applies to every failure, and the default only to some', async () => {
   const runsPerFailure = async (...flags) => {

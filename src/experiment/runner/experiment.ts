@@ -52,7 +52,13 @@ export class Experiment {
     const isLooping = loopDetectorOf(simulation);
     const wait = resyncWaitOf(simulation);
     const stopWhen = () => isSteady(simulation) || isLooping() || wait?.isOver() === true;
-    const fromUs = Math.max(simulation.nowUs, timelineEndUs(simulation) + SECOND_US);
+    let fromUs = timelineEndUs(simulation) + SECOND_US;
+    if (simulation.nowUs > fromUs) {
+      // A continued run looks at the same instants as one from the start, so that both stop at the same time.
+      fromUs += SECOND_US * Math.ceil((simulation.nowUs - fromUs) / SECOND_US);
+      simulation.runTo(fromUs);
+      if (stopWhen()) return simulation;
+    }
     return this.runUntil({ fromUs, stepUs: SECOND_US, stopWhen });
   }
 
