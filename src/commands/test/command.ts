@@ -42,7 +42,7 @@ import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
 import { changedRow } from './baseline/report.ts';
-import type { ExplainedTest } from './explainTest.ts';
+import { type ExplainedTest, endsAsInterrupted } from './explainTest.ts';
 import { testAnnotations, testJson, testJunit } from './report/ciOutputs.ts';
 import { deploymentReport } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
@@ -201,7 +201,7 @@ export async function reportTest(
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(test.saved, summary.findings, plan), labFolder, output, interrupted);
   }
-  return summary.interrupted || isAdviceInterrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
+  return endsAsInterrupted(test) ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
 }
 
 /** The added newline keeps a last line that is empty. */

@@ -83,6 +83,10 @@ const hasFailedCheck = ({ summary, knownFailures }: JudgedTest): boolean =>
     knownFailures.filter((each) => isStartFailure(each) || each.mayRefute),
   ) === 'FAIL';
 
+/** True if the command exits with 130. A failed check keeps its status 1 when only its Fix is missing. */
+export const endsAsInterrupted = (test: ExplainedTest): boolean =>
+  test.summary.interrupted || (test.isAdviceInterrupted === true && !hasFailedCheck(test));
+
 /** Everything but the Cause of the failed checks, and the searches for a Fix. */
 async function saveAndExplain(
   base: PreparedRun,

@@ -48,14 +48,14 @@ test('the runs are saved, and the Cause is told, before the first trial of a rep
 });
 
 test.each([
-  ['a failed check', QUORUM, 1],
-  ['--verbose', [...QUORUM, '--verbose'], 1],
-  ['--quiet', [...QUORUM, '--quiet'], 1],
-  ['a failed operation', OPERATION, 0],
-  ['a required operation', [...OPERATION, '--require', 'survives restarts', '--quiet'], 1],
+  ['a failed check', QUORUM, 1, 1],
+  ['--verbose', [...QUORUM, '--verbose'], 1, 1],
+  ['--quiet', [...QUORUM, '--quiet'], 1, 1],
+  ['a failed operation', OPERATION, 0, 130],
+  ['a required operation', [...OPERATION, '--require', 'survives restarts', '--quiet'], 1, 130],
 ])(
   'with %s, the Cause is out before the Fix, and an interruption loses only the Fix',
-  async (_, args, status) => {
+  async (_, args, status, stoppedStatus) => {
     const out = temporaryFolder();
     const stopped = await writesOf(args, { stops: true, out });
     const whole = await writesOf(args, { out });
@@ -66,7 +66,7 @@ test.each([
     expect(Object.keys(start.files).join()).toContain('counterexample-');
     expect(rest.files).toEqual(start.files);
 
-    expect(stopped.status).toBe(130);
+    expect(stopped.status).toBe(stoppedStatus);
     expect(stopped.writes[0]).toEqual(start);
     expect(stopped.out).toMatch(/Replay +sentinelsim run/);
     expect(stopped.out).not.toMatch(/Tried: (no check fails|it survives)|None was found/);

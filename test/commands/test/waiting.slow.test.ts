@@ -58,23 +58,23 @@ test('--watch outlasts bad input, and says how the figures moved', async () => {
   expect(seen.stdout.match(/^PASS/gm)).toHaveLength(2);
 });
 
-test.each([[[]], [['--watch']]])(
-  'Ctrl-C during the search for a fix leaves a whole report, with %j',
-  async (flags) => {
-    // The test ends with the first run, because the Sentinels cannot start. That of its repair would take hours.
-    const folder = passingProject();
-    const conf = join(folder, 'sentinel.conf');
-    writeFileSync(conf, readFileSync(conf, 'utf8').replace('sentinel resolve-hostnames yes\n', ''));
-    const { seen, until, interrupt } = start(folder, '--runs', '100000', ...flags);
-    await until('stdout', /^Cause /m);
-    const printed = seen.stdout;
-    const saved = savedRunsIn(folder);
-    expect(await interrupt()).toBe(130);
-    expect(seen.stdout.startsWith(printed)).toBe(true);
-    expect(seen.stdout).toMatch(/^FAIL .*^Next .*\n$/ms);
-    expect(seen.stdout).not.toMatch(/^Fix /m);
-    expect(seen.stderr).toContain('Interrupted before the search for a fix had ended');
-    expect(saved).not.toEqual([]);
-    expect(savedRunsIn(folder)).toEqual(saved);
-  },
-);
+test.each([
+  [[], 1],
+  [['--watch'], 130],
+])('Ctrl-C during the search for a fix leaves a whole report, with %j', async (flags, status) => {
+  // The test ends with the first run, because the Sentinels cannot start. That of its repair would take hours.
+  const folder = passingProject();
+  const conf = join(folder, 'sentinel.conf');
+  writeFileSync(conf, readFileSync(conf, 'utf8').replace('sentinel resolve-hostnames yes\n', ''));
+  const { seen, until, interrupt } = start(folder, '--runs', '100000', ...flags);
+  await until('stdout', /^Cause /m);
+  const printed = seen.stdout;
+  const saved = savedRunsIn(folder);
+  expect(await interrupt()).toBe(status);
+  expect(seen.stdout.startsWith(printed)).toBe(true);
+  expect(seen.stdout).toMatch(/^FAIL .*^Next .*\n$/ms);
+  expect(seen.stdout).not.toMatch(/^Fix /m);
+  expect(seen.stderr).toContain('Interrupted before the search for a fix had ended');
+  expect(saved).not.toEqual([]);
+  expect(savedRunsIn(folder)).toEqual(saved);
+});

@@ -31,12 +31,14 @@ import {
   projectThresholdsOfTest,
 } from '../../../experiment/requirements/requirements.ts';
 import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
+import { InterruptedError } from '../../../util/environmentError.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
+import { endsAsInterrupted } from '../explainTest.ts';
 import { testJson } from '../report/ciOutputs.ts';
 import { explainWithProgress } from '../report/progress.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
@@ -241,7 +243,11 @@ async function compare(
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
   }
-  const explain = () => explainWithProgress(base, tests[1], request, host, { folder: null });
+  const explain = async () => {
+    const explained = await explainWithProgress(base, tests[1], request, host, { folder: null });
+    if (endsAsInterrupted(explained)) throw new InterruptedError('Interrupted.');
+    return explained;
+  };
   const judged = await judgeChange(change, tests, request.accept ?? [], explain, out);
   const inRepository = <Value>(value: Value): Value =>
     JSON.parse(
