@@ -289,9 +289,9 @@ test.each(shareOf(['kill @master for 2s'], 4))('a new probe is the cause under %
           readinessProbe:`;
   const change = editedExample('kubernetes', (text) => text.replace('readinessProbe:', probe));
   const { differences } = await comparisonOf(change, 'examples/kubernetes', '--fault', fault, '--runs', '1');
-  // The trigger, the reason with its time in the baseline, and then the defect.
+  // The defect, the trigger, and the reason with its time in the baseline.
   expect(differences[0].cause).toMatch(
-    /^At 0\.0 s, redis-0: pod is killed.*failover-timeout.*\(baseline: never\)\. The livenessProbe.*redis\.yaml:93\)\. Replayed without/,
+    /^The livenessProbe.*redis\.yaml:93\)\. At 0\.0 s, redis-0: pod is killed.*failover-timeout.*\(baseline: never\)\.$/,
   );
 });
 
