@@ -26,22 +26,15 @@ export function concernsDefect(
   return settings.some(({ name }) => setting === name || ideal?.settings?.test(name));
 }
 
-/** The repairs that only change settings, without a trade-off. */
-export const plainSettingsOf = ({ table, planOf }: RepairSelector): Selection =>
-  table.filter(
-    (each) =>
-      !each.isTradeOff && (planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true),
-  );
-
 /** The repairs without a trade-off come together, because a failure may need several. Then each trade-off by itself. */
 export function additionsFor(
-  selector: RepairSelector,
+  { table, reverts, planOf }: RepairSelector,
   reference: Revision,
   { defects, triesEachPlain, triesTradeOffs, mayWeakenSafety }: Situation,
 ): Selection[] {
-  const { table, reverts, planOf } = selector;
   const plain = table.filter(({ isTradeOff }) => !isTradeOff);
-  const settings = plainSettingsOf(selector);
+  const onlySets = (each: RepairCandidate) =>
+    planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true;
   const findings = reference.findings().filter(({ severity }) => severity !== 'note');
   const ofCause = defects.flatMap(({ repairs = [] }) => repairs);
   const concernsCause = (each: RepairCandidate) =>
@@ -65,8 +58,8 @@ export function additionsFor(
     .filter(({ isTradeOff }) => isTradeOff)
     .sort((a, b) => Number(weakensSafety(a)) - Number(weakensSafety(b)));
   return [
-    settings,
-    [...settings, ...warned],
+    plain.filter(onlySets),
+    [...plain.filter(onlySets), ...warned],
     ofCause.filter(({ isTradeOff }) => !isTradeOff),
     plain,
     ...(triesEachPlain ? plain.map((each) => [each]) : []),

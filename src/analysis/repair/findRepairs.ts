@@ -13,7 +13,7 @@ import { RepairSelector, type Selection, type WithheldRepair, without } from '..
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { TestRun } from '../search/replayRun.ts';
 import { titleOf } from '../search/searchPlan.ts';
-import { additionsFor, plainSettingsOf } from './additions.ts';
+import { additionsFor } from './additions.ts';
 import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
@@ -112,9 +112,6 @@ class RepairSearch {
     const selector = this.#selector;
     const failing = await this.#failing(selector.revisionOf(start));
     if (failing.length === 0 || !this.#canSearch) return start;
-    // These come first whatever the defect is, so the replays that find it can wait.
-    const withSettings = [...start, ...plainSettingsOf(selector)];
-    if ((await this.#failing(selector.revisionOf(withSettings), 1)).length === 0) return withSettings;
     const runs = failing.flatMap(({ run }) => run ?? []);
     const isPlan = this.#goal.repairs === 'failures';
     const broken = runs.find(({ plan, check }) => plan.questions.includes(check));
