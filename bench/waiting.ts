@@ -8,6 +8,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 
 import { buildCheckout, buildCommit, LAST_RELEASE } from './comparison/builds.ts';
 
@@ -117,7 +118,7 @@ const command =
 const hundredCases =
   (from?: string): Row =>
   (build) => {
-    const script = `import { defineCluster } from 'sentinelsim';
+    const script = `import { defineCluster } from '${pathToFileURL(resolve(build, 'dist/src/index.js'))}';
       for (let seed = 0; seed < 100; seed++) {
         const run = defineCluster({ from: ${JSON.stringify(from && resolve(from))}, downAfter: 2000 + 37 * seed }).start({ seed });
         run.inject({ crash: '@master' });
@@ -125,7 +126,8 @@ const hundredCases =
         run.summary();
       }
       console.log('done');`;
-    return measure(build, ['--input-type=module', '-e', script], /^done/m);
+    writeFileSync(join(scratch, 'cases.mjs'), script);
+    return measure(scratch, ['cases.mjs'], /^done/m);
   };
 
 writeChart();
