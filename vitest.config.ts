@@ -2,11 +2,6 @@ import { appendFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/node';
 
-/** The cheap tests of each layer. All other files are the slow tier. */
-const QUICK_TESTS = [
-  'test/{models,engine,simulation,properties,library,input,analysis/diagnosis}/**/!(*.slow).test.ts',
-  'test/{architecture,cli/mainCommands}.test.ts',
-];
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
@@ -28,7 +23,7 @@ const TYPESCRIPT_FLAGS = Reflect.get(process.features, 'typescript')
   : ['--enable-source-maps', '--import', `data:text/javascript,${REGISTER}`];
 
 function rank({ moduleId }: TestSpecification): number {
-  const index = LONG_FILES.findIndex((name) => moduleId.replace('.slow.', '.').endsWith(`/${name}.test.ts`));
+  const index = LONG_FILES.findIndex((name) => moduleId.endsWith(`/${name}.slow.test.ts`));
   return index < 0 ? LONG_FILES.length : index;
 }
 
@@ -79,14 +74,13 @@ export default defineConfig({
     maxWorkers: '100%',
     sequence: { sequencer: LongFilesFirst },
     projects: [
-      { test: { ...TIER, name: 'quick', include: QUICK_TESTS } },
+      { test: { ...TIER, name: 'quick', include: ['test/**/!(*.slow).test.ts'] } },
       {
         test: {
           ...TIER,
           name: 'slow',
           globalSetup: ['test/support/globalSetup.ts'],
-          include: ['test/**/*.test.ts'],
-          exclude: QUICK_TESTS,
+          include: ['test/**/*.slow.test.ts'],
         },
       },
     ],

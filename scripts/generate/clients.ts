@@ -14,7 +14,7 @@ import {
 } from './clients/page.ts';
 
 const PAGE = new URL('../../docs/reference/clients.md', import.meta.url);
-/** From this heading on, the page is kept as it is. test/docs/waitingPage.test.ts writes the table there. */
+/** From this heading on, the page is kept as it is. test/docs/waitingPage.slow.test.ts writes the table there. */
 const KEPT_HEADING = '\n## Blocking clients and subscribers\n';
 
 tuneV8ForManyRuns();

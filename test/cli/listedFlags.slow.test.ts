@@ -1,6 +1,6 @@
 /**
  * Runs every command with each shared flag that its `--help` lists. Such a flag is defined once, so a command
- * can list it without handling it. listedFlags.test.ts parses every flag.
+ * can list it without handling it. listedFlagsParse.slow.test.ts parses every flag.
  */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';

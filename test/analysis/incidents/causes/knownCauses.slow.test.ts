@@ -24,7 +24,7 @@ const SOURCE_MESSAGES: Readonly<Record<string, string>> = {
     'Failed opening the RDB file root (in server root dir /var/spool/cron) for saving: Permission denied',
 };
 
-/** Causes whose evidence is in ../logs/shortExcerpts.test.ts or the tests in ../diagnosis. */
+/** Causes whose evidence is in ../logs/shortExcerpts.slow.test.ts or the tests in ../diagnosis. */
 const WRITTEN_LOGS = [
   'min-replicas-too-high',
   'required-replica-down',
