@@ -23,7 +23,9 @@ test('a failover works with separate ACL users for clients, replicas and sentine
     timeline: [crash],
   });
   expect(eventsNamed(run, '+switch-master').length).toBeGreaterThan(0);
-  expect(finalViewOf(run, 'r1')).not.toMatchObject({ role: 'master' });
+  const replicas = ['r2', 'r3'].map((node) => finalViewOf(run, node));
+  expect(replicas).toContainEqual(expect.objectContaining({ role: 'master' }));
+  expect(replicas).toContainEqual(expect.objectContaining({ role: 'replica', link: 'up' }));
 });
 
 test('sentinels without auth-user mark a healthy master as down', () => {
