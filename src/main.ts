@@ -15,7 +15,8 @@ import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
 import { ALERTS } from './commands/alerts/index.ts';
 import { CHECK } from './commands/check/index.ts';
 import { COMPARE } from './commands/compare/index.ts';
-import { EXPLAIN, IMPORT, SNAPSHOT } from './commands/explain/index.ts';
+import { IMPORT, loadIncidentReader, SNAPSHOT } from './commands/explain/incident/index.ts';
+import { explainWith } from './commands/explain/index.ts';
 import { EXPLORE, WORKER } from './commands/explore/index.ts';
 import { LAB } from './commands/lab/index.ts';
 import { REHEARSE, SHELL } from './commands/rehearse/index.ts';
@@ -35,7 +36,7 @@ export const COMMANDS: readonly Command[] = [
   CHECK,
   TEST,
   EXPLORE,
-  EXPLAIN,
+  explainWith(loadIncidentReader),
   LAB,
   SURVIVE,
   ALERTS,

@@ -13,7 +13,7 @@ import { parseFirstSeed } from '../../cli/options/integerOptions.ts';
 import { addQuestionOptions, type RequireOption } from '../../cli/options/questionOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { addLogOptions, type LogOptions } from './import/arguments.ts';
+import { addLogOptions, type LogOptions } from './logOptions.ts';
 
 export interface ExplainRequest extends LoadOptions, LogOptions, ClientOption, RequireOption, VerboseOption {
   readonly command: 'explain';

@@ -4,8 +4,7 @@ import { isatty } from 'node:tty';
 import { diagnoseRun, type RunDiagnosis } from '../../analysis/diagnosis/diagnoseRun.ts';
 import { explainWithFixes } from '../../analysis/diagnosis/explainWithFixes.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
-import type { Explanation } from '../../analysis/explain/explanation.ts';
-import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
+import { diagnose } from '../../analysis/incidents/diagnose.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
@@ -13,7 +12,6 @@ import { announceLongWork } from '../../cli/longWork.ts';
 import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
-import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -27,42 +25,32 @@ import {
 } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
-import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { separateReplies } from '../../input/replies/pastedReplies.ts';
-import { explainableRun, runDocumentSchema } from '../../input/runResults/explainableRun.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
-import { formatList } from '../../util/text/format.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import type { ExplainRequest } from './arguments.ts';
-import { quotedDeploymentFindings } from './deploymentFindings.ts';
-import { type ExplainInput, inMemoryRunResult, readExplainInput } from './explainInput.ts';
-import { importWarningLines, importWithOptions } from './importWithOptions.ts';
+import { readExplainInput } from './explainInput.ts';
+import type { ExplainOutcome, IncidentReader } from './incidentReader.ts';
 import { type JudgedThreshold, judgeThresholds } from './judgeThresholds.ts';
-import { type ExplainedInput, explainScreen } from './report/explainScreen.ts';
 import { explanationJson } from './report/explanationJson.ts';
+import { printExplanation } from './report/printExplanation.ts';
 import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './report/ruleGlossary.ts';
 import { simulationScreen, verboseSimulationText } from './report/simulationScreen.ts';
 import { thresholdLines } from './report/thresholdLines.ts';
 
 const DEFAULT_SEED = 1;
 
-interface ExplainOutcome {
-  /** What `--lab` opens. Null after a look-up. */
-  readonly labTarget: string | null;
-  /** The faults of the simulated run. */
-  readonly fault?: readonly string[] | undefined;
-  /** True if a threshold is missed, or cannot be judged. */
-  readonly hasFailed?: boolean;
-}
-
-export async function explainCommand(request: ExplainRequest, host: CommandHost): Promise<number> {
-  const { labTarget, fault, hasFailed } = explainTarget(request, host.output);
+export async function explainCommand(
+  request: ExplainRequest,
+  host: CommandHost,
+  incidents: IncidentReader,
+): Promise<number> {
+  const { labTarget, fault, hasFailed } = explainTarget(request, host.output, incidents);
   const status = hasFailed ? EXIT_FAILED : EXIT_OK;
   const { lab, ...options } = request;
   if (!lab || labTarget === null) return status;
@@ -75,7 +63,11 @@ export async function explainCommand(request: ExplainRequest, host: CommandHost)
   );
 }
 
-export function explainTarget(request: ExplainRequest, output: Output): ExplainOutcome {
+export function explainTarget(
+  request: ExplainRequest,
+  output: Output,
+  incidents: IncidentReader,
+): ExplainOutcome {
   const { target, glossary, seed, json } = request;
   if (target === undefined) {
     warnOfUnusedQuestion(output, request, '--glossary');
@@ -86,8 +78,8 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
     return { labTarget: null };
   }
   if (target === '-' && isatty(0)) printToStderr(output, 'Paste the logs or replies, then press Ctrl-D.');
-  const input = readExplainInput(target, request, prepare);
-  if (input.kind === 'incident') return explainIncident(input, request, output);
+  const input = readExplainInput(target, request, incidents);
+  if (input.kind === 'incident') return input.explain(request, output);
   if (input.kind === 'run-result') {
     reportIgnoredOptions(request, 'a run result', target);
     const { run, of } = readRunDocument(input.path, seed ?? null);
@@ -102,7 +94,14 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
     );
     return { labTarget: input.path };
   }
-  return explainSimulation(input.prepared, { ...request, target }, output);
+  const outcome = explainSimulation(input.prepared, { ...request, target }, output);
+  const [log] = pathKind(target) === 'folder' ? incidents.incidentFilesIn(target, 1) : [];
+  if (log !== undefined)
+    printToStderr(
+      output,
+      `This is a simulation. To explain real logs, name them: ${sentinelsimCommand('explain', [log])}`,
+    );
+  return outcome;
 }
 
 function explainSimulation(
@@ -132,12 +131,6 @@ function explainSimulation(
     output,
     simulationText(result, diagnoseRun(prepared, result, reload), thresholds, request, output),
   );
-  const [log] = pathKind(target) === 'folder' ? incidentFilesIn(target, 1) : [];
-  if (log !== undefined)
-    printToStderr(
-      output,
-      `This is a simulation. To explain real logs, name them: ${sentinelsimCommand('explain', [log])}`,
-    );
   return {
     labTarget: target,
     fault: request.fault,
@@ -174,67 +167,6 @@ function simulationText(
   // An action without effect is told first.
   if (ineffectiveActions) return [body, '', ...head].join('\n').trimEnd();
   return [...head, body].join('\n');
-}
-
-function explainIncident(
-  {
-    files,
-    skipped,
-    snapshot,
-    ruleFindings = quotedDeploymentFindings(files),
-  }: Extract<ExplainInput, { kind: 'incident' }>,
-  request: ExplainRequest,
-  output: Output,
-): ExplainOutcome {
-  const { state: pasted, logs, unread } = separateReplies(files, snapshot !== undefined);
-  const states = [pasted ?? [], snapshot ?? []].flat();
-  const unused = [...skipped, ...unread];
-  const skippedLines =
-    unused.length === 0 ? [] : [`warning: no log or reply was found in ${formatList(unused)}`];
-  if (logs.length === 0) {
-    if (request.lab) throw new UsageError('error: --lab needs logs. Replies show only one moment.');
-    printExplanation(
-      diagnoseIncident({ states, ruleFindings }),
-      { runCount: 1 },
-      request,
-      output,
-      linesLeftAfter(skippedLines),
-    );
-    printWarnings(output, skippedLines);
-    return { labTarget: null };
-  }
-  const { imported, warnings } = importWithOptions(logs, request);
-  const { document } = imported;
-  // A last line that begins with "Fix:" would read as the fix of the incident.
-  const inline = warnings.map((each) =>
-    each.hint.startsWith('--') ? { ...each, message: `${each.message}. Pass ${each.hint}`, hint: '' } : each,
-  );
-  const warningLines = [...skippedLines, ...importWarningLines(inline, request)];
-  const explanation = diagnoseIncident({
-    run: explainableRun(runDocumentSchema.parse(document)),
-    states,
-    ruleFindings,
-  });
-  printExplanation(explanation, { runCount: 1 }, request, output, linesLeftAfter(warningLines));
-  printWarnings(output, warningLines);
-  return { labTarget: request.lab ? inMemoryRunResult(JSON.stringify(document)) : null };
-}
-
-function printExplanation(
-  explanation: Explanation,
-  input: ExplainedInput,
-  { json, verbose }: ExplainRequest,
-  output: Output,
-  maxLines = SCREEN_LINES,
-): void {
-  const paint = createPaint(output.colour);
-
-  const options = {
-    maxLines: Math.max(maxLines, SCREEN_LINES / 2),
-    isVerbose: verbose === true,
-    paint,
-  };
-  printText(output, json ? explanationJson(explanation, input) : explainScreen(explanation, input, options));
 }
 
 function lookUpError(message: string, word: string, candidates: readonly string[]): UsageError {

@@ -1,41 +1,27 @@
 /** Decides what the targets of `explain` are, and reads them. */
 
-import type { RuleFinding } from '../../analysis/incidents/diagnosis/fact.ts';
 import { readStream } from '../../cli/readStream.ts';
 import { keepInMemory } from '../../cli/streamTargets.ts';
 import { UsageError } from '../../cli/usageError.ts';
-import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import type { Snapshot } from '../../domain/liveState/snapshot.ts';
+import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasComposeFile } from '../../input/compose/parser/findFiles.ts';
 import { isManifestText } from '../../input/kubernetes/manifestFiles.ts';
-import { incidentFilesIn, isIncidentFile, isRunResultText } from '../../input/load/incidentFiles.ts';
-import { readLogFiles } from '../../input/logs/readFiles.ts';
-import type { LogFile } from '../../input/logs/textLines.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { isRunResultText } from '../../input/runResults/runResultText.ts';
 import { readSnapshot } from '../../input/snapshot/snapshotFile.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { descriptorOf, isStream } from '../../util/parsing/streamPaths.ts';
-import { formatList } from '../../util/text/format.ts';
 import { isRunDocument } from '../lab/runResultInput.ts';
 import type { ExplainRequest } from './arguments.ts';
-import { deploymentFindings } from './deploymentFindings.ts';
-import { LOG_OPTION_NAMES } from './import/arguments.ts';
-
-export type Prepare = (path: string, options: LoadOptions) => PreparedRun;
+import type { Incident, IncidentReader } from './incidentReader.ts';
+import { LOG_OPTION_NAMES } from './logOptions.ts';
 
 export type ExplainInput =
   | { readonly kind: 'simulation'; readonly prepared: PreparedRun }
   | { readonly kind: 'run-result'; readonly path: string }
-  /** `skipped` are the named files that hold something else. */
-  | {
-      readonly kind: 'incident';
-      readonly files: readonly LogFile[];
-      readonly skipped: readonly string[];
-      readonly snapshot?: Snapshot;
-      /** What `check` finds in a deployment among the targets. */
-      readonly ruleFindings?: readonly RuleFinding[] | undefined;
-    };
+  | Incident;
 
 /** A run result only warns of `--fault`, as of all options that load a deployment. */
 function assertCanBeSimulated({ kind }: ExplainInput, { fault, require, client }: ExplainRequest): void {
@@ -48,8 +34,12 @@ function assertCanBeSimulated({ kind }: ExplainInput, { fault, require, client }
   );
 }
 
-export function readExplainInput(target: string, request: ExplainRequest, prepare: Prepare): ExplainInput {
-  const input = classify([target, ...(request.moreTargets ?? [])], request, prepare);
+export function readExplainInput(
+  target: string,
+  request: ExplainRequest,
+  incidents: IncidentReader,
+): ExplainInput {
+  const input = classify([target, ...(request.moreTargets ?? [])], request, incidents);
   assertCanBeSimulated(input, request);
   const misplaced =
     input.kind === 'incident'
@@ -66,7 +56,11 @@ export function readExplainInput(target: string, request: ExplainRequest, prepar
   throw new UsageError(`error: ${misplaced[0]} ${reason}\nSee sentinelsim explain --help.`);
 }
 
-function classify(targets: readonly string[], request: ExplainRequest, prepare: Prepare): ExplainInput {
+function classify(
+  targets: readonly string[],
+  request: ExplainRequest,
+  incidents: IncidentReader,
+): ExplainInput {
   const [target] = targets as [string];
   const streams = [...new Set(targets.flatMap((each) => descriptorOf(each) ?? []))].map((each) =>
     readStream(each),
@@ -75,8 +69,10 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
   // A post may quote a manifest.
   if (piped !== undefined && isManifestText(piped) && !/^(?:```|\d+:[XMSC] \d)/m.test(piped))
     keepInMemory(target, piped);
-  else if (targets.length > 1 || isStream(target) || isIncidentFile(target))
-    return readIncident(targets, streams);
+  else if (piped !== undefined && isRunResultText(piped))
+    return { kind: 'run-result', path: inMemoryRunResult(piped) };
+  else if (targets.length > 1 || isStream(target) || incidents.isIncidentFile(target))
+    return incidents.readTargets(targets, streams);
   // These options ask for a simulation, also of a snapshot.
   const isSimulated =
     request.seed !== undefined ||
@@ -85,69 +81,25 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
     request.require !== undefined ||
     loadOptionsToArgs(request).length > 0;
   const snapshot = isSimulated ? null : readSnapshot(target);
-  if (snapshot !== null) return { kind: 'incident', files: [], skipped: [], snapshot };
+  if (snapshot !== null) return incidents.fromSnapshot(snapshot);
   if (isRunDocument(target)) return { kind: 'run-result', path: target };
   try {
     const prepared = prepare(target, { ...request, sentinelsOptional: true });
     // Logs count for more than a deployment that only a search of the folder finds.
     const logs =
-      prepared.path === target || isSimulated || hasComposeFile(target) ? [] : incidentFilesIn(target);
-    return logs.length === 0
-      ? { kind: 'simulation', prepared }
-      : {
-          kind: 'incident',
-          files: readLogFiles(logs),
-          skipped: [],
-          ruleFindings: deploymentFindings(target) ?? undefined,
-        };
+      prepared.path === target || isSimulated || hasComposeFile(target)
+        ? []
+        : incidents.incidentFilesIn(target);
+    return logs.length === 0 ? { kind: 'simulation', prepared } : incidents.readFiles(logs, target);
   } catch (error) {
     // A folder is a deployment if it loads or has a Compose file. Its logs count only otherwise.
     const paths =
       isInputError(error) && pathKind(target) === 'folder' && !hasComposeFile(target)
-        ? incidentFilesIn(target)
+        ? incidents.incidentFilesIn(target)
         : [];
     if (paths.length === 0) throw error;
-    return { kind: 'incident', files: readLogFiles(paths), skipped: [] };
+    return incidents.readFiles(paths);
   }
-}
-
-function readIncident(
-  targets: readonly string[],
-  streams: readonly ReturnType<typeof readStream>[],
-): ExplainInput {
-  const [stream] = streams;
-  if (stream !== undefined && targets.length === 1 && isRunResultText(stream.text))
-    return { kind: 'run-result', path: inMemoryRunResult(stream.text) };
-  const snapshots = new Map(targets.map((target) => [target, readSnapshot(target)]));
-  const [snapshot, another] = [...snapshots.values()].filter((each) => each !== null);
-  if (another !== undefined) throw new UsageError('error: name only one snapshot');
-  const found = targets
-    .filter((target) => !isStream(target) && snapshots.get(target) === null)
-    .map((target) => {
-      if (pathKind(target) === 'folder') return { target, paths: incidentFilesIn(target) };
-      // The reader of logs reports a missing file.
-      return { target, paths: pathKind(target) !== 'file' || isIncidentFile(target, true) ? [target] : [] };
-    });
-  const paths = found.flatMap((each) => each.paths);
-  if (paths.length === 0 && stream === undefined && snapshot === undefined) {
-    const message = `no log or reply of Redis or Sentinel was found in ${formatList(targets)}`;
-    throw new UsageError(
-      `error: ${message}\nName the evidence of an incident, or one deployment, scenario or run result.`,
-    );
-  }
-  const checked = found
-    .filter((each) => each.paths.length === 0 || pathKind(each.target) === 'folder')
-    .map((each) => ({ ...each, findings: deploymentFindings(each.target) }));
-  const deployments = checked.flatMap(({ findings }) => (findings === null ? [] : [findings]));
-  return {
-    kind: 'incident',
-    ruleFindings: deployments.length === 0 ? undefined : deployments.flat(),
-    files: [...readLogFiles(paths), ...streams],
-    ...(snapshot && { snapshot }),
-    skipped: checked
-      .filter((each) => each.paths.length === 0 && each.findings === null)
-      .map(({ target }) => target),
-  };
 }
 
 /** Gives a run result a path under which all later reads find it. Nothing is written. */

@@ -10,7 +10,7 @@ import type { WindowBoundary, WindowRequest } from '../../input/logs/timeWindow.
 import { type Diagnostic, formatDiagnostic } from '../../util/parsing/diagnostic.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import type { Instant } from '../../util/text/calendar.ts';
-import type { LogOptions, TimeBoundOption } from './import/arguments.ts';
+import type { LogOptions, TimeBoundOption } from './logOptions.ts';
 
 /** More than in other commands, because each warning comes with its fix. */
 const MAX_LINES_WITH_FIXES = MAX_WARNING_LINES + 1;

@@ -1,24 +1,21 @@
 /** Recognises, by their content, the files that record an incident of a real cluster, and finds them in folders. */
+
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { looksLikeLog } from '../logs/looksLikeLog.ts';
 import { looksLikeReplies, looksLikeReport } from '../replies/pastedReplies.ts';
+import { isRunResultText } from '../runResults/runResultText.ts';
 
 /** A start script or a pasted report can put much text before the first line of Redis. */
 const HEAD_BYTES = 262_144;
 /** Deep enough for the `NAMESPACE_POD/CONTAINER/0.log` of Kubernetes. */
 const MAX_FOLDER_DEPTH = 3;
 
-const RUN_RESULT = /"(?:schema"\s*:\s*"sentinelsim\/|events"\s*:\s*\[\s*\{\s*"(?:t|node|event)")/;
 const YAML_KEY = /^(?:services|include|topology|deployment|sentinel|version|architecture|apiVersion):/m;
 /** Files with these names get the error messages for logs, even if no line in them is recognised. */
 const LOG_NAME = /\.(?:log(?:[.-]\d+)?|gz)$/i;
-
-export function isRunResultText(text: string): boolean {
-  return /^\s*[[{]/.test(text) && RUN_RESULT.test(text.slice(0, HEAD_BYTES));
-}
 
 /** Every kind of text that `explain` reads from a real cluster is recognised here. One file may mix them. */
 function isIncidentText(head: string, orConfig: boolean): boolean {

@@ -1,7 +1,7 @@
 /** Finds lines of one log that no single process can have written. */
+import type { LoggedEvent } from './cutEvents.ts';
 import type { BufferedLine } from './lineBuffer.ts';
 import type { ProcessLog } from './processLogs.ts';
-import type { LoggedEvent } from './sentinelLines.ts';
 
 /** Between lines that are further apart, a filter may have removed a restart or a role change. */
 const AT_ONCE_MS = 5000;

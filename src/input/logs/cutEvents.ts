@@ -1,6 +1,11 @@
 /** Detects Sentinel events whose line is cut off or wrapped, and completes them from earlier lines. */
 import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
-import type { LoggedEvent } from './sentinelLines.ts';
+
+/** An event as logged, with addresses and ids not yet replaced by node names. */
+export interface LoggedEvent {
+  readonly event: string;
+  readonly message: string;
+}
 
 const MASTER = String.raw`master \S+ \S* \d{1,5}`;
 const MEMBER = String.raw`(?:slave|sentinel) \S+ \S* \d{1,5} @ \S+ \S* \d{1,5}`;

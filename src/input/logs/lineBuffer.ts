@@ -1,5 +1,7 @@
 /** Holds the lines of one process, and summarises the repetitions of a long log so that memory stays small. */
+
 import type { LogRole } from '../../domain/runResult/importedLogs.ts';
+import { shapeOf } from '../../util/text/lineShape.ts';
 
 export interface BufferedLine {
   readonly line: number;
@@ -30,11 +32,6 @@ const MAX_SHAPES = 5000;
 /** Lines that change who is the master, or that start or end a process. */
 const KEY_LINE =
   /^[+-](?:odown|new-epoch|try-|vote-|elected|selected|promoted|failover-|switch-|config-|monitor|reboot|convert)|MODE enabled|^(?:REPLICAOF|SLAVE OF) |ready to |^Ready to |^Sentinel ID |FAILOVER| voted for /;
-
-/** Equal for lines that differ only in their numbers and ids. */
-export function shapeOf(text: string): string {
-  return text.slice(0, 160).replace(/[0-9a-f]{16,}|\d+/g, '0');
-}
 
 interface Shape {
   seen: number;

@@ -1,10 +1,12 @@
 /** Parses one line of input, whatever a log collector, a terminal or Markdown has put around Redis's own text. */
+
 import { stripVTControlCharacters } from 'node:util';
 import type { LogRole } from '../../domain/runResult/importedLogs.ts';
+import { parseJsonOrNull } from '../../util/parsing/jsonOrNull.ts';
 import type { Instant } from '../../util/text/calendar.ts';
 import type { Entry, Fields } from './formats/entry.ts';
 import { type Prefix, readPrefix, timeIn } from './formats/prefix.ts';
-import { entriesOfJson, entryOfFields, parseJsonOrNull, parseLogfmt } from './formats/records.ts';
+import { entriesOfJson, entryOfFields, parseLogfmt } from './formats/records.ts';
 import { findStamp, type Stamp } from './formats/stamp.ts';
 import { entryOfBareRow, entryOfRow, type TableHeader } from './formats/tables.ts';
 

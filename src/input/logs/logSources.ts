@@ -1,8 +1,10 @@
 /** Parses log files into one source for each node that wrote into them. */
+
 import { basename } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { isMixed } from './contradictions.ts';
+import type { LoggedEvent } from './cutEvents.ts';
 import { EventCompleter } from './cutEvents.ts';
 import { DEFAULT_YEAR } from './formats/prefix.ts';
 import type { BufferedLine } from './lineBuffer.ts';
@@ -10,7 +12,7 @@ import { legendOf } from './pastedText.ts';
 import { ownPort, type ProcessLog, processLogsOf } from './processLogs.ts';
 import { type LooseLine, type ScannedLog, scanLog } from './scanLog.ts';
 import { assignYears, segmentLog, statedYear } from './segments.ts';
-import { type LoggedEvent, ownSentinelId, parseSentinelLine } from './sentinelLines.ts';
+import { ownSentinelId, parseSentinelLine } from './sentinelLines.ts';
 import { ownAddress, parseServerLine } from './serverLines.ts';
 import type { LogFile } from './textLines.ts';
 

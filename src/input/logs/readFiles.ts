@@ -1,4 +1,5 @@
 /** Reads the input files of `import`: the logs and the `--names` file. */
+import { isNodeName } from '../../commands/explain/logOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { StreamDecoder } from '../../util/parsing/decodeText.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
@@ -92,9 +93,4 @@ function notAMappingError(at: Position, found: string): Diagnostic {
     expected: '10.0.0.2:6379: redis-1',
     hint: 'write one KEY: NAME line per node, where KEY is an address, host, Sentinel ID or log file',
   };
-}
-
-/** Whether a name can be used in event messages: it must be a single word. */
-export function isNodeName(text: string): boolean {
-  return /^[\w.-]+$/.test(text);
 }

@@ -1,8 +1,9 @@
 /** Replaces addresses and Sentinel ids in event messages with node names. */
+
 import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import { type Address, addressKey, parseAddress } from './address.ts';
+import type { LoggedEvent } from './cutEvents.ts';
 import type { LogNodeNames } from './nodeNames.ts';
-import type { LoggedEvent } from './sentinelLines.ts';
 
 /** Rewrites a logged message into the form used in a run result. */
 export function renameMessage({ event, message }: LoggedEvent, names: LogNodeNames): string {

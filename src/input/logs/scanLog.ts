@@ -1,11 +1,12 @@
 /** Reads one file in a single pass, and sorts its lines into blocks by the process that wrote them. */
 
 import { maskLogLine } from '../../util/text/knownPasswords.ts';
+import { shapeOf } from '../../util/text/lineShape.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { commentLinesOf } from './comments.ts';
 import { entriesOfJson } from './formats/records.ts';
 import { parseHeader, type TableHeader } from './formats/tables.ts';
-import { type BufferedLine, LineBuffer, shapeOf } from './lineBuffer.ts';
+import { type BufferedLine, LineBuffer } from './lineBuffer.ts';
 import { type LogLine, linesOfEntry, parseLogLines } from './logLine.ts';
 import { classifyPastedLine, FATAL_ERROR, legendOf, type PastedLine, SIGNAL_HANDLER } from './pastedText.ts';
 import { isSentinelEvent, parseSentinelLine } from './sentinelLines.ts';

@@ -2,12 +2,7 @@
  * Converts Sentinel log lines to events: both the published events and the lines that are only logged
  * (S-EVENT-1).
  */
-
-/** An event as logged, with addresses and ids not yet replaced by node names. */
-export interface LoggedEvent {
-  readonly event: string;
-  readonly message: string;
-}
+import type { LoggedEvent } from './cutEvents.ts';
 
 /**
  * A line pattern, the event that it yields, and the message template, in which `$1` is the first capture

@@ -1,6 +1,7 @@
 /** Converts redis-server log lines to the simulator's events. Older versions write `slave` for `replica`. */
+import type { LoggedEvent } from './cutEvents.ts';
 import type { LogLine } from './logLine.ts';
-import { CRASH_REPORT, type LineRule, type LoggedEvent, matchLineRules } from './sentinelLines.ts';
+import { CRASH_REPORT, type LineRule, matchLineRules } from './sentinelLines.ts';
 
 const RULES: readonly LineRule[] = [
   [/^(?:Connecting to|Reconnecting to) (?:MASTER|PRIMARY) (\S+) after failure$/, 'replica-connecting', '$1'],

@@ -1,5 +1,5 @@
 /** Splits the text of a log into numbered lines, without holding all of them at once. */
-import { parseJsonOrNull } from './formats/records.ts';
+import { parseJsonOrNull } from '../../util/parsing/jsonOrNull.ts';
 
 export interface LogFile {
   readonly path: string;

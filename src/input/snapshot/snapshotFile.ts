@@ -1,11 +1,12 @@
 /** `snapshot.json`, which makes a folder of config files a snapshot. */
+
 import { join } from 'node:path';
 import * as z from 'zod';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
 import { LIMITS } from '../../util/limits.ts';
+import { parseJsonOrNull } from '../../util/parsing/jsonOrNull.ts';
 import { addError, fileStart, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { pathKind, readText } from '../../util/parsing/readFiles.ts';
-import { parseJsonOrNull } from '../logs/formats/records.ts';
 
 export const SNAPSHOT_FILE = 'snapshot.json';
 const SCHEMA = 'sentinelsim/snapshot/1';

@@ -1,11 +1,12 @@
 /** Runs the explain command in this process and collects its output. */
 
 import { explainTarget } from '../../../src/commands/explain/command.ts';
+import { INCIDENT_READER } from '../../../src/commands/explain/incident/reader.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandHost } from '../../support/commandHost.ts';
 
 export function runExplain(...args: string[]): { out: string; err: string } {
   const { output, printed } = commandHost();
-  explainTarget(parseArguments(['explain', ...args]), output);
+  explainTarget(parseArguments(['explain', ...args]), output, INCIDENT_READER);
   return printed;
 }

@@ -102,14 +102,6 @@ export function* entriesOfJson(value: unknown, outer: Fields = new Map(), depth 
   else for (const list of lists) yield* entriesOfJson(list, new Map([...outer, ...fields]), depth + 1);
 }
 
-export function parseJsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
-
 const LOGFMT_PAIR = /(?<![^ \t])([\w.@]{1,60})=(?:"((?:[^"\\]|\\.)*)"?|([^ \t]*))/g;
 
 /** Parses `key=value key="two words"`. `start` is the index of the first key. */
