@@ -3,12 +3,12 @@
  * masters, 20 runs per fault. On two cores the elapsed time is half the CPU time. Writes JSON to stdout.
  */
 
+import { createAlertWorker } from '../src/addons/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../src/addons/alerts/faultRuns.ts';
+import { listAlertFaults } from '../src/addons/alerts/faults.ts';
+import { loadAlertInputs } from '../src/addons/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../src/addons/alerts/prometheusSetup.ts';
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
-import { createAlertWorker } from '../src/commands/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../src/commands/alerts/faultRuns.ts';
-import { listAlertFaults } from '../src/commands/alerts/faults.ts';
-import { loadAlertInputs } from '../src/commands/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../src/commands/alerts/prometheusSetup.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 
 tuneV8ForManyRuns();

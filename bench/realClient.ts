@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { type Endpoint, withCluster } from '../src/testing/index.ts';
+import { type Endpoint, withCluster } from '../src/testing.ts';
 
 const HOST = '127.0.0.1';
 const PAUSE_MS = 40_000;

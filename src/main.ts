@@ -4,6 +4,10 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { createContext, Script } from 'node:vm';
+import { ALERTS } from './addons/alerts/index.ts';
+import { SERVE } from './addons/applications/serve/index.ts';
+import { IMPORT, loadIncidentReader, SNAPSHOT } from './addons/incidents/index.ts';
+import { REHEARSE, SHELL } from './addons/runbooks/index.ts';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
 import { createWarnOnce, type Output, printText, type Stream, wantsColour } from './cli/printing.ts';
@@ -12,16 +16,12 @@ import { resolveTargets } from './cli/resolveTargets.ts';
 import { standardStreams, stdoutFailure } from './cli/standardStreams.ts';
 import { rememberTypedArgs } from './cli/typedOptions.ts';
 import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
-import { ALERTS } from './commands/alerts/index.ts';
 import { CHECK } from './commands/check/index.ts';
 import { COMPARE } from './commands/compare/index.ts';
-import { IMPORT, loadIncidentReader, SNAPSHOT } from './commands/explain/incident/index.ts';
 import { explainWith } from './commands/explain/index.ts';
 import { EXPLORE, WORKER } from './commands/explore/index.ts';
 import { LAB } from './commands/lab/index.ts';
-import { REHEARSE, SHELL } from './commands/rehearse/index.ts';
 import { RUN } from './commands/run/index.ts';
-import { SERVE } from './commands/serve/index.ts';
 import { SURVIVE } from './commands/survive/index.ts';
 import { TEST } from './commands/test/index.ts';
 import { onStoredScripts } from './domain/secrets/scriptNotice.ts';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 /** From top to bottom. */
 const LAYERS = [
-  'src/testing',
+  'src/addons',
   'src/commands',
   'src/cli',
   'properties',
@@ -32,7 +32,7 @@ const NOT_MIRRORED = [
   'docs',
   'examples',
   'support',
-  'testing/applications',
+  'addons/applications/testing/applications',
 ];
 
 const sources = ['src', 'properties', 'models'].flatMap((root) =>
@@ -156,12 +156,31 @@ test('models/ imports no package', () => {
 
 const commandOf = (file) => /^src\/commands\/([^/]+)\//.exec(file)?.[1];
 
-test('only main.ts, worker.ts and the study entry point import a command', () => {
+const addonOf = (file) => /^src\/addons\/([^/]+)\//.exec(file)?.[1];
+
+test('only the table of commands and the entry point of testing import an add-on', () => {
+  const entering = imports.filter(({ from, to }) => addonOf(to) && addonOf(from) !== addonOf(to));
+  expect(new Set(entering.map(({ from }) => from))).toEqual(new Set(['src/main.ts', 'src/testing.ts']));
+  expect(new Set(entering.map(({ to }) => addonOf(to)))).toEqual(new Set(foldersIn('src/addons')));
+});
+
+test('each add-on has a README', () => {
+  expect(foldersIn('src/addons').filter((name) => !existsSync(`src/addons/${name}/README.md`))).toEqual([]);
+});
+
+test('an add-on imports no command, except that incidents extends explain', () => {
+  const pairs = imports
+    .filter(({ from, to }) => addonOf(from) && commandOf(to))
+    .map(({ from, to }) => `${addonOf(from)} imports ${commandOf(to)}`);
+  expect(new Set(pairs)).toEqual(new Set(['incidents imports explain']));
+});
+
+test('besides add-ons, only main.ts, worker.ts and the study entry point import a command', () => {
   const isAllowed = ({ from, to }) =>
     ['src/study.ts', 'src/deprecatedStudy.ts'].includes(from)
       ? commandOf(to) === 'explore'
       : ['src/main.ts', 'src/worker.ts'].includes(from) && to === `src/commands/${commandOf(to)}/index.ts`;
-  const entering = imports.filter(({ from, to }) => commandOf(to) && !commandOf(from));
+  const entering = imports.filter(({ from, to }) => commandOf(to) && !commandOf(from) && !addonOf(from));
   expect(entering.filter((each) => !isAllowed(each)).map(asText)).toEqual([]);
   expect(new Set(entering.map(({ to }) => commandOf(to)))).toEqual(new Set(foldersIn('src/commands')));
 });
@@ -174,7 +193,7 @@ test('a command imports no other command than lab', () => {
 });
 
 test('only cli, a command.ts and a report/ print, or lay text out for a terminal', () => {
-  const mayPrint = /^src\/(main\.ts|cli\/|commands\/.*\/(command\.ts|report\/))/;
+  const mayPrint = /^src\/(main\.ts|cli\/|(commands|addons)\/.*\/(command\.ts|report\/))/;
   const prints = /\bprocess\.std(out|err)\b|\/util\/text\/wrap\.ts'|\/cli\/(printing|standardStreams)\.ts'/;
   expect(sources.filter((file) => !mayPrint.test(file) && prints.test(textOf(file)))).toEqual([]);
 });
@@ -188,11 +207,8 @@ test('a reader records what it reads from outside, so that its result is not kep
       readsOutside.test(textOf(file)) &&
       !/\brecorded\(/.test(textOf(file)),
   );
-  // Helm's reads are repeated by its caller. Incident files are no part of a load.
-  expect(unrecorded.sort()).toEqual([
-    'src/input/helm/charts/helmTemplate.ts',
-    'src/input/load/incidentFiles.ts',
-  ]);
+  // Helm's reads are repeated by its caller.
+  expect(unrecorded).toEqual(['src/input/helm/charts/helmTemplate.ts']);
 });
 
 /** Lower it when a file stops asking. Wording that differs on pods belongs in the fault's row. */

@@ -3,8 +3,8 @@ import { dirname, resolve } from 'node:path';
 import ts from 'typescript';
 import { LIBRARY_ENTRY_POINTS } from './bundle/entryPoints.ts';
 
-const COMMON_JS_TESTING = `import type * as testing from './src/testing/index.js' with { 'resolution-mode': 'import' };
-export type * from './src/testing/index.js' with { 'resolution-mode': 'import' };
+const COMMON_JS_TESTING = `import type * as testing from './src/testing.js' with { 'resolution-mode': 'import' };
+export type * from './src/testing.js' with { 'resolution-mode': 'import' };
 export declare const withCluster: typeof testing.withCluster;
 export declare const forAllFaults: typeof testing.forAllFaults;
 export declare const SimulationError: typeof testing.SimulationError;

@@ -1,9 +1,9 @@
 /** Parses Redis and Sentinel log lines into the events that the models would emit. */
 import { EVENTS, type EventName } from '../../models/events.ts';
+import { parseLogLines } from '../../src/addons/incidents/logs/logLine.ts';
+import { parseSentinelLine } from '../../src/addons/incidents/logs/sentinelLines.ts';
+import { parseServerLine } from '../../src/addons/incidents/logs/serverLines.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { parseLogLines } from '../../src/input/logs/logLine.ts';
-import { parseSentinelLine } from '../../src/input/logs/sentinelLines.ts';
-import { parseServerLine } from '../../src/input/logs/serverLines.ts';
 import { parseCtime } from '../../src/util/text/calendar.ts';
 
 /** An event parsed from a log line. Times are wall-clock microseconds. */

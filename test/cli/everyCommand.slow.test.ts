@@ -8,7 +8,7 @@ import { onlyFaults } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
 const CLI = resolve('dist/cli.js');
-const LOGS_FOLDER = 'test/input/logs/fixtures/three-hosts';
+const LOGS_FOLDER = 'test/addons/incidents/logs/fixtures/three-hosts';
 const LOGS = readdirSync(LOGS_FOLDER).filter((name) => name.endsWith('.log'));
 
 const FILES = {

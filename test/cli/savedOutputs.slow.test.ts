@@ -11,7 +11,7 @@ import { expectScreen } from './savedOutput.ts';
 const EXAMPLE = 'examples/redis-ha';
 const SCENARIO = 'examples/scenarios/master-kill.yaml';
 const SHELL_INPUT = 'docker ps\nsleep 20\ndocker stop odoo19_redis_master\nsleep 10\nexit\n';
-const LOGS = readdirSync('test/input/logs/fixtures/three-hosts')
+const LOGS = readdirSync('test/addons/incidents/logs/fixtures/three-hosts')
   .filter((name) => name.endsWith('.log'))
   .sort()
   .map((name) => `logs/${name}`);
@@ -47,7 +47,7 @@ let folder = '';
 beforeAll(async () => {
   folder = temporaryFolder();
   cpSync('examples', join(folder, 'examples'), { recursive: true });
-  cpSync('test/input/logs/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
+  cpSync('test/addons/incidents/logs/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
   expect(
     (await runCli(['run', SCENARIO, '--runs', '3', '--out', 'runs.jsonl'], { cwd: folder })).status,
   ).toBe(0);

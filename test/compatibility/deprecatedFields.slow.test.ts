@@ -5,7 +5,7 @@ import { copyState } from '../../src/engine/copyState.ts';
 import { createQueue, dequeue, enqueue } from '../../src/engine/eventQueue.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { runningRedis } from '../../src/simulation/run/nodeRoles.ts';
-import { ask, serve, smallCluster } from '../commands/serve/servedTestCluster.ts';
+import { ask, serve, smallCluster } from '../addons/applications/serve/servedTestCluster.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';
 
 test('`events` of a queue and of its copy lists the pending events, the next one last', () => {

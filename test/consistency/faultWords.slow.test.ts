@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { faultsMeantBy, listAlertFaults } from '../../src/addons/alerts/faults.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
-import { faultsMeantBy, listAlertFaults } from '../../src/commands/alerts/faults.ts';
 import { readFaults } from '../../src/commands/explore/shared/readFaults.ts';
 import { FAULT_BY_WORD } from '../../src/domain/scenario/faultTable.ts';
 import { withOnlyFaults } from '../../src/input/load/faultOptions.ts';

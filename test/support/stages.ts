@@ -1,13 +1,14 @@
 /** Like `runCli`, but with only the stages of a command that a test asserts on. */
+
+import { runAlerts } from '../../src/addons/alerts/command.ts';
+import { reportAlerts } from '../../src/addons/alerts/report/reportAlerts.ts';
+import { reportRehearsal, runRehearsal } from '../../src/addons/runbooks/command.ts';
 import { prepareDespiteFailedStarts } from '../../src/analysis/check/failedStarts.ts';
 import { maxFailingEventsOf } from '../../src/analysis/search/eventLimits.ts';
 import { resolveTargets } from '../../src/cli/resolveTargets.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
-import { runAlerts } from '../../src/commands/alerts/command.ts';
-import { reportAlerts } from '../../src/commands/alerts/report/reportAlerts.ts';
 import { runExplore } from '../../src/commands/explore/command.ts';
 import { reportExplore } from '../../src/commands/explore/report/reportExplore.ts';
-import { reportRehearsal, runRehearsal } from '../../src/commands/rehearse/command.ts';
 import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts';
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
 import { explainWithProgress } from '../../src/commands/test/report/progress.ts';

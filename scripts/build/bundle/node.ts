@@ -1,5 +1,5 @@
 /** Bundles the library, the command line, its worker process and its threads for Node. */
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { LIBRARY_ENTRY_POINTS } from './entryPoints.ts';
 import { collectPackages } from './notices.ts';
@@ -28,14 +28,6 @@ async function bundle(packages: Set<string>, options: BuildOptions): Promise<voi
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith('.map')) reduceSourceMap(file);
 }
 
-/** A command's `thread.ts` becomes `dist/NAME.js`. */
-function commandThreads(): Record<string, string> {
-  const entries = readdirSync('src/commands').map(
-    (name) => [name, `src/commands/${name}/thread.ts`] as const,
-  );
-  return Object.fromEntries(entries.filter(([, file]) => existsSync(file)));
-}
-
 export async function bundleModules(packages: Set<string>): Promise<void> {
   // Chunk names contain a hash of their content, so old chunks would pile up.
   rmSync('dist/chunks', { recursive: true, force: true });
@@ -45,7 +37,7 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
       cli: 'src/start.ts',
       worker: 'src/worker.ts',
       shell: 'src/platforms/containers/firstStart/thread.ts',
-      ...commandThreads(),
+      rehearse: 'src/addons/runbooks/thread.ts',
     },
     outdir: 'dist',
     chunkNames: 'chunks/[name]-[hash]',
@@ -72,7 +64,7 @@ export async function bundleJinja(packages: Set<string>): Promise<void> {
 /** Builds `sentinelsim/testing` for `require`, because Jest cannot load ES modules by default. */
 export async function bundleCommonJsTesting(packages: Set<string>): Promise<void> {
   await bundle(packages, {
-    entryPoints: ['src/testing/index.ts'],
+    entryPoints: ['src/testing.ts'],
     outfile: 'dist/testing.cjs',
     format: 'cjs',
     define: { 'import.meta.url': 'bundleUrl' },

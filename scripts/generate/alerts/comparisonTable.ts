@@ -2,8 +2,8 @@
  * Renders alert rule collections side by side as a Markdown table, between two marker comments of a docs
  * page.
  */
-import { displayNameOf } from '../../../src/commands/alerts/faults.ts';
-import { type AlertVerdicts, type FaultVerdict, isAlerted } from '../../../src/commands/alerts/verdicts.ts';
+import { displayNameOf } from '../../../src/addons/alerts/faults.ts';
+import { type AlertVerdicts, type FaultVerdict, isAlerted } from '../../../src/addons/alerts/verdicts.ts';
 import type { EvaluatedCollection } from './evaluateCollections.ts';
 
 const BEGIN = '<!-- collections -->';

@@ -7,14 +7,14 @@ import {
   type AlertRunResult,
   createRunSimulator,
   evaluateRun,
-} from '../../../src/commands/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../../src/commands/alerts/faultRuns.ts';
-import { type AlertFault, listAlertFaults } from '../../../src/commands/alerts/faults.ts';
-import { metricsUsedBy } from '../../../src/commands/alerts/firings.ts';
-import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
-import type { RuleSet } from '../../../src/commands/alerts/rules/rule.ts';
-import { type AlertVerdicts, assessAlerts } from '../../../src/commands/alerts/verdicts.ts';
+} from '../../../src/addons/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
+import { type AlertFault, listAlertFaults } from '../../../src/addons/alerts/faults.ts';
+import { metricsUsedBy } from '../../../src/addons/alerts/firings.ts';
+import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
+import type { RuleSet } from '../../../src/addons/alerts/rules/rule.ts';
+import { type AlertVerdicts, assessAlerts } from '../../../src/addons/alerts/verdicts.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 export interface EvaluatedCollection {

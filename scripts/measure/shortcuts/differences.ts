@@ -1,15 +1,15 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
 
 import { evaluateProperties, subjectProperties } from '../../../properties/runner/evaluateProperties.ts';
+import { type AlertRunResult, createAlertWorker } from '../../../src/addons/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
+import { listAlertFaults } from '../../../src/addons/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
+import { sampleFaults } from '../../../src/addons/alerts/sampleFaults.ts';
+import { assessAlerts } from '../../../src/addons/alerts/verdicts.ts';
 import { judgeCase, judgeRun, judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
 import { checksOf } from '../../../src/analysis/search/searchPlan.ts';
-import { type AlertRunResult, createAlertWorker } from '../../../src/commands/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../../src/commands/alerts/faultRuns.ts';
-import { listAlertFaults } from '../../../src/commands/alerts/faults.ts';
-import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
-import { sampleFaults } from '../../../src/commands/alerts/sampleFaults.ts';
-import { assessAlerts } from '../../../src/commands/alerts/verdicts.ts';
 import { DEFAULT_POD_RUNS } from '../../../src/commands/survive/arguments.ts';
 import { FailureRunner } from '../../../src/commands/survive/failureRunner.ts';
 import {

@@ -1,5 +1,5 @@
 /** What `explain` needs for the evidence of a real cluster. The table of commands supplies it from an add-on. */
-import type { Output } from '../../cli/printing.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import type { readStream } from '../../cli/readStream.ts';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
 import type { ExplainRequest } from './arguments.ts';
@@ -18,7 +18,7 @@ export type PipedText = ReturnType<typeof readStream>;
 /** Logs, replies or a snapshot that have been read. */
 export interface Incident {
   readonly kind: 'incident';
-  explain(request: ExplainRequest, output: Output): ExplainOutcome;
+  explain(request: ExplainRequest, output: CommandHost['output']): ExplainOutcome;
 }
 
 export interface IncidentReader {

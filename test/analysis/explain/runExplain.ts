@@ -1,7 +1,7 @@
 /** Runs the explain command in this process and collects its output. */
 
+import { INCIDENT_READER } from '../../../src/addons/incidents/explain/reader.ts';
 import { explainTarget } from '../../../src/commands/explain/command.ts';
-import { INCIDENT_READER } from '../../../src/commands/explain/incident/reader.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandHost } from '../../support/commandHost.ts';
 

@@ -155,7 +155,7 @@ function* explanations(): Generator<Explanation> {
   for (const handover of HANDOVER_SCENARIOS) yield explainRun(handover(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   yield explainRun(prepare(withoutSentinelPassword()), 1);
-  const logs = 'test/input/logs/fixtures/three-hosts';
+  const logs = 'test/addons/incidents/logs/fixtures/three-hosts';
   yield explainTexts(
     Object.fromEntries(readdirSync(logs).map((name) => [name, readFileSync(join(logs, name), 'utf8')])),
   );

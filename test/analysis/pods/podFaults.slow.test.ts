@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { listAlertFaults, withFault } from '../../../src/addons/alerts/faults.ts';
+import { simulateMonitoredRun, withExporters } from '../../../src/addons/alerts/monitoredRun.ts';
+import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
 import { simulatePodRestarts } from '../../../src/analysis/pods/podRestarts.ts';
 import { faultSummary } from '../../../src/analysis/verdict/faultSummary.ts';
 import { podRestartFailures } from '../../../src/analysis/verdict/podFailures.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
-import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
-import { simulateMonitoredRun, withExporters } from '../../../src/commands/alerts/monitoredRun.ts';
-import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
 import { readFaults } from '../../../src/commands/explore/shared/readFaults.ts';
 import {
   enumerateFailures,

@@ -9,7 +9,7 @@ import {
   type Figures,
   variablesOf,
 } from '../../../scripts/record/docker/plan.ts';
-import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
+import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
 import { lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';

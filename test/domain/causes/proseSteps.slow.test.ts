@@ -24,7 +24,7 @@ const EXCEPTIONS = [
   'domain/causes/lossCauses.ts: with CLIENT PAUSE',
   'input/lint/rules/failoverHooks.ts: Run CLIENT PAUSE',
   // A hint in an exercise on a simulated cluster.
-  'commands/rehearse/shell/drill.ts: with CONFIG SET',
+  'addons/runbooks/shell/drill.ts: with CONFIG SET',
   // This is ENABLE_AOF. Importing the table would add it to the first download of the lab.
   'domain/deployment/changes/tradeOffs.ts: with CONFIG SET',
 ];

@@ -2,11 +2,11 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { createAlertWorker } from '../../../src/commands/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../../src/commands/alerts/faultRuns.ts';
-import { listAlertFaults } from '../../../src/commands/alerts/faults.ts';
-import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
+import { createAlertWorker } from '../../../src/addons/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
+import { listAlertFaults } from '../../../src/addons/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
 import { createCompareTask } from '../../../src/commands/compare/command.ts';
 import { createRunTask } from '../../../src/commands/run/runTask.ts';
 import {

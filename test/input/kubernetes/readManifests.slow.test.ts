@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isIncidentFile } from '../../../src/addons/incidents/explain/incidentFiles.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { expandVariables } from '../../../src/input/kubernetes/environment.ts';
-import { isIncidentFile } from '../../../src/input/load/incidentFiles.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';

@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
+import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
+import { parseMarkdownRunbook } from '../../../src/addons/runbooks/parser/parseMarkdown.ts';
 import { readResults } from '../../../src/commands/explore/jobs/readResults.ts';
-import { parseMarkdownRunbook } from '../../../src/commands/rehearse/parser/parseMarkdown.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { loadScenario } from '../../../src/input/load/loadScenario.ts';

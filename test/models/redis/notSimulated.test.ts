@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { ScriptEngine } from '../../../models/scriptEngine.ts';
-import { loadScriptEngine } from '../../../src/simulation/scripting/luaEngine.ts';
+import { loadScriptEngine } from '../../../src/addons/applications/scripting/luaEngine.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 
 let engine: ScriptEngine;

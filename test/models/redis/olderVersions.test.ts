@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseOutsideRequest } from '../../../models/parseRequest.ts';
 import { DEFAULT_TRAITS } from '../../../models/serverTraits.ts';
-import { loadScriptEngine } from '../../../src/simulation/scripting/luaEngine.ts';
+import { loadScriptEngine } from '../../../src/addons/applications/scripting/luaEngine.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 import { FORMS_BY_SERIES, SET_UP } from './olderForms.ts';
 

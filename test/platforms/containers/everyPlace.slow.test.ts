@@ -2,10 +2,10 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
+import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { scriptQuote } from '../../../src/util/text/shellCommand.ts';
-import { hasRedis } from '../../commands/rehearse/console/realRedisHarness.ts';
+import { hasRedis } from '../../addons/runbooks/console/realRedisHarness.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { freePort } from '../../support/realNodes.ts';
 import { composeProject, manifests } from '../runtime/clusters.ts';

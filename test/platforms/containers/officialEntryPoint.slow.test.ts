@@ -1,9 +1,9 @@
 /** The user, the permissions and the arguments that the entry point of each official image gives a server. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { withAllRepairs } from '../../analysis/repair/repairedFiles.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

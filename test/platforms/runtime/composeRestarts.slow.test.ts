@@ -1,7 +1,7 @@
 /** A Compose container runs its start script again at each restart, against the simulated cluster. */
 import { describe, expect, test } from 'vitest';
 import type { RedisState } from '../../../models/redis/index.ts';
-import { nodeLogOf } from '../../../src/commands/rehearse/console/nodeLog.ts';
+import { nodeLogOf } from '../../../src/addons/runbooks/console/nodeLog.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { Action } from '../../../src/domain/scenario/actionSyntax.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';

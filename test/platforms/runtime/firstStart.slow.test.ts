@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { savedConfig } from '../../../models/sentinel/persistence.ts';
-import { createContainers } from '../../../src/commands/rehearse/host/containers/createContainers.ts';
+import { createContainers } from '../../../src/addons/runbooks/host/containers/createContainers.ts';
 import { serviceArgs } from '../../../src/input/compose/serviceArgs.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runtimeOf } from '../../../src/platforms/runtime/containerRuntime.ts';

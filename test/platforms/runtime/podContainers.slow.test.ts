@@ -1,7 +1,7 @@
 /** The container runtime below the kubelet: volumes, sidecars, commands and snapshots. */
 import { expect, test } from 'vitest';
 import type { RedisDisk } from '../../../models/redis/index.ts';
-import { logOf } from '../../../src/commands/rehearse/console/nodeLog.ts';
+import { logOf } from '../../../src/addons/runbooks/console/nodeLog.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { readFile } from '../../../src/platforms/containers/containerFiles.ts';
 import { runtimeOf } from '../../../src/platforms/runtime/containerRuntime.ts';

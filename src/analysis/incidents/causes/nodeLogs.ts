@@ -1,8 +1,8 @@
 /** Imported logs by node, and the queries that the signatures of known causes share. */
 
+import { EventCompleter } from '../../../domain/runResult/cutEvents.ts';
 import { type InstancePayload, parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
-import { EventCompleter } from '../../../input/logs/cutEvents.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import {
   historyOf,

@@ -1,7 +1,8 @@
 /** Runs logs through the import and the diagnosis, as `sentinelsim explain` does. */
+
+import { importWithOptions } from '../../../../src/addons/incidents/import/importWithOptions.ts';
+import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import { diagnose } from '../../../../src/analysis/incidents/diagnose.ts';
-import { importWithOptions } from '../../../../src/commands/explain/importWithOptions.ts';
-import { nodeLogOf } from '../../../../src/commands/rehearse/console/nodeLog.ts';
 import type { PreparedRun } from '../../../../src/domain/scenario/preparedRun.ts';
 import { explainableRun, runDocumentSchema } from '../../../../src/input/runResults/explainableRun.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';

@@ -1,7 +1,8 @@
 /** Runs texts through the readers and the diagnosis, as `sentinelsim explain` does. */
+
+import { importWithOptions } from '../../../../src/addons/incidents/import/importWithOptions.ts';
+import { separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
 import { diagnoseIncident } from '../../../../src/analysis/incidents/diagnose.ts';
-import { importWithOptions } from '../../../../src/commands/explain/importWithOptions.ts';
-import { separateReplies } from '../../../../src/input/replies/pastedReplies.ts';
 import { explainableRun, runDocumentSchema } from '../../../../src/input/runResults/explainableRun.ts';
 
 /** `files` maps a file name to its text. */

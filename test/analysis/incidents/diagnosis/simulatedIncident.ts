@@ -1,8 +1,8 @@
 /** A cluster with an injected cause: its evidence, and its answers to the questions of `explain`. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { nodeLogOf } from '../../../../src/commands/rehearse/console/nodeLog.ts';
-import { runRedisCli } from '../../../../src/commands/rehearse/console/redisCli.ts';
+import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
+import { runRedisCli } from '../../../../src/addons/runbooks/console/redisCli.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importWithOptions } from '../../../../src/commands/explain/importWithOptions.ts';
+import { importWithOptions } from '../../../../src/addons/incidents/import/importWithOptions.ts';
 import { explainPastes } from '../diagnosis/explainPastes.ts';
 
 test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
 import { diagnoseIncident } from '../../../../src/analysis/incidents/diagnose.ts';
 import { stateFindings } from '../../../../src/analysis/incidents/liveState/stateFindings.ts';
 import { KNOWN_CAUSES } from '../../../../src/domain/causes/allCauses.ts';
-import { separateReplies } from '../../../../src/input/replies/pastedReplies.ts';
 
 const raw = (fields) => `${Object.entries(fields).flat().join('\n')}\n`;
 const link = { 'last-ok-ping-reply': 300, 'last-ping-reply': 300 };

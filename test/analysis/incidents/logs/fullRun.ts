@@ -1,7 +1,7 @@
 /** A simulated run as the truth about its logs, and excerpts of those logs as people paste them. */
 import fc from 'fast-check';
 import { unixUs } from '../../../../models/calendar.ts';
-import { nodeLogOf } from '../../../../src/commands/rehearse/console/nodeLog.ts';
+import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import { eventsWithStartUp } from '../../../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../../src/domain/scenario/preparedRun.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';

@@ -123,7 +123,7 @@ test('the start of a server that then crashed is not told as its last event', ()
 });
 
 test('the logs of all Sentinels keep the detailed story', () => {
-  const folder = 'test/input/logs/fixtures/three-hosts/';
+  const folder = 'test/addons/incidents/logs/fixtures/three-hosts/';
   const files = Object.fromEntries(
     readdirSync(folder).map((name) => [name, readFileSync(folder + name, 'utf8')]),
   );

@@ -1,6 +1,6 @@
 /** People paste a few lines around an error, often without timestamps or the end of the incident. */
 import { expect, test } from 'vitest';
-import { looksLikeLog } from '../../../../src/input/logs/looksLikeLog.ts';
+import { looksLikeLog } from '../../../../src/addons/incidents/logs/looksLikeLog.ts';
 import { explainTexts, importTexts } from '../../../support/pastedLogs.ts';
 
 const [OWN, PEER, RIVAL] = ['a1', 'b2', 'c3'].map((digits) => digits.repeat(20));

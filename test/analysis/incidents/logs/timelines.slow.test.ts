@@ -13,7 +13,7 @@ const logsIn = (folder) =>
     .filter((name) => name.endsWith('.log'))
     .map((name) => join(folder, name));
 const read = (paths) => Object.fromEntries(paths.map((path) => [path, readFileSync(path, 'utf8')]));
-const FIXTURES = 'test/input/logs/fixtures';
+const FIXTURES = 'test/addons/incidents/logs/fixtures';
 const RECORDED = [
   ...groupBy(logsIn(FIXTURES), (path) => path.split('/')[4]).values(),
   ...groupBy(

@@ -11,7 +11,7 @@ import { commandSpecs } from '../../../../models/redis/syntax/commandSpecs.ts';
 import { hasNewerCommand } from '../../../../models/redis/syntax/newerCommands.ts';
 import { predatesCommand } from '../../../../models/redis/syntax/olderVersions.ts';
 import { DEFAULT_TRAITS } from '../../../../models/serverTraits.ts';
-import { loadScriptEngine } from '../../../../src/simulation/scripting/luaEngine.ts';
+import { loadScriptEngine } from '../../../../src/addons/applications/scripting/luaEngine.ts';
 import { hasProgram, REDIS_8 } from '../../../support/programs.ts';
 import { group } from '../../../support/redisLab.ts';
 import { commandsAround, DUMP, FAMILIES, FILL, GENERATED_WORDS, type Words } from './commandArbitraries.ts';

@@ -11,7 +11,6 @@ import { type Dialect, isLikeBash } from './dialects.ts';
 import { withEveryBranch } from './everyBranch.ts';
 import { neededTextOf } from './grepPipes.ts';
 import { outputsOfPipeline, outputsOfSubstitution } from './inheritedOutputs.ts';
-import type { LineObserver } from './lineObserver.ts';
 import { parseScript } from './parser.ts';
 import { redirect } from './redirections.ts';
 import type { Shell } from './shell.ts';
@@ -19,12 +18,13 @@ import { shellObserver } from './shellObserver.ts';
 import { arrayOf, copyState, exportedOf, type ShellState } from './shellState.ts';
 import { runNamed, runSimple } from './simpleCommands.ts';
 import { givesUp, hasNoEffect } from './skippedCommands.ts';
+import type { StatementObserver } from './statementObserver.ts';
 import type { Block, Command, Pipeline, Script, Statement } from './syntax.ts';
 
 export interface RunOptions {
   /** True for the text of `sh -c`, except in dash. */
   readonly execsLast?: boolean;
-  readonly observer?: LineObserver;
+  readonly observer?: StatementObserver;
   /** True for one input of a session, after which the shell does not exit. */
   readonly isInput?: boolean;
 }
@@ -57,7 +57,7 @@ export class ScriptShell implements Shell {
   statusBeforeTrap: number | null = null;
   substitutionStatus = 0;
   keepsRedirections = false;
-  #observer: LineObserver | undefined;
+  #observer: StatementObserver | undefined;
   #depth = 0;
   #processes = 0;
   /** At some errors, bash runs the trap of a subshell in that subshell's children too. */

@@ -17,12 +17,12 @@ import { isBashBuiltin } from './builtins.ts';
 import { type CommandUse, PLAIN_USE } from './commandUse.ts';
 import { type Dialect, dialectOf, isLikeBash } from './dialects.ts';
 import { ALL_OUTPUTS } from './inheritedOutputs.ts';
-import type { LineObserver } from './lineObserver.ts';
 import { parseScript } from './parser.ts';
 import { createProcessFileSystem } from './processFileSystem.ts';
 import { type RunOptions, ScriptShell } from './scriptShell.ts';
 import { addAttributes, arrayOf, type ShellState } from './shellState.ts';
 import { onlyPrints, withKnownConfig } from './skippedCommands.ts';
+import type { StatementObserver } from './statementObserver.ts';
 import type { Script, Statement } from './syntax.ts';
 
 const MAX_NESTED_PROCESSES = 64;
@@ -311,7 +311,7 @@ export interface ShellSession {
   folder: string;
   export(name: string, value: string): void;
   /** With `args`, which starts with `$0`, the text is a script, whose `EXIT` trap runs at its end. */
-  run(text: string, args: readonly string[] | null, observer: LineObserver): Promise<ExecResult>;
+  run(text: string, args: readonly string[] | null, observer: StatementObserver): Promise<ExecResult>;
 }
 
 export function sessionOf(host: ScriptHost): ShellSession {

@@ -1,0 +1,108 @@
+/** Reports and saves the smallest failing run of `forAllFaults`. */
+
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts';
+import { secretsOf, withoutSecrets, withSecretsOf } from '../../../../domain/secrets/withoutSecrets.ts';
+import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
+import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
+import { EnvironmentError } from '../../../../util/environmentError.ts';
+import { writeFile } from '../../../../util/files/writeFiles.ts';
+import { LIMITS } from '../../../../util/limits.ts';
+import { readText } from '../../../../util/parsing/readFiles.ts';
+import { formatMs, pluralize } from '../../../../util/text/format.ts';
+import { maskJson, maskKnownPasswords, rememberPasswords } from '../../../../util/text/knownPasswords.ts';
+import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
+import type { RunningTest } from '../runtime/context.ts';
+import { type TestResult, testResultOf } from '../testResult.ts';
+import type { ClusterOptions } from '../withCluster.ts';
+import { literal } from './literal.ts';
+import { runAccountLines } from './runAccount.ts';
+
+/** The options with which `withCluster` repeats a run. */
+export type Replay = ClusterOptions & { readonly seed: number; readonly timeline: readonly InjectedEntry[] };
+
+/** The failure of `forAllFaults`. Its `cause` is what the body threw. */
+export class CounterexampleError extends Error {
+  override readonly name = 'CounterexampleError';
+  /** Pass it to `withCluster` as its options to repeat the run. */
+  declare readonly replay: Replay;
+  /** The saved run result. Null if it could not be written. */
+  declare readonly file: string | null;
+
+  constructor(message: string, cause: unknown, replay: Replay, file: string | null) {
+    super(message, { cause });
+    // Not enumerable, because test runners would print them a second time.
+    Object.defineProperties(this, { replay: { value: replay }, file: { value: file } });
+  }
+}
+
+export interface FailedRun {
+  readonly run: RunningTest;
+  readonly error: unknown;
+  readonly replay: Replay;
+}
+
+export interface Search {
+  readonly seed: number;
+  /** The number of the first failing run; 0 for the run without faults. */
+  readonly failedRun: number;
+  readonly shrinkRuns: number;
+  readonly folder: string;
+  readonly otherSeeds?: OtherSeeds;
+}
+
+const ERROR_LINES = 8;
+
+const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`.trimEnd());
+
+function errorLines(error: unknown): string[] {
+  const isError = typeof error === 'object' && error !== null && 'message' in error;
+  const lines = (isError ? String(error.message) : literal(error)).trim().split('\n');
+  return lines.length > ERROR_LINES ? [...lines.slice(0, ERROR_LINES), '…'] : lines;
+}
+
+/** The file has no scenario to simulate again, because the run cannot be repeated without the code under test. */
+function save(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
+  const json = maskJson(JSON.stringify(withoutSecrets({ ...result, replay })));
+  const stem = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}`);
+  const isEdited = (path: string) => {
+    const opened = readText(path, LIMITS.resultFileBytes);
+    return 'text' in opened && opened.text !== `${json}\n`;
+  };
+  let file = `${stem}.json`;
+  for (let number = 2; isEdited(file); number++) file = `${stem}-${number}.json`;
+  try {
+    makeRunFolder(folder);
+    writeFile(file, `${json}\n`);
+    const lab = `Open it: npx ${sentinelsimCommand('lab', [file])}`;
+    return { file, lines: [lab, `All steps: npx ${sentinelsimCommand('explain', [file, '--verbose'])}`] };
+  } catch (error) {
+    if (!(error instanceof EnvironmentError)) throw error;
+    return { file: null, lines: [`The run was not saved: ${error.message}`] };
+  }
+}
+
+export function counterexampleError({ run, error, replay }: FailedRun, search: Search): CounterexampleError {
+  rememberPasswords(secretsOf(run.simulation.prepared));
+  const result = testResultOf(run);
+  const saved = withSecretsOf(run.simulation.prepared, () => save(result, replay, search.folder));
+  const verdict =
+    search.failedRun === 0
+      ? [`The test fails without any fault (seed ${replay.seed}).`]
+      : [
+          `Run ${search.failedRun} of the search with seed ${search.seed} failed. The smallest timeline found in ${pluralize(search.shrinkRuns, 'further run')} (seed ${replay.seed}):`,
+          ...indent(replay.timeline.map(literal)),
+        ];
+  const lines = [
+    ...verdict,
+    `It fails at ${formatMs(result.durationMs)} with:`,
+    ...indent(errorLines(error)),
+    ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
+    '',
+    ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),
+    `Replay it: withCluster(target, ${literal(replay)}, body)`,
+    ...saved.lines,
+  ];
+  return new CounterexampleError(maskKnownPasswords(lines.join('\n')), error, replay, saved.file);
+}

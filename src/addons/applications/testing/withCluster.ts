@@ -1,0 +1,104 @@
+/** Runs a test's body against a simulated cluster, in virtual time. */
+
+import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { ClusterTarget } from '../../../input/load/clusterTarget.ts';
+import { notCheckedIn } from '../../../library/notCheckedIn.ts';
+import { warnOfKnownFailures } from '../../../library/warnOfKnownFailures.ts';
+import { warnOfRejectedCommands } from '../../../simulation/run/injectEntry.ts';
+import { anObject, durationUs, listOf } from '../../../util/parsing/options.ts';
+import { ExternalSimulation } from '../external/externalSimulation.ts';
+import type { Duration } from './arguments.ts';
+import { readCall, SHARED_OPTIONS } from './arguments.ts';
+import { inventedEndpoints } from './connectionSettings.ts';
+import { patchDateConstructor } from './patches/clocks.ts';
+import { patchFetch } from './patches/fetch.ts';
+import { installPatches } from './patches/installPatches.ts';
+import { reserveEndpoints } from './patches/reservedEndpoints.ts';
+import { simulatedContext } from './runtime/context.ts';
+import { failOnModelGaps } from './runtime/modelGaps.ts';
+import { checkNodeInternals } from './runtime/nodeInternals.ts';
+import { type BodyOutcome, TestRun } from './runtime/testRun.ts';
+import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestClusterRun } from './testCluster.ts';
+
+export interface ClusterOptions {
+  /** The same seed gives the same run. Default: 1. */
+  readonly seed?: number;
+  /** Hosts that exist from the start, so that entries can target them before `cluster.app` has named them. */
+  readonly apps?: readonly string[];
+  /** Entries that are injected before the body starts. */
+  readonly timeline?: readonly InjectedEntry[];
+  /** The test fails at this virtual time. Default: 20 minutes after the last timeline entry or long sleep. */
+  readonly timeLimit?: Duration;
+  /** Commands that the model lacks, and that only get an error reply. Any other such command fails the test. */
+  readonly allowUnsimulated?: readonly string[];
+}
+
+export type Body<Value> = (cluster: TestClusterRun) => Value;
+
+/** The host of the body. */
+export const HOME_HOST = 'app';
+
+/** A failure of the body is part of the outcome. Only invalid options are thrown. */
+export async function runTest<Value>(
+  prepared: PreparedRun,
+  {
+    seed = 1,
+    apps,
+    timeline,
+    timeLimit,
+    allowUnsimulated,
+    isPartOfSearch = false,
+  }: ClusterOptions & { readonly isPartOfSearch?: boolean },
+  body: Body<Value>,
+): Promise<{ readonly run: TestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
+  checkNodeInternals();
+  const external = new ExternalSimulation(prepared, seed, {
+    hosts: [HOME_HOST, ...(apps ?? [])],
+    spareHosts: SPARE_HOSTS,
+  });
+  const run = new TestRun(external, timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'));
+  run.isPartOfSearch = isPartOfSearch;
+  failOnModelGaps(run, allowUnsimulated ?? []);
+  for (const entry of timeline ?? []) inject(run, entry, 'timeline');
+  const home = contextOn(run, HOME_HOST);
+  const invented = inventedEndpoints(run.simulation.cluster, home.host);
+  installPatches();
+  patchFetch();
+  const undo = [reserveEndpoints(run, invented), patchDateConstructor()];
+  const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
+  for (const each of undo) each();
+  warnOfKnownFailures(notCheckedIn(run.simulation, run.isPartOfSearch));
+  warnOfRejectedCommands(run.simulation);
+  return { run, outcome };
+}
+
+/** To a simulation, another one that its body starts is real work. */
+export function outsideSimulations<Value>(work: () => Promise<Value>): Promise<Value> {
+  const run = simulatedContext()?.run;
+  return run === undefined ? work() : run.outside(work);
+}
+
+/**
+ * Runs `body` against a simulated cluster and returns its value. Inside it, sockets lead to the simulated nodes,
+ * and all clocks and timers are virtual. Without a target, the cluster has three servers and three Sentinels.
+ */
+export function withCluster<Value>(body: Body<Value>): Promise<Awaited<Value>>;
+export function withCluster<Value>(
+  targetOrOptions: ClusterTarget | ClusterOptions | undefined,
+  body: Body<Value>,
+): Promise<Awaited<Value>>;
+export function withCluster<Value>(
+  target: ClusterTarget | undefined,
+  options: ClusterOptions,
+  body: Body<Value>,
+): Promise<Awaited<Value>>;
+export function withCluster(...args: unknown[]): Promise<unknown> {
+  return outsideSimulations(async () => {
+    const checks = { ...SHARED_OPTIONS, timeline: listOf(anObject) };
+    const { prepared, options, body } = readCall<ClusterOptions, Body<unknown>>('withCluster', args, checks);
+    const { outcome } = await runTest(prepared, options, body);
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
+  });
+}

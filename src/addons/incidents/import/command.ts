@@ -1,0 +1,35 @@
+/**
+ * `sentinelsim import`: converts Redis and Sentinel logs to a run result, and prints a summary and warnings.
+ */
+
+import type { CommandHost } from '../../../cli/command.ts';
+import { printText, printToStderr, printWarnings } from '../../../cli/printing.ts';
+import { linesLeftAfter } from '../../../cli/reportLength.ts';
+import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
+import { readLogFiles } from '../logs/readFiles.ts';
+import type { ImportRequest } from './arguments.ts';
+import { importWarningLines, importWithOptions } from './importWithOptions.ts';
+import { importSummaryText } from './report/importSummary.ts';
+
+/** Runs the command and returns the exit status. Nothing is written until all input has been read. */
+export function importCommand(request: ImportRequest, { output }: CommandHost): number {
+  assertWritableFile(request.out, '--out');
+  const { imported, warnings } = importWithOptions(readLogFiles(request.logs), request);
+  const text = JSON.stringify(imported.document);
+  if (request.out !== undefined) writeFile(request.out, `${text}\n`, '--out');
+  const warningLines = importWarningLines(warnings, request);
+  const options = {
+    out: request.out ?? null,
+    offsetsMs: request.offset ?? new Map(),
+    maxLines: request.verbose ? null : linesLeftAfter(warningLines),
+    colour: output.colour,
+  };
+  printText(output, request.json ? text : importSummaryText(imported, options));
+  printWarnings(output, warningLines);
+  if (request.verbose) {
+    for (const { at, text: line } of imported.unrecognised)
+      printToStderr(output, escapeLine(`${at.file}:${at.line}: ${line}`));
+  }
+  return 0;
+}
