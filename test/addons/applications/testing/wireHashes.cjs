@@ -2,7 +2,7 @@
 const { createHash } = require('node:crypto');
 const { Socket } = require('node:net');
 const { AsyncLocalStorage } = require('node:async_hooks');
-const { withCluster } = require('../../dist/testing.cjs');
+const { withCluster } = require('../../../../dist/testing.cjs');
 
 const hashOfRun = new AsyncLocalStorage();
 for (const method of ['write', 'push']) {
