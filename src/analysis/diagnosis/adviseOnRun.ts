@@ -1,4 +1,7 @@
-/** The Cause of one run with its rows and fixes. */
+/**
+ * Advice on one run: its Cause, the parts of its downtime and lost writes, and the fixes that replays
+ * confirm.
+ */
 
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
@@ -20,19 +23,21 @@ export interface RunAdvice extends RunCause {
   /** Empty unless the headline counts lost writes. */
   readonly losses: readonly LossPart[];
   readonly evictedKeys: number;
-  /** Set if the harm goes away on another version than the assumed one. */
+  /** A sentence, set if the Redis version is only assumed and the harm does not occur on another version. */
   readonly version?: string | undefined;
-  /** The best first. Those against `harm` precede the others. */
+  /** The best first. Fixes for `harm` precede fixes for other figures. */
   readonly fixes: readonly TriedFix[];
-  /** Set if only another placement would help, which no replay can try on hosts that the user has named. */
+  /**
+   * Advice to move nodes, if no replayed fix helps. It is not simulated, since the user has named the hosts.
+   */
   readonly placementFix?: string | undefined;
-  /** Set if the harm may rest on an unknown value, so that no fix is sought. */
+  /** Set if the harm may depend on a directive whose value is unknown. No fix is searched for then. */
   readonly isHarmUncertain?: true;
-  /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
+  /** The number of fixes that were replayed, if none of them fixes the harm. Otherwise 0. */
   readonly failedTries: number;
 }
 
-/** The lasting fix, or the action of an operator, against the gravest harm. */
+/** The best fix for the gravest harm: a `lasting` change, or an `immediate` action of an operator. */
 export function bestFixOf(
   { harm, fixes }: Pick<RunAdvice, 'harm' | 'fixes'>,
   kind: 'lasting' | 'immediate',
@@ -43,7 +48,10 @@ export function bestFixOf(
   );
 }
 
-/** For a choice that the reasons have told, the search of this run has the better advice. */
+/**
+ * The fix text of the defects, in a list of at most one. Empty if each defect is a user's choice that the
+ * reasons already name, and the search has found a setting or client option to change: that is better advice.
+ */
 export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>>): string[] {
   const { harm, defects, fixes = [] } = cause;
   const isTold = defects.every((each) => each.choice !== undefined && each.cause === undefined);
@@ -55,13 +63,16 @@ export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>
 function needsSearch(cause: RunCause, run: Replay): boolean {
   const { harm, defects, isUndone } = cause;
   const { isDeployment, scenario } = run.prepared;
-  // A setting would change the old version of a rollout, and so undo the change that is deployed.
+  // In a rollout, a fix would change only the old version, and so undo the change that is being deployed.
   if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
-  // The built-in failover test is no incident, so the fix of a finding is all that it needs.
+  // The built-in failover test needs no search if a lint finding explains the harm: the finding has a fix.
   return !isDeployment || defects.every(({ rule, choice }) => rule === undefined || choice !== undefined);
 }
 
-/** The real value of an unknown directive may already do what a fix would. */
+/**
+ * True if the harm may depend on an unknown directive: its other values cannot be tried, or one clearly
+ * helps.
+ */
 function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
   const others = withOtherValues(run.prepared);
   if (others === null) return true;
@@ -85,7 +96,8 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   const { figure } = cause.harm!;
   if (mayRestOnUnknownValue(run, figure)) return { ...advice, isHarmUncertain: true };
   const search = new FixSearch(run, reload);
-  // The fix of such a defect undoes the command already.
+  // If a defect is a timeline action, its fix covers that action, so fixes that only omit entries are
+  // dropped.
   const isActionKnown = cause.defects.some(({ atMs }) => atMs !== undefined);
   const fixes = search
     .find(figure, cause.reasons[0]?.setting)

@@ -1,4 +1,4 @@
-/** The Cause of a run, for every command and the library. Each field has one source, and no step overwrites another. */
+/** Finds the Cause of a run: its gravest harm, the action that triggered it, the reasons and the defects. */
 
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
@@ -16,14 +16,16 @@ import { type Trigger, triggerOf } from './trigger.ts';
 import { undoneFailoverOf } from './undoneFailover.ts';
 
 export interface RunCause extends FoundDefects {
-  /** The gravest. Undefined if the run has done no harm. */
+  /** The gravest harm. Undefined if the run has done no harm. */
   readonly harm: Harm | undefined;
   readonly trigger: Trigger | undefined;
-  /** From the state of the run, in order of time. */
+  /** Why the harm occurred, as the state of the run shows it, in order of time. */
   readonly reasons: readonly Reason[];
-  /** Set if it explains an undone action, which precedes `harm`. */
+  /**
+   * Set if `trigger` and `reasons` explain a requested failover that the Sentinels undid, instead of `harm`.
+   */
   readonly isUndone?: true;
-  /** The reason for a second harm. */
+  /** The reasons for further harms. With `isUndone`, the reason for `harm`. */
   readonly also?: { readonly text: string; readonly isMinor: boolean } | undefined;
 }
 
@@ -32,7 +34,7 @@ export interface CauseInput extends DefectSources {
   readonly missed?: readonly FigureName[];
 }
 
-/** The one that matters most beside the first, and a spoilt failover. */
+/** The harms to report beside the gravest: a loss or else a replication problem, and a spoilt failover. */
 function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[] {
   if (harm === undefined) return [];
   const tellsOfReplica =
@@ -48,7 +50,7 @@ function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[]
   return [loss ?? others.find(isNew), spoilt].filter((each) => each !== undefined);
 }
 
-/** What the run itself shows: everything but the defects. */
+/** The part of the Cause that needs no search for defects: the harm, its trigger and its reasons. */
 function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
@@ -57,7 +59,10 @@ function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
   return { harm, trigger, reasons, defects: [] };
 }
 
-/** Its reason, after a defect that the first harm lacks. Only a replica that stays out of sync is worth a search. */
+/**
+ * Explains a further harm: the defects that the Cause does not have yet, then the reason. Suspects are
+ * replayed only for a replica that stays out of sync.
+ */
 function alsoOf(
   harm: Harm,
   { defects, reasons }: RunCause,
@@ -77,7 +82,7 @@ function alsoOf(
   return { text: joinSentences([...own.map(defectText), reason.text]), isMinor: !isLoss && !harm.needsFix };
 }
 
-/** What the trigger or a reason has told needs no second sentence. */
+/** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
   const isTold = ({ choice, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
@@ -108,7 +113,7 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
     notable.length > 1
       ? { text: joinSentences(notable.map(({ text }) => text)), isMinor: false }
       : (notable[0] ?? further[0]);
-  // An ordinary failover has nothing to do with the defect, which has then shown in another way.
+  // The harm is that of an ordinary failover, so its trigger and reasons are unrelated to the defects.
   if (found.defects.length > 0 && !harm?.needsFix)
     return { ...observed, ...found, trigger: undefined, reasons: [], also };
   return { ...observed, ...found, defects: withoutRepeats(found.defects, observed, run), also };

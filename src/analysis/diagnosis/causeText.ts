@@ -1,18 +1,21 @@
-/** The words of a Cause. They load without the search for it. */
+/** Formats a Cause as text. Separate from cause.ts, so that printing a Cause does not load the search. */
 
 import { joinSentences } from '../../util/text/format.ts';
 import type { RunCause } from './cause.ts';
 import { defectsText, isAboutSetting } from './defects/defect.ts';
 import type { Reason } from './harmReasons.ts';
 
-/** What the run shows, without the defects. */
+/** The trigger and the reasons as text, without the defects. */
 export function reasonsText({ trigger, reasons }: RunCause): string {
   const start = reasons[0]?.masterFaultAtMs === trigger?.atMs ? undefined : trigger?.text;
   const told = reasons.filter(({ isSelfEvident }) => !isSelfEvident || start === undefined);
   return joinSentences([start, ...told.map(({ text }) => text)]);
 }
 
-/** Clauses without a final full stop. A guess comes last, and any other defect first. Undefined if nothing is known. */
+/**
+ * The Cause as text, without a final full stop. Defects come first, or last if they are only `likely`.
+ * Undefined if nothing is known.
+ */
 export function causeText(cause: RunCause): string | undefined {
   const named = cause.defects.filter((each) => each.cause !== undefined);
   if (cause.evidence === 'likely' || named.length === 0)

@@ -29,22 +29,25 @@ export interface RunDiagnosis {
   /** Why no replica was promoted. */
   readonly noFailover: readonly NoFailover[];
 
-  /** What is wrong even without a fault. Only looked for after a failure. */
+  /** What is wrong even without a fault. Searched for only after a failure. */
   readonly problemWithoutFaults: string | null;
-  /** Set if the stated duration ends the run during a write outage that would end later. */
+  /** A remark on a write outage that still lasts when the run ends, from `outlookAfterDuration`. */
   readonly outlook: string | null;
-  /** Undefined without a Sentinel. */
+  /** What a further crash of the master would do. Undefined without a Sentinel. */
   readonly nextCrash: NextCrash | undefined;
-  /** These take replays, so each is computed on its first call. */
+  /** The functions below run simulations, so their results are computed only on demand. */
   original(): Replay;
   explanation(): Explanation;
   cause(): RunCause;
   advice(): RunAdvice;
-  /** Null without a fault or a timeline. */
+  /** How other seeds end. Null if the run has no timeline, or they end alike. */
   otherEndings(): OtherEndings | null;
 }
 
-/** A threshold that fails whatever an unknown directive is decides the verdict, so the others give way to it. */
+/**
+ * The figures whose thresholds the run misses. If some thresholds fail for every value of the unknown
+ * directives, only those count, since they decide the verdict.
+ */
 function missedFiguresOf(prepared: PreparedRun, document: RunDocument): FigureName[] {
   const failed = runChecksOf(document, []).filter(({ status }) => status === 'failed');
   const independent = independentFailuresOfRun({ prepared, namedRuns: [] }, document.seed, failed);
@@ -60,7 +63,10 @@ function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boo
   return !hasFailover(result) || worstOutcomeOf(result.document, scenario.deployment) !== undefined;
 }
 
-/** Its fix says what the replays have shown of it. */
+/**
+ * Gives the problem the fix of the Cause, if a defect is at the same line. Otherwise marks its fix as not
+ * simulated.
+ */
 function withFixOf(cause: RunCause, problem: PermanentProblem): PermanentProblem {
   const isOwn = cause.defects.some(({ at }) => at !== undefined && isSameLine(at, problem.at));
   if (!isOwn) return { ...problem, fix: `${notSimulated(problem.fix.replace(/\.$/, ''))}.` };

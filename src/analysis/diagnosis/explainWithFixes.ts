@@ -1,4 +1,4 @@
-/** Explains a run with its files at hand: with the defect that fits it, and the fixes that a replay has confirmed. */
+/** Adds the defects of a run, and the fixes that replays have confirmed, to its explanation. */
 
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -27,7 +27,7 @@ import type { Replay } from './replay.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
 
-/** A node that never starts has no events, so only the files tell of it. */
+/** Findings for the nodes that cannot start. They come from the files, since such a node has no events. */
 function failedStartFindings({ scenario }: PreparedRun): Finding[] {
   return startFailuresOf(scenario.deployment).map(({ text, at }) => ({
     ...CAUSE_DEFAULTS,
@@ -38,7 +38,7 @@ function failedStartFindings({ scenario }: PreparedRun): Finding[] {
   }));
 }
 
-/** No event of the run tells of it. */
+/** A finding for a next crash that the cluster would not cope with. No event of the run shows that. */
 function nextCrashFindings({ nextCrash, cause }: RunDiagnosis): Finding[] {
   const figure = cause().harm?.figure;
   if (!nextCrash?.isSpoilt && figure !== 'failedNextCrash') return [];
@@ -46,10 +46,12 @@ function nextCrashFindings({ nextCrash, cause }: RunDiagnosis): Finding[] {
   return [{ ...CAUSE_DEFAULTS, subject: SURVIVES_NEXT_CRASH, title, toChange: [] }];
 }
 
-/** An outage that outlasts a failover by more than this is told by the finding about the client. */
+/** An outage that outlasts a failover by more than this belongs to the finding about the client. */
 const CLIENT_DELAY_MS = 5000;
 
-/** The finding that tells of the figure. `ranked` has the most important first. */
+/**
+ * The finding that best describes the figure `aim`. `ranked` has the most important first, which breaks ties.
+ */
 function ownerOf(
   { aim, client }: Pick<TriedFix, 'aim' | 'client'>,
   ranked: readonly Finding[],
@@ -81,7 +83,9 @@ function totalsTexts({ prepared, document }: Replay): string[] {
   ];
 }
 
-/** The defects of the files, unless the reason for a missing failover has them. */
+/**
+ * A finding for the defects of the files, unless the reason for a missing failover already names that line.
+ */
 function defectFindings({ cause, noFailover }: RunDiagnosis): Finding[] {
   const own = cause().defects.find((each) => each.rule !== undefined && each.cause !== undefined);
   if (own === undefined || noFailover.some(({ lasting }) => lasting && isSameLine(lasting.at, own.at!)))
@@ -108,7 +112,7 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
   };
 }
 
-/** Gives the Cause and each fix to the finding that tells of its harm. A defect is a finding already. */
+/** Attaches the Cause and each fix to the finding that describes its harm. */
 function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
   const { harm, version, fixes } = advice;
   const told = findings.flatMap(({ toChange, lasting }) => [...toChange, lasting?.fix.slice(0, -1)]);

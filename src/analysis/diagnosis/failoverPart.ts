@@ -1,4 +1,4 @@
-/** Tells the time of a failover from the rest of the downtime. */
+/** Separates the time of a failover from the rest of the downtime. */
 
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import {

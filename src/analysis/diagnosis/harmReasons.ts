@@ -1,4 +1,4 @@
-/** What the state of a run shows of the reason for each harm. */
+/** Derives the reason for each kind of harm from the state of a run. */
 
 import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
@@ -21,17 +21,17 @@ import { lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
 
 export interface Reason {
-  /** Clauses without a final full stop. */
+  /** The reason as text, without a final full stop. */
   readonly text: string;
-  /** Set if it adds nothing to the trigger. */
+  /** Set if the text only repeats the trigger. */
   readonly isSelfEvident?: true | undefined;
-  /** The name of the setting that it cites. */
+  /** The name of the setting that the text cites. */
   readonly setting?: string | undefined;
-  /** The setting that it is about, also if it cites none. */
+  /** The setting that governs the reason, even if the text does not cite it. */
   readonly subject?: string | undefined;
-  /** The times of the events that it names. */
+  /** The times of the events that the text names. */
   readonly eventsAtMs: readonly number[];
-  /** Set if it begins with a fault of the master: the time of that fault. */
+  /** The time of the master's fault, if the text begins with that fault. */
   readonly masterFaultAtMs?: number | undefined;
 }
 
@@ -128,7 +128,10 @@ function isAftermath(run: Replay): boolean {
   return breakdown !== null && !conditionNamed(mainPartOf(breakdown).condition).isRoutine;
 }
 
-/** Why a master was replaced that no action had touched, that only a minority missed, or whose short pause cost more than the failover. */
+/**
+ * The reason for an unnecessary failover: no action had touched the master, only a minority of the Sentinels
+ * had marked it as down, or it was briefly paused and the outage mainly followed the failover.
+ */
 export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
   const minority = minorityFailoverReason(run);
   const failover = falseFailoverOf(run);
@@ -165,7 +168,7 @@ function nextCrashReason(run: Replay): Reason | undefined {
   return { ...reason, eventsAtMs: eventsAtMs.filter((atMs) => atMs <= run.document.durationMs) };
 }
 
-/** Undefined if the run does not show one. */
+/** The reason for the harm `figure`. Undefined if the run does not show one. */
 export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
   if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
   if (figure === 'downtimeMs') return downtimeReason(run);

@@ -39,7 +39,7 @@ function downtimeClause(document: RunDocument, { ms, isOpen }: WriteDowntime): s
   return `writes${whose} stopped for ${formatDowntime(ms)}${total}`;
 }
 
-/** Null if no client stores anything, as when it only publishes. */
+/** The clause about lost data. Null if no client stores anything, as when it only publishes. */
 function lossClause(document: RunDocument, datasetKeys: number, hasDowntime: boolean): string | null {
   const storing = document.clients.filter((client) => isWriter(client) && client.sends !== 'message');
   if (storing.length === 0) return null;
@@ -53,7 +53,7 @@ function lossClause(document: RunDocument, datasetKeys: number, hasDowntime: boo
   return hasDowntime ? 'none was lost' : 'no write was lost';
 }
 
-/** A clause with the graver harm first. Null if no client writes. */
+/** The downtime and the loss in one sentence, the graver first. Null if no client writes. */
 export function harmText(
   document: RunDocument,
   datasetKeys: number,

@@ -21,11 +21,11 @@ import type { Replay } from './replay.ts';
 
 export interface Harm {
   readonly figure: FigureName;
-  /** False for what an ordinary failover costs, and for what the fault itself is. */
+  /** False for a harm that is to be expected from the fault itself, or from an ordinary failover. */
   readonly needsFix: boolean;
 }
 
-/** An ordinary failover spends at most this long on other conditions than its own steps. */
+/** Downtime outside the routine steps of a failover counts as avoidable once it exceeds this. */
 const MAX_EXTRA_DOWNTIME_MS = 3000;
 /** A longer outage needs a fix, even if it is ordinary for the settings. */
 const LONG_DOWNTIME_MS = 15_000;
@@ -59,7 +59,7 @@ export function failoversWhileServing(document: RunDocument): RunFailover[] {
   );
 }
 
-/** One that only a minority of the Sentinels asked for, of a master that had not stopped. */
+/** A failover of a running master that only a minority of the Sentinels had marked as down. */
 export function minorityFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
   return failoversWhileServing(document).find(({ master, from, tryAt, lastOkAt = {} }) => {
     const hasStopped = document.actions.some(
@@ -93,13 +93,16 @@ function hasAvoidableResync({ document }: Replay): boolean {
   );
 }
 
-/** A missing or slow failover is told as downtime, unless most of that has another reason. */
+/**
+ * The harm behind a missed threshold. A missing or slow failover counts as downtime, unless most of the
+ * downtime has another reason.
+ */
 export function harmOfMissed(name: FigureName, run: Replay): FigureName {
   if (name === 'failedNextCrash' && run.nextCrash()?.isSpoilt) return 'spoiltFailover';
   return name === 'failoverMs' && separateFailoverPartOf(run) === undefined ? 'downtimeMs' : name;
 }
 
-/** `missed` has the figures whose thresholds the run misses. */
+/** The harms of the run, the gravest first. `missed` has the figures whose thresholds the run misses. */
 export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[] {
   const { document, prepared, datasetKeys } = run;
   const figures = figuresOf(run);

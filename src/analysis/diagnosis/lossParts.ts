@@ -18,19 +18,24 @@ import type { Replay } from './replay.ts';
 
 export interface LossPart {
   readonly count: number;
-  /** A clause in which "them" stands for the writes. */
+  /** How the writes were lost, as a clause in which "them" stands for the writes. */
   readonly text: string;
-  /** A clause that stands alone, and cites the setting. */
+  /** Why they were lost, as a clause that stands alone and cites the setting. */
   readonly reason: string;
   /** Set if `reason` says no more than `text`. */
   readonly isSelfEvident?: true;
-  /** Absent if no setting would have kept them, as after FLUSHALL. */
+  /**
+   * The setting that allowed the loss. Absent if no setting would have kept the writes, as after FLUSHALL.
+   */
   readonly setting?: SourcedSetting | undefined;
-  /** When the event happened without which they would have been kept, at the latest. */
+  /** The time of the event that lost the first of the writes. See `lossOnsetMs`. */
   readonly onsetMs: number;
-  /** Set if replication was sound, and they were lost only when a stale server took over: at the latest by this time. */
+  /**
+   * Set if replication worked, and the writes were lost only because a stale server became the master: the
+   * latest time at which that happened.
+   */
   readonly takeoverMs?: number;
-  /** The server that has made the loss final. */
+  /** The copy of the first write whose removal made the loss final. */
   readonly discardedCopy: WriteCopy | undefined;
 }
 
@@ -39,11 +44,11 @@ type PartTexts = Pick<LossPart, 'text' | 'reason' | 'isSelfEvident' | 'setting' 
 interface Loss {
   readonly writes: readonly LostWrite[];
   readonly run: Replay;
-  /** As it was at the last of the writes. */
+  /** The cluster at the time of the last of the writes. */
   readonly cluster: Cluster;
 }
 
-/** A replica that is less behind than this only has writes in flight. */
+/** A replica that lags by less than this lacks only writes in flight, and is not reported as lagging. */
 const IN_FLIGHT_MS = 1000;
 
 const holdersOf = ({ by, trace }: LostWrite): string[] => [
@@ -100,7 +105,10 @@ function startedAsMaster({ document }: Replay, node: string, downAtMs: number): 
   return !events.some(({ event, message }) => event === 'role-changed' && message === 'master');
 }
 
-/** No setting is to blame: one that refused these writes would stop all writes whenever a server is down. */
+/**
+ * The texts for writes that `node` missed while it was down. They blame no setting: one that refused these
+ * writes would stop all writes whenever a server is down.
+ */
 function takeoverTexts({ writes, run }: Loss, node: string, takeover: string): PartTexts {
   const [write] = writes as [LostWrite];
   return {
@@ -114,7 +122,8 @@ function unreplicatedTexts(loss: Loss, { node, gap }: WriteTrace): PartTexts {
   const { writes, run, cluster } = loss;
   const [write] = writes as [LostWrite];
   const holders = holdersOf(write);
-  // More would also stop the writes that no fault threatens.
+  // The highest useful min-replicas-to-write. A higher one would refuse writes although all running replicas
+  // have them.
   const mostReplicas = Math.max(1, runningPeerCount(cluster, write.by));
   if (gap === 'down' && startedAsMaster(run, node, write.t))
     return takeoverTexts(loss, node, 'started as a master without them');
@@ -160,7 +169,10 @@ function textsOf(loss: Loss): PartTexts {
   return trace.gap === 'restart' ? restartTexts(loss, trace) : unreplicatedTexts(loss, trace);
 }
 
-/** When the event happened that loses this write. */
+/**
+ * The time of the event that lost the write: a restart or deletion, or else the write itself, which was not
+ * replicated.
+ */
 export function lossOnsetMs({ t, trace }: LostWrite): number {
   return trace?.gap === 'restart' || trace?.gap === 'deletion' ? trace.at : t;
 }
@@ -170,7 +182,10 @@ function discardedCopyOf({ by, trace }: LostWrite): WriteCopy | undefined {
   return trace?.copies.find(({ node }) => node === by);
 }
 
-/** The largest first. They add up to the lost writes of the headline. Takes a replay. */
+/**
+ * The parts of the run's lost writes, the largest first. They add up to the headline's count. Runs a
+ * simulation.
+ */
 export const lossPartsOf = memoize((run: Replay): LossPart[] => {
   const keyOf = (write: LostWrite): string =>
     [write.by, write.reason, write.trace?.node, holdersOf(write).length].join(' ');

@@ -10,7 +10,7 @@ import type { Explanation, NoFailover, PermanentProblem } from '../explain/expla
 import { filesOf } from '../verdict/filesOf.ts';
 import type { Replay } from './replay.ts';
 
-/** Takes a further replay. */
+/** The explanation of a run. Simulates the run again. */
 export const explanationOfRun = memoize(
   ({ prepared, withActualDuration, document }: Replay): Explanation =>
     explainRun(prepared.isDeployment ? prepared : withActualDuration, document.seed, () => filesOf(prepared)),

@@ -1,16 +1,16 @@
-/** Finds out whether other seeds end otherwise. */
+/** Finds out whether the run has a different result with other seeds. */
 
 import { endingDifferencesOf, endingOf, endingsUnlike } from '../search/runEnding.ts';
 import { otherSeedsOf, type Replay } from './replay.ts';
 
-/** The other seeds together handle about so many events. One is always tried. */
+/** The budget of simulated events for all other seeds together. One seed is always tried. */
 const BUDGET_EVENTS = 400_000;
 
 export interface OtherEndings {
   readonly tried: number;
-  /** The number of seeds that end clearly otherwise. */
+  /** The number of seeds with a clearly different result. */
   readonly count: number;
-  /** The worst of them, and how it ends, as a clause. */
+  /** The worst of those seeds. `text` is a clause on how its result differs. */
   readonly seed: number;
   readonly text: string;
 }

@@ -14,7 +14,10 @@ import { WAITING_AFTER_US } from '../../simulation/run/outageWait.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
 import { formatExactMs, formatRoughTime } from '../../util/text/format.ts';
 
-/** A wait for a reply can end after the run, as when TCP gives up after about 15 minutes. */
+/**
+ * A clause if all clients without writes only wait for a reply. That wait can outlast the run: TCP gives up
+ * after about 15 minutes.
+ */
 function waitingClientText(document: RunDocument): string | null {
   const isWaiting = ({ refusedAt, lost }: RunClient) =>
     lost !== null &&
@@ -25,7 +28,10 @@ function waitingClientText(document: RunDocument): string | null {
     : null;
 }
 
-/** A clause for a write outage that the run does not see to its end. Null if it would not end anyway. */
+/**
+ * A clause on a write outage that lasts to the end of the run. Null if there is none, or a longer run would
+ * not end it.
+ */
 export function outlookAfterDuration(prepared: PreparedRun, document: RunDocument): string | null {
   const { scenario } = prepared;
   if (!hasTimeline(prepared) || !writeDowntimeOf(document)?.isOpen) return null;

@@ -1,4 +1,4 @@
-/** Simulates an incident again, and counts the work. */
+/** Replays: simulations of an incident that end as soon as its figures are known. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -43,20 +43,28 @@ export interface Replay extends MeasuredRun {
   readonly withActualDuration: PreparedRun;
   /** The number of events that the engine has handled. */
   readonly events: number;
-  /** Those that the headline counts, or else the stranded ones, in order. */
+  /** The lost writes that the headline counts, and the stranded writes, in order of time. */
   lostWrites(): LostWrite[];
-  /** Takes a further replay. Default: that of the run's write downtime. */
+  /** The parts of a client's downtime, by default of the run's write downtime. Runs a simulation. */
   breakdown(client?: string): DowntimeBreakdown | null;
   /** The running or failed servers that are not in sync with their master at the end. */
   unsynced(): UnsyncedServer[];
-  /** True if it ends with an extra master, but only behind a partition from the majority of the Sentinels. */
+  /**
+   * True if the run ends with an extra master, but only one that a majority of the Sentinels cannot reach.
+   */
   hasCutOffMaster(): boolean;
 }
 
-/** Longer than a Sentinel takes to correct a role. */
+/**
+ * A replay may end once the cluster has been settled this long: longer than a Sentinel takes to correct a
+ * role.
+ */
 const SETTLED_SECONDS = 12;
 
-/** False if memory, hooks, test steps or other tasks than writing could go wrong after a quiet period. */
+/**
+ * True if a settled cluster stays settled. False if memory, hooks, test steps or a client's other tasks could
+ * still go wrong.
+ */
 function canEndEarly({ test, cluster: { scenario } }: Simulation): boolean {
   return (
     test === null &&
@@ -69,7 +77,10 @@ function canEndEarly({ test, cluster: { scenario } }: Simulation): boolean {
   );
 }
 
-/** True if writes succeed, and all running nodes have their roles. They notice a partition only after their timeouts. */
+/**
+ * True if writes succeed, all running nodes have their roles, and there is no partition, which nodes notice
+ * only after their timeouts.
+ */
 function isSettled({ cluster, timeline }: Simulation): boolean {
   return (
     !timeline.isOperating &&
@@ -95,7 +106,10 @@ function runUntilKnown(simulation: Simulation, maxOutageMs: number): void {
   simulation.runTo();
 }
 
-/** With two masters, the writes that the one which the Sentinels report lacks. They are lost once the other rejoins. */
+/**
+ * The stranded writes: with two masters, those that the master which the Sentinels report lacks. They are
+ * lost once the other master rejoins.
+ */
 function strandedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument): LostWrite[] {
   const { clients, deployment } = cluster.scenario;
   if (!hasExtraMaster(document, deployment)) return [];
@@ -165,10 +179,12 @@ function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string
   return [...new Set(nodes)];
 }
 
-/** A change after which writes stay down so much longer than without it counts as stopping them permanently. */
+/**
+ * The longest outage to simulate for a change of `original`. After it, writes count as stopped permanently.
+ */
 export const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
-/** A replay whose outage exceeds `maxOutageMs` may end in it. */
+/** Simulates the run. It may end early, during an outage that has exceeded `maxOutageMs`. */
 export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
   const simulation = new Simulation(prepared, seed);
   runUntilKnown(simulation, maxOutageMs);
@@ -176,7 +192,7 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
   return replayOf(prepared, simulation, simulation.said);
 }
 
-/** Of a simulation that has ended. */
+/** The `Replay` for a simulation that has already ended. */
 export function replayOf(prepared: PreparedRun, simulation: Simulation, document: RunDocument): Replay {
   const { cluster } = simulation;
   const stranded = strandedWritesOf(simulation, document);

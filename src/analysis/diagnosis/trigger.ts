@@ -1,4 +1,4 @@
-/** Finds the action that has started a harm: the last one before it without which it does not begin. */
+/** Finds the trigger of a harm: the last action before it without which the harm does not begin. */
 
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
@@ -20,7 +20,7 @@ import { type Replay, replay, withActions } from './replay.ts';
 
 export interface Trigger {
   readonly atMs: number;
-  /** A clause with that time. */
+  /** The action and its time, as a clause. */
   readonly text: string;
   /** Set if a fault did no harm until a command, such as BGSAVE on a full disk: the time of that command. */
   readonly commandAtMs?: number;
@@ -29,12 +29,14 @@ export interface Trigger {
 interface Onset {
   /** No later action can have started the harm. */
   readonly latestMs: number;
-  /** Set if an action from this time on has stopped the very next write. */
+  /** The start of the outage, for downtime. An action from this time on has stopped the very next write. */
   readonly earliestMs?: number;
   occursIn(other: Replay): boolean;
 }
 
-/** Without an unrelated action, timers fire up to this much earlier or later. */
+/**
+ * The tolerance for the start of a harm: leaving out an unrelated action shifts timers by up to this much.
+ */
 const SHIFT_MS = 1500;
 const MAX_REPLAYS = 4;
 
@@ -44,7 +46,7 @@ function downtimeOnsetOf({ breakdown, prepared }: Replay): Onset {
   const sampleMs = fromMs + Math.min(SHIFT_MS, ms / 2);
   return {
     earliestMs: fromMs,
-    // A gap begins at the last acknowledged write.
+    // A gap begins at the last acknowledged write, so the action can come up to two write periods later.
     latestMs: fromMs + Math.min(ms, 2 * writeMs),
     occursIn: ({ document }) =>
       gapsOfAll(applicationClientsOf(document, client)).some(
@@ -78,7 +80,7 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
   };
 }
 
-/** Without its arguments, which can be secrets. */
+/** The name of a command and its subcommand, without values, which can be secrets. */
 export function commandName([name = '', second = '', third = '']: readonly string[]): string {
   if (/^config set$/i.test(`${name} ${second}`)) return `CONFIG SET ${third}`;
   return (/^(?:sentinel|config|client|acl|debug)$/i.test(name) ? `${name} ${second}` : name).toUpperCase();
@@ -112,7 +114,10 @@ export function triggerFrom(action: RunAction, run: Replay): Trigger {
   return { atMs: action.t, text: `at ${formatRoughTime(action.t)}, ${actionText(action, run)}` };
 }
 
-/** No replay can leave out a single step. */
+/**
+ * The trigger for a whole operation, such as a rolling restart, since a replay cannot leave out one of its
+ * steps.
+ */
 function triggerOfOperation(entry: TimelineEntry): Trigger {
   const atMs = toMs(entry.atUs);
   return { atMs, text: `at ${formatRoughTime(atMs)}, ${plainFaultText(entry)}` };
@@ -131,7 +136,10 @@ function entryOf(action: RunAction, timeline: readonly TimelineEntry[]): Timelin
   return own.at(-1) ?? timeline.findLast(({ atUs, verb }) => toMs(atUs) <= action.t && isOperation(verb.do));
 }
 
-/** One command to several roles can take several entries. */
+/**
+ * The entries that send the same command at the same time. A command to several roles can take several
+ * entries.
+ */
 function entriesAlike(entry: TimelineEntry, timeline: readonly TimelineEntry[]): TimelineEntry[] {
   if (entry.verb.do !== 'command') return [entry];
   const words = entry.verb.words.join();
@@ -140,14 +148,18 @@ function entriesAlike(entry: TimelineEntry, timeline: readonly TimelineEntry[]):
   );
 }
 
-/** Undefined if the harm needs no action, or a few replays do not find it. */
+/**
+ * The trigger of the harm `figure`. Undefined if the harm occurs without any action, or `MAX_REPLAYS` replays
+ * do not find one.
+ */
 export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined {
   const { latestMs, earliestMs = Infinity, occursIn } = onsetOf(figure, run);
   const { actions, seed } = run.document;
   const { timeline } = run.withActualDuration.scenario;
   const earlier = actions.filter((each) => each.t <= latestMs && !isRepair(each) && each.remainingMs !== 0);
   const commands = earlier.filter((each) => each.do === 'command');
-  // A fault may only bring out what a command has spoilt, as when it ends the connections that hid a new password.
+  // For a spoilt failover, suspect commands first. A fault may only reveal the damage of a command, as when
+  // it closes the connections that were opened with an old password.
   const candidates =
     figure === 'spoiltFailover' ? [...earlier.filter((each) => each.do !== 'command'), ...commands] : earlier;
   const immediate = candidates.filter(({ t }) => t >= earliestMs);

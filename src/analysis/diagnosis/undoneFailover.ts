@@ -27,7 +27,9 @@ function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[
   ];
 }
 
-/** Undefined unless the run has one. */
+/**
+ * The trigger and reasons of a requested failover that the Sentinels undid. Undefined if the run has none.
+ */
 export function undoneFailoverOf(run: Replay): { trigger: Trigger; reasons: Reason[] } | undefined {
   const undone = undoneIn(run);
   const action = run.document.actions.find(

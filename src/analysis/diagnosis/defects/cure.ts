@@ -14,15 +14,21 @@ import type { Replay } from '../replay.ts';
 import { maxOutageMsAfter, otherSeedsOf, replay } from '../replay.ts';
 import type { Cure } from './defect.ts';
 
-/** The harm is over, or less than this share of it is left. */
+/** A harm that is still serious after a change counts as cured if less than this share of it is left. */
 const MAX_REMAINING_SHARE = 1 / 3;
-/** A run can happen to end in one of many equal outages, so the figure itself must fall to this share too. */
+/**
+ * A cure must also lower the measured value to at most this share. Otherwise a run with many equal outages
+ * would count as cured merely because it no longer ends during one.
+ */
 const MAX_MEASURED_SHARE = 0.8;
 
-/** A cure is told with its aim, and with those of these that it changes. */
+/** The figures that a cure reports if it changes them, in addition to the figure that it aims at. */
 const HARM_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'downtimeMs'];
 
-/** True if much of the outage has only become a time in which writes are accepted, and lost. */
+/**
+ * True if the change turns more than half of the downtime into time in which writes are accepted and then
+ * lost.
+ */
 function losesInstead(harmed: Replay, changed: Replay): boolean {
   const addedLossMs = lostMsOf(changed) - lostMsOf(harmed);
   return hasLoss(changed) && addedLossMs > figuresOf(harmed).downtimeMs!.value / 2;
@@ -32,7 +38,7 @@ export class CureTrials {
   readonly #original: Replay;
   readonly #aim: FigureName;
   readonly #replays = new Map<PreparedRun, Replay>();
-  /** The work so far. */
+  /** The number of events simulated so far with the seed of the run. */
   events = 0;
 
   constructor(original: Replay, aim: FigureName) {
@@ -67,15 +73,19 @@ export class CureTrials {
     return sizeOf(figuresOf(run)[this.#aim]) >= Math.min(sizeOf(figure), figure!.value) / 2;
   }
 
-  /** With the seed of the run. */
+  /** True if the changed run, `prepared`, is cured with the seed of the original run. */
   cures(prepared: PreparedRun): boolean {
     if (exceededLimitOf(prepared.scenario) !== null) return false;
-    // The timeline names no added node, so that node would escape every fault.
+    // The timeline does not name nodes that the change adds, so the cure must also hold if the faults hit
+    // them.
     const shared = withSharedFaults(prepared, this.#original.prepared.scenario.deployment);
     return [prepared, shared].every((each) => !each || this.#isCured(this.#original, this.#replay(each)));
   }
 
-  /** Any change of timing can win a race, so a seed that shows the harm only with the change counts against it. */
+  /**
+   * Counts the seeds that show the harm and those that are cured. Null if they do not confirm the cure. Any
+   * change of timing can decide a race, so a seed that shows the harm only with the change counts against it.
+   */
   #confirmOnOtherSeeds(prepared: PreparedRun): Pick<Cure, 'replayed' | 'cured'> | null {
     const comparison = new PairedComparison();
     comparison.add(1, 0);
@@ -90,7 +100,7 @@ export class CureTrials {
       if (comparison.result === 'better') return { replayed, cured: comparison.better };
       if (comparison.worse + replayed - comparison.better > comparison.better) return null;
     }
-    // The harm is rare. Then another seed must show it, and none may with the change.
+    // Too few seeds show the harm to decide. Accept if another seed shows it, and none does with the change.
     const isGone = replayed > 1 && comparison.better === replayed && comparison.worse === 0;
     return isGone ? { replayed, cured: replayed } : null;
   }

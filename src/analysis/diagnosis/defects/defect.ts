@@ -1,4 +1,6 @@
-/** A defect behind the harm of a run, the evidence for it, and the words for both. */
+/**
+ * Types for the defects that cause the harm of a run and for their evidence, and their formatting as text.
+ */
 
 import { briefTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
@@ -12,33 +14,35 @@ import { effectsText } from '../../explain/figures.ts';
 import { notSimulated } from '../../explain/fixText.ts';
 import type { Remedy } from '../../remedies/remedies.ts';
 
-/** A line of the files, an option or a login of a client, or an avoidable action. */
+/** What causes a harm: a line of the files, an option or a login of a client, or an avoidable action. */
 export interface Defect {
-  /** A clause. Absent if the trigger or a reason of the run says as much. */
+  /** What is wrong, as a clause. Absent if the trigger or a reason of the run already says it. */
   readonly cause?: string | undefined;
   readonly at?: Position;
-  /** Set for an action of the timeline. */
+  /** The time of the action, if the defect is an action of the timeline. */
   readonly atMs?: number;
-  /** The instruction that undoes it, without a full stop. Empty if there is none. */
+  /** The instruction that removes the defect, without a full stop. Empty if there is none. */
   readonly fix: string;
-  /** True if `fix` is that of a finding, and has other words than its repairs. */
+  /** True if `fix` is a lint finding's general advice, which does not describe the edits in `repairs`. */
   readonly isFixGeneral?: boolean;
-  /** What `check` adds to it, such as an alternative, which no replay has tried. */
+  /** What `check` adds to the fix, such as an alternative. No replay has tried it. */
   readonly remark?: string | undefined;
-  /** True if `fix` has the result of a trial of its own, and false if a replay changes something else. */
+  /** Whether `fix` itself was simulated. Default: true if the evidence comes from replays. */
   readonly isFixTried?: boolean;
   /** The instruction that was replayed, if `fix` is more general. */
   readonly testedEdit?: string | undefined;
   /** What a replay changes in place of `fix`, as in "with unlimited disk space". */
   readonly condition?: string | undefined;
-  /** The rule of `check` that reports it. */
+  /** The id of the lint rule that reports the defect. */
   readonly rule?: string | undefined;
   readonly losesData?: boolean;
-  /** Set if it is a choice of the user, of which a reason of the run may tell: a setting, or `client`. */
+  /**
+   * Set if the defect is a user's choice that a reason of the run may also name: the setting, or `client`.
+   */
   readonly choice?: string | undefined;
-  /** With these, `--fix` writes its fix. */
+  /** The edits with which `--fix` removes the defect. */
   readonly repairs?: readonly RepairCandidate[];
-  /** These are those of its remedy, if it has one. */
+  /** `ideal`, `move`, `steps` and `setting` are copied from the defect's remedy or repair, if it has one. */
   readonly ideal?: Remedy['ideal'];
   readonly move?: Remedy['move'];
   readonly steps?: Remedy['steps'];
@@ -48,10 +52,10 @@ export interface Defect {
 /** What the replays without the defects have shown. */
 export interface Cure {
   readonly effects: readonly Effect[];
-  /** The seeds that show the harm, and those of them that are cured. */
+  /** The number of seeds that show the harm, and how many of those are cured. */
   readonly replayed: number;
   readonly cured: number;
-  /** Set if the cluster is then weaker against the next crash. */
+  /** A warning, set if the cured cluster copes worse with the next crash. */
   readonly limit?: string;
 }
 
@@ -59,8 +63,11 @@ export interface FoundDefects {
   /** Several only if the cure needs all their fixes. */
   readonly defects: readonly Defect[];
   /**
-   * `proven` by the state of the run or by the files, and `insufficient` if replays have not confirmed its repair.
-   * A `likely` defect fits the symptoms, and has no repair that can be replayed.
+   * How certain the defects are:
+   * - a `Cure`: replays without them have ended the harm;
+   * - `proven`: the state of the run or the files show them;
+   * - `insufficient`: proven, but replays have not confirmed that the repair ends the harm;
+   * - `likely`: they fit the symptoms, and no replay has tested them.
    */
   readonly evidence?: Cure | 'proven' | 'insufficient' | 'likely';
 }
@@ -86,7 +93,7 @@ export function defectOfFinding(finding: LintFinding): Defect {
 export const isAboutSetting = ({ setting, move, ideal }: Defect, name: string): boolean =>
   name === setting || name === move?.setting || ideal?.settings?.test(name) === true;
 
-/** The cause with its line. Undefined if it has no cause of its own. */
+/** The defect's cause, followed by its file and line if known. Undefined if it has no `cause`. */
 export function defectText({ cause, at }: Pick<Defect, 'cause' | 'at'>): string | undefined {
   if (cause === undefined || at === undefined || at.file === '') return cause;
   return `${cause} (${lineText(at)})`;
@@ -98,7 +105,10 @@ function replayedText({ defects }: FoundDefects, { effects, limit }: Cure): stri
   return joinSentences([`${lead}: ${effectsText(effects)}`, limit && `But ${limit}`]);
 }
 
-/** Clauses without a final full stop. The replays stand here only if no fix follows. */
+/**
+ * The defects as text, without a final full stop. Includes the result of the replays only if no defect has a
+ * fix, since `defectsFixText` reports it otherwise.
+ */
 export function defectsText(found: FoundDefects): string {
   const text = found.defects.flatMap((each) => defectText(each) ?? []).join('; ');
   if (found.evidence === 'likely') return `likely, but not confirmed by a replay: ${text}`;
@@ -107,7 +117,7 @@ export function defectsText(found: FoundDefects): string {
   return joinSentences([text, cure && !hasFix ? replayedText(found, cure) : undefined]);
 }
 
-/** Clauses without a final full stop. Empty if the defects have no fix. */
+/** The fixes of the defects as text, without a final full stop. Empty if they have none. */
 export function defectsFixText(found: FoundDefects): string {
   const { defects, evidence } = found;
   const cure = cureOf(found);

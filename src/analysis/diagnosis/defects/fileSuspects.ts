@@ -1,4 +1,8 @@
-/** What may be wrong with a deployment, and how a replay does without it. Real edits come before ideal parts. */
+/**
+ * Lists the suspects of a deployment: possible defects, each with the change that removes it in a replay. A
+ * change is a real edit of the files, or an ideal part, which only a simulation can have (such as an
+ * unlimited disk).
+ */
 
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
@@ -35,12 +39,12 @@ import { defectOfFinding } from './defect.ts';
 
 export interface Suspect {
   readonly defect: Defect;
-  /** Without it, the replay applies `edits`. */
+  /** The change that removes the defect. If absent, the replay applies `edits`. */
   readonly remedy?: Remedy;
   readonly edits?: readonly RepairCandidate[];
 }
 
-/** Each costs a replay. */
+/** The most choices of the user that are reverted, one at a time. Each costs a replay. */
 const MAX_REVERTS = 12;
 
 const isReported = ({ severity, rule, causedBy }: LintFinding): boolean =>
@@ -51,7 +55,10 @@ const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate
 
 const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
 
-/** A scenario's own topology has only the settings that its timeline needs, so only its errors are defects, and no lack of persistence is. */
+/**
+ * True if the scenario defines its nodes without config files. It then has only the settings that its
+ * timeline needs, so only lint errors count as defects, and a lack of persistence does not.
+ */
 const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
 
@@ -98,7 +105,7 @@ export class FileSuspects {
 
   #editsOf(finding: LintFinding): readonly RepairCandidate[] {
     const { repairs } = finding;
-    // Beside another repair, more nodes are only an alternative.
+    // Repairs that add nodes are only an alternative, so they are used only if the others have no effect.
     const edits = repairs.filter((each) => !this.#addsNodes(each));
     if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
     return finding.severity === 'error'
@@ -115,7 +122,8 @@ export class FileSuspects {
     const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
     const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
     const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
-    // A remedy needs no file to be writable, or to be read again. But it lacks the nodes that an edit needs.
+    // Prefer a remedy to edits: it needs no file to be written or read again. But it cannot add the nodes
+    // that an edit depends on.
     const isCovered = (edit: RepairCandidate): boolean =>
       sharesRepair([edit], remedies[0]!.repairs) && !edit.needs.some((each) => this.#addsNodes(each));
     if (remedies.length === 1 && edits.every(isCovered)) return { defect, remedy: remedies[0]! };
@@ -123,7 +131,9 @@ export class FileSuspects {
     return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
   });
 
-  /** A finding about an ideal part knows more than the part does. */
+  /**
+   * The suspect for a remedy. If a lint finding reports the same ideal part, its more specific text is used.
+   */
   ofRemedy(remedy: Remedy): Suspect {
     const { cause, at, ideal, move, steps, setting, repairs } = remedy;
     const findings = this.revision
@@ -145,7 +155,7 @@ export class FileSuspects {
 
   readonly #ofFindings = lazy((): Suspect[] => this.findings().flatMap((each) => this.ofFinding(each) ?? []));
 
-  /** Any other change is tried together with these, since an error can hide a second defect. */
+  /** The suspects for lint errors. Every set includes them, since an error can hide a second defect. */
   readonly #errors = lazy((): Suspect[] =>
     this.findings().flatMap((each) => (each.severity === 'error' && this.ofFinding(each)) || []),
   );
@@ -162,13 +172,13 @@ export class FileSuspects {
     return sets.filter(({ length }) => length > 0).map((set) => [...new Set([...this.#errors(), ...set])]);
   }
 
-  /** Sets of real edits, the likeliest first. Within a set, the first is the likeliest. */
+  /** Sets of suspects that real edits remove, the likeliest first. Each set is in that order too. */
   *realEdits(): Generator<Suspect[]> {
     const { revision } = this;
     const { context } = revision;
     const deployment = this.#deployment;
     const plain = this.#ofRemedies(this.#plain());
-    // A change of the pods can also break their first start.
+    // On pods, a remedy without repairs is tried separately, since it can also break the pods' first start.
     const hasPods = podsOf(deployment).size > 0;
     const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
     const harmless = [
@@ -203,7 +213,7 @@ export class FileSuspects {
     return this.#withErrors([suspectsOf(limitPartsOf(deployment)), ...singly(suspectsOf(separate))]);
   }
 
-  /** Each gives up something that the user has chosen. */
+  /** Sets that each revert one choice of the user: a setting, or the scripts of some nodes. */
   *reverts(): Generator<Suspect[]> {
     const { revision } = this;
     if (this.#isOwnTopology) return;

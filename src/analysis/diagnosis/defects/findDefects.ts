@@ -1,6 +1,6 @@
 /**
- * The one finder of defects. A suspect is the defect of a run if the run does no harm without it, with other seeds
- * too. What merely fits the symptoms counts only if it has no repair that can be replayed.
+ * Finds the defects that cause the harm of a run. A suspect is a defect if replays without it do no harm,
+ * with other seeds too. A lint finding that merely fits the symptoms counts only if no replay can test it.
  */
 
 import { failedServersOf, hasFailedStart } from '../../../domain/metrics/failedServers.ts';
@@ -37,24 +37,30 @@ export interface DefectSources {
   readonly emptiedMasters?: readonly string[];
 }
 
-/** No further suspect is tried after so many simulated events, unless fewer than `MIN_REPLAYS` were. */
+/** The search ends after this many simulated events, but not before `MIN_REPLAYS` replays. */
 const BUDGET_EVENTS = 2_000_000;
 const MIN_REPLAYS = 12;
 
-/** A cure that needs more ideal parts says little about any of them. Disk and memory can both be too small. */
+/**
+ * The most ideal parts in a cure; with more, it says little about any. Two, since disk and memory can both be
+ * too small.
+ */
 const MAX_IDEAL_PARTS = 2;
 
-/** Most changes lessen these a little. */
+/** Harms for which no defect is searched, since almost any change lowers them a little. */
 const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
 
 /** True if the harm is more than the settings lead one to expect. */
 function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
-  // A change would apply to the old version of a rollout.
+  // In a rollout, a change would apply only to the old version.
   if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
   return !LESSER_HARMS.includes(harm.figure) && isSerious(aimOf(harm), run);
 }
 
-/** A second master or a Sentinel that does not start is no replica. */
+/**
+ * The figure that a cure must lower. `unhealthyNodes` also counts a second master or a Sentinel that fails to
+ * start.
+ */
 const aimOf = ({ figure }: Harm): FigureName => (figure === 'unsyncedReplicas' ? 'unhealthyNodes' : figure);
 
 function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][] {
@@ -65,14 +71,17 @@ function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][]
   return clientPartsOf(prepared.scenario).map((set) => set.map(suspectOf));
 }
 
-/** True if the cluster should have come back by itself. */
+/** True if the timeline leaves no partition and no node down, so that the cluster should have recovered. */
 function hasOnlyPassingFaults({ document, prepared, nextCrash }: Replay): boolean {
   const { deployment } = prepared.scenario;
   if (nextCrash()?.hasPartition) return false;
   return !document.final.some((view) => 'down' in view && isLeftDown(view.node, document, deployment));
 }
 
-/** With a proven defect, an ideal part can only confirm that one. */
+/**
+ * The sets to try after the real edits: ideal parts, client options and reverted choices. If a defect is
+ * already proven, only the ideal parts that can confirm it.
+ */
 function* idealSetsOf(
   run: Replay,
   harm: Harm,
@@ -91,7 +100,7 @@ function* idealSetsOf(
     };
     return yield* sets.map((set) => set.map((each) => (each.defect.ideal ? confirming(each) : each)));
   }
-  // An ideal part can replace the script that fails, and would be blamed for it.
+  // Skip ideal parts after a failed start: one could replace the failing script, and be blamed for the harm.
   if (!failedServersOf(document).some((name) => hasFailedStart(document, name))) yield* suspects.idealParts();
   yield* clientSetsOf(run, suspects);
   const endsBadly = harm.figure === 'unsyncedReplicas' || writeDowntimeOf(document)?.isOpen;
@@ -114,7 +123,7 @@ function* setsOf(
   }
   if (!mayHaveDefect(harm, run)) return;
   const proven = fitting?.isProven ? fitting.defect : undefined;
-  // Another edit could only hide a proven defect.
+  // If a proven defect has no repair to replay, skip the real edits: they could only hide it.
   for (const set of proven && !named ? [] : suspects.realEdits()) {
     const others = set.filter((each) => each !== own);
     if (others.length > 0) yield named && (proven || set.includes(own)) ? [named, ...others] : others;
@@ -157,7 +166,8 @@ function firstCureOf(
   );
   if (found === null) return null;
   let needed = found.changes;
-  // The search reduces from the end, and gives the whole set if other seeds refute the rest. This reduces from the start.
+  // Minimize again, from the start of the set: the search removes suspects from the end, and returns the
+  // whole set if other seeds refute the smaller one.
   for (const suspect of found.changes) {
     const rest = needed.filter((each) => each !== suspect);
     if (rest.length > 0 && cures(rest) && confirm(preparedOf(rest)!) !== null) needed = rest;
@@ -197,7 +207,10 @@ export function findDefects(
   return { defects: [first.defect], evidence: first.isProven ? proof : 'likely' };
 }
 
-/** A sentence without a full stop, if the version is only assumed, and the run does no harm on another. */
+/**
+ * A sentence without a full stop that names a Redis version on which the run does no harm. Undefined if there
+ * is none, or the deployment states its version.
+ */
 export function decidingVersionOf(run: Replay, harm: Harm | undefined): string | undefined {
   if (!mayHaveDefect(harm, run)) return undefined;
   const { deployment } = run.prepared.scenario;

@@ -1,4 +1,7 @@
-/** The defects that fit a run without a replay: by its state, which proves them, or by its symptoms. */
+/**
+ * Finds defects without replaying a repair: those that the state of a run proves, and those that fit its
+ * symptoms.
+ */
 
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { placeKeyOf } from '../../../domain/deployment/config/nodeSettings.ts';
@@ -44,14 +47,16 @@ const proven = (defect: Defect, finding?: LintFinding): FittingDefect => ({
 
 function ofProblem({ why, at, fix, rule }: PermanentProblem, { revision }: FileSuspects): FittingDefect[] {
   const findings = rule === undefined ? [] : revision.findings().filter((each) => each.rule.id === rule);
-  // The files on the disk still have what a revision has repaired.
+  // The problem comes from the files on disk. If the revision has repaired it in memory, it is no defect.
   if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
   const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
   const advice = finding === undefined ? { fix: fix.replace(/\.$/, '') } : defectOfFinding(finding);
   return [proven({ ...advice, cause: why, at, rule }, finding)];
 }
 
-/** The finding about a missing AOF says what could happen to one server. The run shows which one it has happened to. */
+/**
+ * The defect for a data-loss finding, reworded for the server `name`, which has lost its data in this run.
+ */
 function defectOfServer(finding: LintFinding, name: string | undefined, isPod: boolean): Defect {
   const defect = defectOfFinding(finding);
   const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
@@ -102,7 +107,7 @@ function sentinelLoginDefects(run: Replay): FittingDefect[] {
   return problem ? [proven({ cause: `the client ${client.name} ${problem.text}`, fix: problem.fix })] : [];
 }
 
-/** Only for an outage that a failover would end. */
+/** The lack of any Sentinel, if a failover would have ended the outage. */
 function noSentinelDefects(run: Replay, suspects: FileSuspects): FittingDefect[] {
   if (run.prepared.scenario.deployment.sentinels.length > 0) return [];
   if (!FAILOVER_CONDITIONS.some(({ name }) => name === mainConditionOf(run))) return [];
@@ -110,7 +115,10 @@ function noSentinelDefects(run: Replay, suspects: FileSuspects): FittingDefect[]
   return finding ? [proven(defectOfFinding(finding), finding)] : [];
 }
 
-/** A further replica would hide a resync loop, and not end it. */
+/**
+ * A resync loop at the output buffer limit. Reported here, since a fix that adds a replica would only hide
+ * it.
+ */
 function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
   const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
@@ -132,7 +140,10 @@ export function startDefectOf(revision: Revision): FoundDefects {
   return found ? { defects: [defectOfFinding(found.finding)], evidence: 'proven' } : NO_DEFECTS;
 }
 
-/** The surest first. `emptiedMasters` have lost their data in another run, such as a restart of their pod. */
+/**
+ * The defects that fit the run, the most certain first. `emptiedMasters` have lost their data in a related
+ * run, such as a restart of their pod.
+ */
 export function* fittingDefectsOf(
   run: Replay,
   harm: Harm | undefined,

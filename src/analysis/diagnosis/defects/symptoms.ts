@@ -27,7 +27,10 @@ import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import type { RunSymptom } from '../../explain/findingFor.ts';
 import type { Replay } from '../replay.ts';
 
-/** One master in a run. `heir` has replaced it, and `lastingErrors` are those that its client kept getting. */
+/**
+ * What a run shows of one master. `heir` has replaced it; `lastingErrors` are those that its client kept
+ * getting.
+ */
 interface ObservedMaster extends Pick<MasterVerdict, 'name' | 'master' | 'servers' | 'heir'> {
   readonly lastingErrors: readonly string[];
 }
@@ -96,7 +99,7 @@ const OBSTACLES = {
   promotion: 'nothing-to-promote',
 } as const;
 
-/** The most specific first. */
+/** The symptoms of a run, the most specific first. */
 export function symptomsOfRun({ document, prepared: { scenario }, tests }: Replay): RunSymptom[] {
   const failed = tests.filter(
     ({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false),

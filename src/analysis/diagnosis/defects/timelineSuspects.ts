@@ -1,4 +1,6 @@
-/** The mistakes of a run that are not in the files: the login of a client, and an avoidable action. */
+/**
+ * Lists the suspects that are not in the files: the login of a client, and avoidable actions of the timeline.
+ */
 
 import { applicationCredentials } from '../../../domain/deployment/credentials.ts';
 import { nodeIn } from '../../../domain/deployment/deployment.ts';
@@ -16,11 +18,14 @@ import type { Defect } from './defect.ts';
 
 export interface TimelineSuspect {
   readonly defect: Defect;
-  /** The run without it. */
+  /** The run without the defect. */
   readonly prepared: PreparedRun;
 }
 
-/** A command that changes a setting, without its values, which can be secrets. Empty for any other action. */
+/**
+ * Names a command that changes a setting, without its values, which can be secrets. Returns `logins` if it
+ * changes a user or a password, and an empty string for any other action.
+ */
 function settingCommandOf({ verb }: TimelineEntry): string {
   const words = verb.do === 'command' ? verb.words : [];
   const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user)/i.exec(
@@ -29,14 +34,17 @@ function settingCommandOf({ verb }: TimelineEntry): string {
   if (command === undefined) return '';
   const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
   if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
-  // It takes two values, so a later word may be a secret.
+  // `rename-command` takes two values, so the words after it no longer alternate and may be secrets.
   const end = names.findIndex((name) => /^rename-command$/i.test(name)) + 1 || undefined;
   return `${command} ${formatList(names.slice(0, end))}`;
 }
 
 const LOGIN_COMMAND = 'the command that changes a password or a user';
 
-/** An action that could have been avoided, unlike a crash. Without a fix, the advice is to leave it out. */
+/**
+ * The name and fix of an action that could have been avoided, unlike a crash. Without a fix, the advice is to
+ * leave the action out.
+ */
 function mistakeOf(entry: TimelineEntry): readonly [name: string, fix?: string] | undefined {
   const { verb } = entry;
   if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
@@ -55,7 +63,10 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix?: string] 
   return command === '' ? undefined : [command];
 }
 
-/** Ideal logins cure a client's wrong password too, and would blame the files for it. */
+/**
+ * Gives the servers' login to the clients that are never served. Tried before the ideal logins, which would
+ * also cure a client's wrong password, and blame the files for it.
+ */
 function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<TimelineSuspect> {
   const { scenario } = prepared;
   const names: string[] = [];
@@ -76,10 +87,13 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Timel
     };
 }
 
-/** Each costs a replay. */
+/** Limits the sets that are tried for one kind of action. Each set costs a replay. */
 const MAX_TIMES = 4;
 
-/** Actions of one kind: those of each time, the latest first, and then more and more from the start, since a later one may be the repair. */
+/**
+ * Sets of avoidable actions to leave out, for each kind of action: those of one time, the latest first; then
+ * those of the first two times, three times and so on, since a later action may be the repair; then all.
+ */
 function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<TimelineEntry[]> {
   for (const entries of groupBy(timeline.filter(mistakeOf), (each) => mistakeOf(each)![0]).values()) {
     const byTime = [...groupBy(entries, ({ atUs }) => atUs).values()];
@@ -90,7 +104,10 @@ function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<Timeline
   }
 }
 
-/** The ideal parts concern the files, so they miss a setting that the timeline changes. */
+/**
+ * The avoidable actions as suspects. Ideal parts change only the files, so they miss a setting that the
+ * timeline changes.
+ */
 function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   const { scenario } = prepared;
   for (const entries of mistakenSetsOf(scenario.timeline)) {

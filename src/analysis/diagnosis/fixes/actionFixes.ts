@@ -15,7 +15,10 @@ import { commandName } from '../trigger.ts';
 import type { Fix } from './fix.ts';
 import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
 
-/** A reset Sentinel knows its peers again after their next hello, and the replicas after the next INFO. */
+/**
+ * The pause between resets. A Sentinel relearns its peers from their next hello, and the replicas from the
+ * next INFO.
+ */
 const MIN_RESET_PAUSE_MS = 10_000;
 
 function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
@@ -35,7 +38,10 @@ function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
   };
 }
 
-/** Longer than the Sentinels take to demote the old master. */
+/**
+ * The length of a CLIENT PAUSE around a planned failover: longer than the Sentinels take to demote the old
+ * master.
+ */
 const PLANNED_PAUSE_MS = 15_000;
 
 /** Stops the writes that the old master would accept during a plain SENTINEL FAILOVER. */
@@ -71,7 +77,9 @@ function* plannedFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
 
 const CHANGES_ROLE = /^(?:FAILOVER(?! ABORT)|REPLICAOF|SLAVEOF)\b/i;
 
-/** For a role that is changed behind the Sentinels. */
+/**
+ * Replaces a FAILOVER or REPLICAOF, which bypasses the Sentinels, with CLIENT PAUSE and SENTINEL FAILOVER.
+ */
 function* throughSentinelFixes(run: Replay): Generator<Fix> {
   const { timeline } = run.prepared.scenario;
   const [entry, ...others] = timeline.filter(
@@ -80,7 +88,7 @@ function* throughSentinelFixes(run: Replay): Generator<Fix> {
   const deployment = harmedGroupOf(run);
   const [group] = masterGroupsOf(deployment);
   if (entry?.verb.do !== 'command' || group === undefined) return;
-  // The commands of one swap follow each other closely.
+  // Role commands that follow closely belong to the same switchover, and are left out.
   const swap = others.filter(({ atUs }) => toMs(atUs - entry.atUs) <= PLANNED_PAUSE_MS);
   const atMs = entry.atUs / 1000;
   const pause = command(
@@ -101,14 +109,17 @@ function* throughSentinelFixes(run: Replay): Generator<Fix> {
   };
 }
 
-/** What is done while the nodes are down, such as a restore, may need all of them to be. */
+/**
+ * True if the stopped nodes start again with no action in between. Such an action, like a restore, may need
+ * all of them to be down.
+ */
 function isOnlyStartedAgain({ atUs, verb }: TimelineEntry, next: TimelineEntry | undefined): boolean {
   const forUs = actionDurationUs(verb);
   if (forUs !== null) return next === undefined || next.atUs >= atUs + forUs;
   return next?.verb.do === 'start' && 'target' in verb && next.verb.target.join() === verb.target.join();
 }
 
-/** For several nodes that are restarted at once. */
+/** Replaces a simultaneous restart of several nodes with a rolling restart. */
 function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
   const { timeline } = prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
@@ -133,13 +144,13 @@ export function actionFixes(run: Replay): Fix[] {
     .map((fix) => ({ ...fix, correctsAction: true }));
 }
 
-/** These stand for a fault, or do what the operator wants. To do without them is the last resort. */
+/** Commands that simulate a fault or do what the operator intends. Leaving one out is the last resort. */
 const IS_INTENDED = /^(?:DEBUG|SHUTDOWN|CLIENT (?:PAUSE|KILL)|SENTINEL (?:FAILOVER|SIMULATE-FAILURE))\b/i;
 
-/** Each costs a replay. */
+/** The most commands that are left out, one at a time. Each costs a replay. */
 const MAX_OMITTED_COMMANDS = 4;
 
-/** Each leaves out one command on all its receivers, the latest first. */
+/** Fixes that each leave out one command on all nodes that receive it, the latest command first. */
 export function* omissionFixes({ prepared }: Replay): Generator<Fix> {
   const commands = prepared.scenario.timeline.flatMap(({ atUs, verb }, index) =>
     verb.do === 'command' ? { index, atUs, name: commandName(verb.words) } : [],

@@ -36,10 +36,13 @@ import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from '.
 import { outageFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';
 
-/** A fix is confirmed on so many other seeds that show the same harm, out of the next `SEARCHED_SEEDS`. */
+/**
+ * A fix is replayed with up to this many other seeds that show the same harm, out of the next
+ * `SEARCHED_SEEDS`.
+ */
 const CONFIRMING_SEEDS = 2;
 const SEARCHED_SEEDS = 4;
-/** No further fix is tried after so many simulated events, unless fewer than `MIN_TRIED` were. */
+/** The search ends after this many simulated events, but not before `MIN_TRIED` fixes were tried. */
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
 
@@ -60,7 +63,10 @@ function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
   yield* resyncFixes(run);
 }
 
-/** A loss is graver than a downtime if the lost writes took longer to write. Both are graver than the other figures. */
+/**
+ * True if the fix raises a graver harm than `aim`. Lost writes are graver than downtime if they span more
+ * time than the fix saves. Both are graver than the other figures.
+ */
 function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boolean {
   if (LOSS_FIGURES.includes(aim)) return false;
   const [before, after] = [figuresOf(original), figuresOf(fixed)];
@@ -106,12 +112,12 @@ function triedFixOf({ fix, run, before, after, aim, limit, stopsWrites }: Trial)
   };
 }
 
-/** `original` is the replay of the incident as it is. */
+/** Searches for the fixes of one incident. `original` is its replay without a fix. */
 export class FixSearch {
   readonly #original: Replay;
   readonly #reload: Reload | null;
   readonly #seed: number;
-  /** The incident as it is, with the following seeds. */
+  /** Replays of the incident without a fix, with the following seeds. */
   readonly #others: readonly (() => Replay)[];
   readonly #variants: readonly (Variant & { unfixed(): Replay })[];
   #events = 0;
@@ -149,7 +155,8 @@ export class FixSearch {
       (name) =>
         clearlyImproves(name, before, after) && (name !== 'fullResyncs' || /^(repl|client)-/.test(fix.group)),
     );
-    // A client that cannot write loses no writes.
+    // Reject a fix after which writes do not resume, unless it saves keys: it avoids lost writes only
+    // trivially.
     if (aim === undefined || endsWorse(original, run) || (after.downtimeMs?.isOpen && aim !== 'lostKeys'))
       return null;
     if (raisesGraverHarm(aim, original, run)) return null;
@@ -158,14 +165,15 @@ export class FixSearch {
       hasLoss(run) &&
       !LOSS_FIGURES.includes(aim) &&
       lostMsOf(run) > lostMsOf(original) + MINOR_LOSS_MS;
-    // Waiting for the master has kept these writes. Without a master at the end, that is not known.
+    // Reject an action that loses writes which waiting has kept. If the original run ends without a master,
+    // its loss is unknown, so the action stays, with a warning.
     if (losesWrites && before.lostWrites !== null) return null;
     const tradeOff = 'it discards writes, so do it only if the last master cannot return';
     const trial = { fix: losesWrites ? { ...fix, tradeOff } : fix, run, before, after, aim };
     return this.#holdsWithSharedFaults(trial) ? trial : null;
   }
 
-  /** The timeline names no added node, so that node would escape every fault. */
+  /** The timeline does not name nodes that the fix adds, so the fix must also help if the faults hit them. */
   #holdsWithSharedFaults({ run, before, aim }: Trial): boolean {
     const prepared = withSharedFaults(run.prepared, this.#original.prepared.scenario.deployment);
     if (prepared === null) return true;
@@ -180,7 +188,9 @@ export class FixSearch {
     return LOSS_FIGURES.includes(aim) || (fix.isImmediate === true && hasWorstEnd(this.#original));
   }
 
-  /** The first variant of the incident in which a change of settings does not help, or does harm. */
+  /**
+   * Describes the first variant of the incident in which a change of settings does not help, or does harm.
+   */
   #limitOf({ fix, run, after, aim }: Trial): Pick<Trial, 'limit' | 'stopsWrites'> {
     for (const { condition, isOtherFault, apply, unfixed } of fix.change ? this.#variants : []) {
       const prepared = apply(run.prepared);
@@ -227,7 +237,7 @@ export class FixSearch {
       const fixed = replay(run.prepared, other().document.seed, maxOutageMsAfter(other()));
       const figures = figuresOf(fixed, fix.client?.name);
       const isHelped = clearlyImproves(aim, harmed, figures) && !endsWorse(other(), fixed);
-      // An operator acts on what they see, and would do something else in another kind of outage.
+      // Skip a seed with another kind of outage, in which an operator would act differently.
       if (!isHelped && fix.isImmediate && mainConditionOf(other()) !== mainConditionOf(this.#original))
         continue;
       // A seed with the same harm that the fix does not help counts against it.
@@ -237,7 +247,10 @@ export class FixSearch {
     return comparison.result === 'better';
   }
 
-  /** A new layout could merely move the nodes out of the way of this one fault. */
+  /**
+   * True unless the fix changes the layout, and writes stop when another host or site has the master and is
+   * lost. A new layout could merely move the nodes away from this one fault.
+   */
   #holdsForNextMaster({ fix, run }: Trial): boolean {
     if (!fix.change?.some(({ name }) => LAYOUT_SETTINGS.includes(name))) return true;
     const { prepared, document } = this.#original;
@@ -261,7 +274,10 @@ export class FixSearch {
     return trials;
   }
 
-  /** The best first. Those against `harm` precede the others. `setting` is the one that the Cause names. */
+  /**
+   * The confirmed fixes, the best first. Those for `harm` precede the others. `setting` is the one that the
+   * Cause names.
+   */
   find(harm: FigureName, setting?: string): TriedFix[] {
     const isConfirmed = (trial: Trial): boolean =>
       this.#isConfirmed(trial) && this.#holdsForNextMaster(trial) && this.#leavesClusterNoWorse(trial);

@@ -18,13 +18,15 @@ import type { FigureName } from '../../explain/figures.ts';
 export interface Fix {
   /** An instruction in lower case. */
   readonly text: string;
-  /** Of the fixes with one group, only the best is shown. */
+  /** Fixes with the same group are alternatives, of which only the best is shown. */
   readonly group: string;
   /** What was wrong, if this fix helps. */
   readonly cause?: string;
-  /** A further figure by which it is judged. */
+  /** A further figure by which the fix is judged. */
   readonly alsoAims?: FigureName;
-  /** The condition for a write whose part of the downtime it is meant to shorten. */
+  /**
+   * The write condition, such as `no-eligible-replica`, whose part of the downtime the fix should shorten.
+   */
   readonly condition?: string;
   readonly isImmediate?: true;
   /** Set if it only ends a fault of the timeline sooner. */
@@ -41,7 +43,7 @@ export interface Fix {
   readonly omittedEntries?: readonly number[];
   /** Replaces the client of the same name. Its effect is measured on that client. */
   readonly client?: ClientPlan;
-  /** Names the cost that one incident does not show. */
+  /** The settings that the fix raises or lowers. They give the trade-offs that one incident does not show. */
   readonly moves?: readonly SettingMove[];
   readonly tradeOff?: string;
   /** Set if it changes nothing before the harm begins, so that it cannot avoid a rare race by chance. */

@@ -1,4 +1,4 @@
-/** The changes that are worth a replay against a part of the downtime, by the settings that govern its condition. */
+/** Candidate fixes for a part of the downtime, listed by the settings that govern that part. */
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
@@ -51,7 +51,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
     );
   },
   *'repl-timeout'({ redis }, part) {
-    // It must outlast the master's PING.
+    // `repl-timeout` must exceed the period of the master's PING.
     const seconds = Math.max(...redis.map(({ config }) => config.replPingReplicaPeriodSec)) + 5;
     if (seconds < part.setting!.value)
       yield setting(
@@ -154,7 +154,10 @@ export function remainingPartOf(fixed: Replay): DowntimePart | undefined {
   return largePartsOf(fixed.breakdown()).find(({ condition }) => !conditionNamed(condition).isRoutine);
 }
 
-/** The fix with a second change, if it has removed its own part and uncovered another. */
+/**
+ * Combines `first` with each fix for the largest part of the downtime that it leaves, if that is another
+ * part.
+ */
 export function extendedFixes(first: Fix, fixed: Replay): Fix[] {
   if (first.condition === undefined || first.moves?.some((move) => saferAlternativeTo(move))) return [];
   const part = remainingPartOf(fixed);

@@ -33,7 +33,7 @@ export interface Trial {
   readonly stopsWrites?: true;
 }
 
-/** Beside an outage, lost writes that took less than this to write do not decide. */
+/** In the ranking of fixes for downtime, lost writes that span less than this are ignored. */
 export const MINOR_LOSS_MS = 1000;
 
 function compareTrials(a: Trial, b: Trial): number {
@@ -74,7 +74,10 @@ function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolea
 const weakensSafety = ({ fix }: Trial): boolean =>
   fix.moves?.some((move) => saferAlternativeTo(move) !== undefined) ?? false;
 
-/** A weaker safety setting must neither lose data nor, as a lasting fix, hide that replication stays broken. */
+/**
+ * True if the fix weakens a safety setting, and the run loses data or, for a lasting fix, leaves a replica
+ * out of sync.
+ */
 function isUnsafe(trial: Trial): boolean {
   if (!weakensSafety(trial)) return false;
   return hasLoss(trial.run) || (!trial.fix.isImmediate && sizeOf(trial.after.unsyncedReplicas) > 0);
@@ -104,7 +107,7 @@ function sortedBy(trials: readonly Trial[], flagsOf: (trial: Trial) => readonly 
 const changes = ({ fix }: Trial, setting: string | undefined): boolean =>
   fix.change?.some(({ name }) => name === setting?.toLowerCase()) ?? false;
 
-/** `isConfirmed` takes replays, so it is asked last. */
+/** Chooses up to `MAX_FIXES` trials to show. `isConfirmed` runs simulations, so it is called last. */
 export function selectTrials(
   trials: readonly Trial[],
   harm: FigureName,
@@ -135,7 +138,10 @@ export function selectTrials(
   return kept;
 }
 
-/** What undoes the Cause comes first: a corrected action, or a change of the `setting` that it names. */
+/**
+ * Orders the trials for display. Among otherwise equal fixes, a corrected action comes first, and a change of
+ * the `setting` that the Cause names precedes other changes.
+ */
 export function rankTrials(trials: readonly Trial[], harm: FigureName, setting?: string): Trial[] {
   return sortedBy(trials, (each) => [
     each.fix.isImmediate,
@@ -144,7 +150,8 @@ export function rankTrials(trials: readonly Trial[], harm: FigureName, setting?:
     weakensSafety(each),
     !each.fix.correctsAction,
     each.fix.group === 'omission',
-    // Only settings are tried on variants, so a moved action would win by having no limit.
+    // Only changes of settings are tried on variants, so a delayed action would otherwise win by having no
+    // `limit`.
     each.fix.group === 'delay' && each.aim !== 'downtimeMs',
     each.limit,
     !changes(each, setting),

@@ -7,11 +7,16 @@ import type { Replay } from '../replay.ts';
 
 const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
 
-/** A sound cluster too has two masters until the partition ends. That is better than no failover at all. */
+/**
+ * True if the fix ends the outage by a failover during a partition. Its second master is acceptable: a
+ * correct cluster also has one until the partition ends.
+ */
 const failsOverInPartition = (original: Replay, fixed: Replay): boolean =>
   isStillDown(original) && !isStillDown(fixed) && fixed.hasCutOffMaster();
 
-/** The states that are worse than any figure, from the run alone. */
+/**
+ * Three flags for ends that are worse than any figure: writes still down, an extra master, a lost data set.
+ */
 function badStatesOf(run: Replay, allowsExtraMaster = false): boolean[] {
   const { document, prepared, datasetKeys } = run;
   const { deployment } = prepared.scenario;
@@ -22,14 +27,17 @@ function badStatesOf(run: Replay, allowsExtraMaster = false): boolean[] {
   ];
 }
 
-/** True if the run ends in a state that is worse than any figure. */
+/** True if `fixed` ends in one of the bad states, and `original` does not end in that state. */
 export function endsWorse(original: Replay, fixed: Replay): boolean {
   const before = badStatesOf(original);
   const after = badStatesOf(fixed, failsOverInPartition(original, fixed));
   return after.some((isBad, index) => isBad && !before[index]);
 }
 
-/** True if nothing shows that the cluster is still of use. Takes the trial of the next crash. */
+/**
+ * True if the run ends in a bad state, with an unknown loss, or so that no next crash can be tried. Simulates
+ * that crash.
+ */
 export function hasWorstEnd(run: Replay): boolean {
   const { lostWrites, downtimeMs } = figuresOf(run);
   const isLossUnknown = lostWrites === null && downtimeMs !== null;
@@ -37,8 +45,8 @@ export function hasWorstEnd(run: Replay): boolean {
 }
 
 /**
- * How the fix leaves the cluster against the next crash: `worse` if it must not be advised, and `weaker` if it may
- * be advised against a graver harm, with a warning. Takes the trials of that crash.
+ * Compares the ends of the runs, and simulates the next crash for both. `worse`: the fix must not be advised.
+ * `weaker`: it may be advised against a graver harm, with a warning.
  */
 export function endDifferenceOf(original: Replay, fixed: Replay): 'worse' | 'weaker' | 'no-worse' {
   if (endsWorse(original, fixed)) return 'worse';

@@ -18,7 +18,7 @@ import { failoversWhileServing, harmedGroupOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
 
-/** `values` has the setting that names the group first. */
+/** A fix that changes settings. The first key of `values` is its group. */
 export function setting(text: string, values: Record<string, string | number>, rest: Partial<Fix> = {}): Fix {
   const change = Object.entries(values).map(([name, value]) => ({ name, value: String(value) }));
   return { text, group: change[0]!.name, change, ...rest };
@@ -146,7 +146,7 @@ export function* lossFixes(run: Replay): Generator<Fix> {
   );
 }
 
-/** For the failover of a master that was only paused, or that still served the application. */
+/** Fixes for the failover of a master that was only paused, or that still served the application. */
 export function* unnecessaryFailoverFixes(run: Replay): Generator<Fix> {
   const { document } = run;
   const deployment = harmedGroupOf(run);
@@ -175,7 +175,10 @@ export function higherDownAfter(nowMs: number): Fix {
   );
 }
 
-/** The output limit of a resync loop is found by its own simulation, in `outputLimitFix`. */
+/**
+ * Fixes for full resyncs. Not for a resync loop, whose output buffer limit `outputLimitFix` finds by
+ * simulation.
+ */
 export function* resyncFixes({ prepared: { scenario }, document }: Replay): Generator<Fix> {
   const { fullResyncs = [], actions, load = [] } = document;
   const configs = scenario.deployment.redis.map(({ config }) => config);
@@ -209,7 +212,7 @@ export function* resyncFixes({ prepared: { scenario }, document }: Replay): Gene
   }
 }
 
-/** A client that is down this much longer than the failover took has its own share in the outage. */
+/** Client options are tried only for a client whose longest outage exceeds this. */
 const MIN_CLIENT_DELAY_MS = 2000;
 
 export function* clientFixes({ prepared: { scenario }, document, breakdown }: Replay): Generator<Fix> {

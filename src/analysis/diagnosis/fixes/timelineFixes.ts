@@ -44,10 +44,10 @@ export const command = (node: string, words: string): OperatorAction => ({
   faultsAt: (atMs) => [`command ${node} ${words} at ${timeOf(atMs)}`],
 });
 
-/** Long enough for the Sentinels to learn the effect of the action before, from INFO or a hello message. */
+/** The wait between two steps: long enough for the Sentinels to learn of the first from INFO or a hello. */
 const NEXT_STEP_MS = 3000;
 
-/** The fix that begins at `atMs`, with a second step. */
+/** Adds a second step to a fix that begins at `atMs`. */
 export function followedBy(fix: Fix, atMs: number, { text, faultsAt }: OperatorAction): Fix {
   return {
     ...fix,
@@ -71,7 +71,7 @@ function fixOf(group: string, atMs: number, actions: readonly OperatorAction[]):
   };
 }
 
-/** The nodes with a fault that this action would end at `atMs`. */
+/** The nodes that at `atMs` have a fault which the action `repair`, such as `start`, would end. */
 function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: number): string[] {
   const nodes = new Set<string>();
   for (const action of actions.filter(({ t }) => t < atMs)) {
@@ -83,7 +83,7 @@ function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: numb
   return [...nodes];
 }
 
-/** A run result has no view of a removed node. */
+/** False for a node that the timeline has removed, which has no final view. */
 export const isMember = ({ final }: RunDocument, name: string): boolean =>
   final.some(({ node }) => node === name);
 
@@ -132,7 +132,7 @@ function* repairFixes(document: RunDocument, deployment: Deployment, atMs: numbe
       yield fixOf('repair', atMs, [first]);
       all.unshift({ ...first, text: `${first.text} first` });
     }
-    // While the last master can be started, any other server may be stale.
+    // If the last master can be brought back, no other server is tried alone, since it may be stale.
     for (const server of servers.includes(master!) ? [] : servers.slice(0, 2))
       yield fixOf('repair', atMs, [onNodes(verb, [server])]);
     if (sentinels.length > 0) yield fixOf('repair', atMs, [onNodes(verb, sentinels)]);
@@ -162,7 +162,7 @@ function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: nu
   const isUsable = (node: string) => !absent.includes(node) && !isolated.includes(node);
   const replicas = group?.servers.filter((node) => node !== master && isUsable(node)) ?? [];
   if (group === undefined || replicas.length === 0) return;
-  // Sentinels that disagree about the master give different results.
+  // Try one Sentinel for each opinion of who the master is, since they give different results.
   const views = document.final.filter((view) => 'configEpoch' in view);
   const sides = groupBy(
     group.sentinels.filter(isUsable),
@@ -171,7 +171,8 @@ function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: nu
   const failovers = [...sides.values()].map(([sentinel]) =>
     command(sentinel!, `SENTINEL FAILOVER ${group.name}`),
   );
-  // Without a quorum, a Sentinel asks for INFO every 10 s, but promotes only on one that is at most 5 s old.
+  // Try again 5 s later: without a quorum, a Sentinel sends INFO every 10 s, but promotes a replica only if
+  // its INFO is at most 5 s old.
   for (const tryMs of [atMs, atMs + 5000])
     for (const { text, faultsAt } of failovers)
       yield fixOf('promotion', tryMs, [{ text: `${text} (again, if it answers NOGOODSLAVE)`, faultsAt }]);
@@ -190,7 +191,7 @@ function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: nu
 /** Time for a restarted node to be repointed, and to resync. */
 const REJOIN_MS = 30_000;
 
-/** Postpones a planned stop that began an outage while an earlier fault or restart had not yet passed. */
+/** Postpones a planned stop that began an outage, until the nodes have recovered from the earlier actions. */
 function* laterStopFixes({ document, prepared }: Replay, fromMs: number): Generator<Fix> {
   const { timeline } = prepared.scenario;
   const index = timeline.findLastIndex(
@@ -211,7 +212,7 @@ function* laterStopFixes({ document, prepared }: Replay, fromMs: number): Genera
   };
 }
 
-/** Repoints a server that the Sentinels have left behind. */
+/** Sends REPLICAOF to each server that the Sentinels have not repointed to the master. */
 export function* repointFixes({ document, prepared, unsynced }: Replay): Generator<Fix> {
   const { deployment } = prepared.scenario;
   const commands = unsynced()
@@ -232,7 +233,7 @@ function writeWithoutReplicasFix(document: RunDocument, deployment: Deployment, 
   };
 }
 
-/** What ends the longest write outage sooner, once it is clear that Sentinel does not. */
+/** Operator actions that may end the longest write outage sooner, taken once Sentinel has had time to act. */
 export function* outageFixes(run: Replay): Generator<Fix> {
   const { document } = run;
   const deployment = harmedGroupOf(run);
@@ -247,12 +248,15 @@ export function* outageFixes(run: Replay): Generator<Fix> {
   const condition = mainConditionOf(run);
   if (['too-few-replicas', 'resync'].includes(condition))
     yield writeWithoutReplicasFix(document, deployment, atMs);
-  // Another master has no more replicas to offer.
+  // A promotion does not help if replicas are lacking: the new master would have no more of them.
   if (!['too-few-replicas', 'replica-connecting'].includes(condition))
     yield* promotionFixes(document, deployment, atMs);
 }
 
-/** Moves the restart of `node` that the timeline has at `atMs`. Undefined if it has none, as when a kubelet restarts it. */
+/**
+ * Moves the timeline's start of `node` from `atMs` to `toMs`. Undefined if the timeline has none, as when a
+ * kubelet restarts the node.
+ */
 function delayedStart(timeline: readonly TimelineEntry[], node: string, atMs: number, toMs: number) {
   const index = timeline.findIndex(({ atUs, verb }) => {
     const forUs = verb.do === 'start' ? 0 : isEndedByStart(verb.do) ? actionDurationUs(verb) : null;

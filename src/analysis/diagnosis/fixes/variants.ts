@@ -18,7 +18,7 @@ import { SECOND_US } from '../../../util/time.ts';
 export interface Variant {
   /** A phrase such as "while redis-2 is down". */
   readonly condition: string;
-  /** Set if it is not the incident, so that a fix need only do no harm. */
+  /** Set if the variant has another fault than the incident. A fix need not help there, only do no harm. */
   readonly isOtherFault?: true;
   apply(prepared: PreparedRun): PreparedRun;
 }
@@ -57,7 +57,8 @@ const replicasOf = ({ redis }: Deployment) => redis.filter(({ config }) => confi
 
 export function variantsOf({ scenario: { deployment, timeline }, isDeployment }: PreparedRun): Variant[] {
   const hasEnd = timeline.some((entry) => isRepair(entry) || actionDurationUs(entry.verb) !== null);
-  // A replica leaves as few servers as the master would, and needs no election that chance could delay.
+  // Test the fix with one server down. A replica is killed and not the master, which leaves as many servers,
+  // but needs no election with its random delays.
   const down = replicasOf(deployment).map(
     ({ name }): Variant => ({
       condition: `while ${name} is down`,
@@ -68,11 +69,18 @@ export function variantsOf({ scenario: { deployment, timeline }, isDeployment }:
   return [...down.slice(0, 1), ...(hasEnd && !isDeployment ? LENGTHS : [])];
 }
 
-/** Equal for the entries that make up one fault. An operator sends a command to one node after the other. */
+/**
+ * A key that is equal for the entries of one fault. That of a command has no time, since an operator sends it
+ * to one node after the other.
+ */
 const faultKeyOf = ({ atUs, verb }: TimelineEntry): string =>
   verb.do === 'command' ? verb.words.join(' ') : `${verb.do} ${atUs}`;
 
-/** Lets each node that `old` lacks share the faults that hit all its peers, on the side of the last one. Null if there are none. */
+/**
+ * Extends the timeline's faults to the nodes that were added since `old`. A fault that hits all old replicas,
+ * servers or Sentinels also hits the new ones. In a partition, they join the side of the last old node. Null
+ * if no fault is extended.
+ */
 export function withSharedFaults(prepared: PreparedRun, old: Deployment): PreparedRun | null {
   const { scenario } = prepared;
   let isShared = false;
@@ -114,7 +122,10 @@ function failedDomainOf({ deployment }: Scenario, { actions }: RunDocument): 'si
   return (['sites', 'hosts'] as const).find((kind) => placement[kind].some(isHit));
 }
 
-/** If the incident is the loss of a host or site: the runs in which each other one of the new layout has the master, and is lost. */
+/**
+ * If the incident is the loss of a host or site: one run for each host or site of `fixed` with a promotable
+ * replica. Each fails over to that replica, and then loses its host or site.
+ */
 export function nextMasterRunsOf(
   fixed: PreparedRun,
   incident: Scenario,
