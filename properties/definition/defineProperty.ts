@@ -1,4 +1,4 @@
-/** `defineProperty`, and the adapter from its handlers to the released `Property` and `Checker`. */
+/** `defineProperty`, and the adapter from its handlers to the public `Property` and `Checker` interfaces. */
 
 import type { EventName } from '../../models/events.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
@@ -28,7 +28,7 @@ import {
 import type { CheckContext, Checker, Property, TimingObservation } from './property.ts';
 import { PRECONDITIONS, type RunPrecondition } from './runPreconditions.ts';
 
-/** A function is called only if the assertion fails. */
+/** The message of a failed assertion. A function is called only if the assertion fails. */
 export type Explanation = string | (() => string);
 
 /** What `check` receives, once for each run. Times are milliseconds after time zero. */
@@ -38,7 +38,7 @@ export interface PropertyScope extends CheckContext {
     event: Name | readonly Name[],
     handler: (event: ClusterEvent<Name>, raw: SimulationEvent) => void,
   ): void;
-  /** Does nothing if the run ends earlier. */
+  /** Calls the handler at `atMs`, unless the run ends earlier. */
   at(atMs: number, handler: () => void): void;
   everySecond(handler: () => void): void;
   /** After each timeline action, such as the start or the end of a fault. */
@@ -59,7 +59,10 @@ export interface PropertyScope extends CheckContext {
 export interface CheckScope extends PropertyScope {
   /** The state of the nodes, as a run of `defineCluster` shows it. */
   readonly run: RunView;
-  /** From time zero on; if a handler calls it later, from one interval after that. */
+  /**
+   * Calls the handler at each interval from time zero. If registered later, the first call is one interval
+   * later.
+   */
   every(interval: Duration, handler: (run: RunView) => void): void;
 }
 
@@ -79,7 +82,7 @@ export interface PropertyDefinition
         | 'counterexample'
       >
     > {
-  /** Handlers other than `atEnd` are called only while it holds. Default: `always`. */
+  /** The part of a run in which handlers other than `atEnd` are called. Default: `always`. */
   readonly precondition?: RunPrecondition;
   /** What must happen in a run for it to exercise the property. */
   readonly exercisedWhen?: string;
@@ -178,7 +181,8 @@ function createChecker(
   const rejectPromise = (value: unknown) => {
     if (value instanceof Promise) throw new TypeError(`${name}: check and its handlers must be synchronous.`);
   };
-  // Not for the handlers during the run, which may end in a call such as `Set.delete`.
+  // Catches a predicate that was meant as an assertion. Not applied to the handlers during the run, which may
+  // return a boolean by accident, such as that of `Set.delete`.
   const rejectResult = (value: unknown, what: string) => {
     rejectPromise(value);
     if (typeof value === 'boolean')

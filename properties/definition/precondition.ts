@@ -1,4 +1,7 @@
-/** What must be true for a property to be checked. A check may leave a case out only by asking one that its property declares. */
+/**
+ * A condition under which a property is checked. A check may skip a case only through a precondition that its
+ * property declares.
+ */
 
 export interface PreconditionText {
   /** Identifier in kebab-case. */
@@ -11,8 +14,11 @@ export interface Precondition<Subject extends unknown[]> extends PreconditionTex
   holds(...subject: Subject): boolean;
 }
 
-/** For a time limit, which counts only from when the precondition began to hold. */
+/** A precondition of a time limit. The limit counts only from when the precondition began to hold. */
 export interface TimedPrecondition<Subject extends unknown[]> extends PreconditionText {
-  /** In milliseconds after time zero. Infinite, or in the future, while it does not hold. */
+  /**
+   * When it began to hold, in milliseconds after time zero. Infinite, or in the future, while it does not
+   * hold.
+   */
   sinceMs(...subject: Subject): number;
 }

@@ -28,7 +28,7 @@ export const PRECONDITIONS = {
 
 export type RunPrecondition = keyof typeof PRECONDITIONS;
 
-/** All that a property declares, beginning with the part of a run in which it is checked. */
+/** All preconditions of a property, beginning with the part of a run in which it is checked. */
 export function preconditionsOf({
   arena,
   preconditions = [],
@@ -96,7 +96,10 @@ export const POD_SCRIPT_EVENTS: ReadonlySet<EventName> = new Set([
   'container-restarted',
 ]);
 
-/** Returns the events that end the precondition during a run, which the scenario alone does not tell. */
+/**
+ * The events that end the precondition during a run, at a time that the scenario does not give. Null if none
+ * do.
+ */
 export function eventsThatEnd(
   precondition: RunPrecondition,
   { deployment }: Scenario,

@@ -16,10 +16,10 @@ export class LinkRecord {
   /** The earliest time from which Sentinel may count the node as unresponsive (S-SDOWN-1). */
   silentFromMs = NEVER;
   validReplyMs = NEVER;
-  /** The last PONG. A server that is loading replies otherwise. */
+  /** The time of the last PONG. A server that is loading replies with an error instead. */
   readyMs = NEVER;
   errorReplyMs = NEVER;
-  /** Until when so many commands had no reply that Sentinel may have stopped sending (S-LINK-10). */
+  /** Until this time, so many commands awaited a reply that Sentinel may have stopped sending (S-LINK-10). */
   congestedUntilMs = NEVER;
   /** Since when INFO has shown the replica role. */
   replicaSinceMs: number | null = null;
@@ -75,7 +75,7 @@ export class LinkRecord {
     if (reply.kind === 'error') this.errorReplyMs = atMs;
     if (request.kind !== 'PING' || (reply.kind !== 'status' && reply.kind !== 'error')) return;
     this.pongMs = atMs;
-    // S-PING-3.
+    // S-PING-3: PONG, LOADING and MASTERDOWN are the valid replies.
     if (reply.text === 'PONG') this.readyMs = atMs;
     else if (!/^(?:LOADING|MASTERDOWN)/.test(reply.text)) return;
     this.unansweredSinceMs = null;
@@ -98,7 +98,7 @@ export class LinkRecord {
     this.roleChangedMs = atMs;
   }
 
-  /** For a new entry of the node. */
+  /** Forgets what is known of the node, when the Sentinel creates a new entry for it. */
   reset(atMs: number): void {
     this.unansweredSinceMs = null;
     this.replicaSinceMs = null;

@@ -15,7 +15,7 @@ export interface Since<Value> {
 }
 
 export interface Vote {
-  /** A run ID. `*` once a restart or a switch has cleared it. */
+  /** The run ID of the candidate. `*` once a restart or a switch has cleared it. */
   readonly candidate: string;
   readonly epoch: number;
 }
@@ -65,7 +65,7 @@ export const NUMERIC_OPTIONS = [
 ] as const;
 
 export class MasterRecord {
-  /** Follows SENTINEL SET. */
+  /** The master's settings, including the changes by SENTINEL SET. */
   config: MonitoredMaster;
   /** The run IDs of all other Sentinels that this one has known since its last SENTINEL RESET. */
   readonly peerIds: Set<string>;
@@ -74,14 +74,17 @@ export class MasterRecord {
   address = '';
   /** The master, and the replicas and Sentinels whose discovery was logged. */
   readonly nodes = new Map<string, NodeRecord>();
-  /** By the peer's node. */
+  /** The last is-master-down-by-addr exchange with each peer, by the peer's node name. */
   readonly reports = new Map<string, PeerReport>();
   sdown: Since<boolean> = { value: false, sinceMs: NEVER };
   odown: Since<boolean> = this.sdown;
   vote: Vote;
-  /** The last step of the running attempt. Null if there is none. */
+  /** The last step of the running failover attempt. Its `value` is null if there is none. */
   step: Since<(typeof FAILOVER_STEPS)[number] | null> = { value: null, sinceMs: NEVER };
-  /** Set from SENTINEL FAILOVER until its attempt ends. Only a coordinated one needs votes. */
+  /**
+   * The kind of requested failover, from SENTINEL FAILOVER until the attempt ends. Only a coordinated one
+   * needs votes.
+   */
   request: 'forced' | 'coordinated' | null = null;
   attemptEpoch = 0;
   selected = '';
@@ -94,7 +97,7 @@ export class MasterRecord {
     this.vote = { candidate: '*', epoch: config.leaderEpoch };
   }
 
-  /** S-PERIOD-5. */
+  /** The PING period: down-after-milliseconds, but at most 1 s (S-PERIOD-5). */
   get pingPeriodMs(): number {
     return Math.min(this.config.downAfterMs, 1000);
   }
@@ -106,7 +109,7 @@ export class MasterRecord {
       : this.node;
   }
 
-  /** S-ELECT-2. */
+  /** The votes that elect a leader: the quorum, and a majority of the known Sentinels (S-ELECT-2). */
   get votesNeeded(): number {
     return Math.max(this.config.quorum, Math.floor((this.peerIds.size + 1) / 2) + 1);
   }
@@ -117,7 +120,7 @@ export class MasterRecord {
     return count;
   }
 
-  /** What a switch and SENTINEL RESET both clear (S-SWITCH-3). */
+  /** Clears the state that both a master switch and SENTINEL RESET clear (S-SWITCH-3). */
   reset(atMs: number): void {
     this.sdown = { value: false, sinceMs: atMs };
     this.odown = this.sdown;
@@ -127,7 +130,7 @@ export class MasterRecord {
     this.request = null;
   }
 
-  /** Takes the option and value of a `+set` event. */
+  /** Applies the option and value of a `+set` event. */
   set(option: string, value: string): void {
     const field = NUMERIC_OPTIONS.find(
       ([name]) => name === option.toLowerCase().replace('primary', 'master'),

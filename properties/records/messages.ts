@@ -1,4 +1,4 @@
-/** Shows checkers the messages that processes send and read. */
+/** Lets checkers subscribe to the messages that processes send and read. */
 import type { Hello, Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
 import { oncePerRun } from '../definition/defineProperty.ts';
@@ -16,7 +16,10 @@ interface Subscribers {
   readonly byKind: Map<Message['kind'], MessageHandler[]>;
 }
 
-/** By process index and kind, so that a message without a handler costs almost nothing. */
+/**
+ * The handlers of a run, by process index and message kind, so that a message without a handler costs almost
+ * nothing.
+ */
 const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
   const handlers = {
     sent: [] as Subscribers[],
@@ -29,7 +32,8 @@ const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
     const ofKind = byKind.size === 0 ? undefined : byKind.get(message.kind);
     if (ofKind !== undefined) for (const handler of ofKind) handler(message, end, atMs);
   };
-  // A paused process reads what arrived on connections that the engine has removed since.
+  // Keep each end by id: a resumed process still reads from connections that the engine removed during its
+  // pause.
   const ends = world.rewindable(world.state.processes.map((process) => [...process.ends]));
   world.traffic = {
     sent() {},
@@ -50,7 +54,10 @@ const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
   return handlers;
 });
 
-/** The handlers without `kinds` get every message, and get it first. */
+/**
+ * Subscribes to the messages of one process. With null for `kinds`, the handler gets all, before other
+ * handlers.
+ */
 export function onMessage<Kind extends Message['kind']>(
   context: CheckContext,
   process: number,
@@ -65,12 +72,15 @@ export function onMessage<Kind extends Message['kind']>(
   else for (const kind of kinds) byKind.set(kind, [...(byKind.get(kind) ?? []), handler as MessageHandler]);
 }
 
-/** One handler for each process, which learns until when the process is busy. */
+/** Sets the one handler that is told, whenever the process blocks, until when it is busy. */
 export function onBlocked(context: CheckContext, process: number, handler: (untilMs: number) => void): void {
   handlersOf(context).blocked[process] = handler;
 }
 
-/** The end of a failed attempt stays `open`, but never had a peer. */
+/**
+ * True for an established end that is not closing. The end of a failed connection attempt stays `open`, but
+ * has no peer.
+ */
 export function isOpen(end: End | null): end is End {
   return end?.open === true && !end.closing && end.peer.process >= 0;
 }

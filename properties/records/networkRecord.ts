@@ -4,13 +4,13 @@ import { oncePerRun } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { NEVER, type ProcessRecord } from './processRecord.ts';
 
-/** TCP doubles its wait after each retransmission, up to this. */
+/** The longest wait between TCP retransmissions. The wait doubles until it reaches this. */
 const MAX_RETRANSMISSION_MS = 120_000;
-/** Address resolution, and the first retransmissions. */
+/** The time that a healed path needs for address resolution (ARP) and the first retransmissions. */
 const RECONNECTION_MS = 4000;
 
 interface PathRecord {
-  /** Infinite while packets are dropped. */
+  /** Latency plus jitter. Infinite while packets are dropped. */
   delayUs: number;
   changedMs: number;
   clearSinceMs: number;
@@ -37,7 +37,8 @@ export class NetworkRecord {
       this.#paths.forEach((path, index) => {
         const delayUs = delayUsOf(index);
         if (delayUs === path.delayUs) return;
-        // Segments from an earlier fault may still wait for their retransmission.
+        // Keep the earlier `changedMs` while segments from that fault may still wait for their
+        // retransmission.
         if (path.clearSinceMs <= nowMs) path.changedMs = nowMs;
         const backOffMs = Math.min(nowMs - path.changedMs, MAX_RETRANSMISSION_MS);
         path.clearSinceMs = delayUs === Infinity ? Infinity : nowMs + backOffMs + RECONNECTION_MS;
@@ -60,7 +61,7 @@ export class NetworkRecord {
     );
   }
 
-  /** With the largest jitter. */
+  /** The longest round trip between two machines, with the largest jitter. */
   roundTripMs(machine: number, other: number): number {
     const there = pathOf(this.#network, machine, other);
     const back = pathOf(this.#network, other, machine);
@@ -68,5 +69,5 @@ export class NetworkRecord {
   }
 }
 
-/** Call it before the run advances. */
+/** The run's network record. Call it before the run advances, so that it sees every action. */
 export const networkOf = oncePerRun((context) => new NetworkRecord(context));

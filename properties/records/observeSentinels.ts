@@ -18,19 +18,22 @@ export type { View };
 /** Handlers are called only for a Sentinel whose record is complete. */
 export interface SentinelObserver {
   viewsOf(masterName: string): View[];
-  /** The record does not include the event yet. */
+  /** Subscribes to an event. The handler sees the record as it was before the event. */
   on<Name extends EventName>(
     event: Name | readonly Name[],
     handler: (event: ClusterEvent<Name>, view: View) => void,
   ): void;
-  /** The record already includes the message. */
+  /** Subscribes to all messages. The handler sees the record with the message already added. */
   onMessage(
     direction: 'sent' | 'read',
     handler: (message: Message, sentinel: SentinelRecord, end: End, atMs: number) => void,
   ): void;
   /** Checks an invariant once a second, and before each event that changes the record. */
   always(handler: (view: View) => void): void;
-  /** Asserts that the Sentinel need not have acted yet: it has `limitMs` from `sinceMs`, and one timer tick. */
+  /**
+   * Call it while the Sentinel has not yet done `what`. Fails if `limitMs` and one timer tick have passed
+   * since `sinceMs`.
+   */
   assertNotOverdue(
     sentinel: SentinelRecord,
     sinceMs: number,
@@ -40,7 +43,9 @@ export interface SentinelObserver {
   ): void;
 }
 
-/** These only add to a record, and come in series during which it is incomplete. */
+/**
+ * Events before which no invariant is checked: they come in series, during which the record is incomplete.
+ */
 const DISCOVERIES: ReadonlySet<EventName> = new Set(['+monitor', '+slave', '+sentinel']);
 
 const sharedOf = oncePerRun((context) => {
@@ -56,12 +61,15 @@ const sharedOf = oncePerRun((context) => {
     beforeEvent: new Map<EventName, ((event: ClusterEvent, view: View) => void)[]>(),
     invariants: [] as ((view: View) => void)[],
     lastEvent: null as SimulationEvent | null,
-    /** True once a property without a precondition passes the events on. */
+    /** True once a property that is active for the whole run feeds the events to the records. */
     isSubscribed: false,
   };
 });
 
-/** All records, complete or not. They follow the run only if the property calls `observeSentinels`. */
+/**
+ * The records of all Sentinels, complete or not. They are updated only if a property calls
+ * `observeSentinels`.
+ */
 export const sentinelRecordsOf = (context: CheckContext): readonly SentinelRecord[] =>
   sharedOf(context).records;
 
@@ -91,7 +99,8 @@ export function observeSentinels(scope: PropertyScope): SentinelObserver {
     handler: (...args: Args) => void,
   ): ((...args: Args) => void) =>
     isActive === undefined ? handler : (...args) => isActive() && handler(...args);
-  // Whichever property receives an event first passes it to all, so that each sees the record before the change.
+  // The first property to receive an event calls the handlers of all, so that each sees the record before the
+  // event changes it.
   const receive = (event: ClusterEvent, raw: SimulationEvent) => {
     if (shared.lastEvent === raw) return;
     shared.lastEvent = raw;

@@ -66,7 +66,7 @@ export const noStartScript: Precondition<[Deployment, node: string]> = {
   holds: (deployment, node) => !hasContainer(deployment, node),
 };
 
-/** Further simulations are expensive. */
+/** One run in this many gets the checks that need further simulations, which are expensive. */
 const SAMPLE_ONE_IN = 20;
 
 export const sampledRun: Precondition<[RandomStream]> = {

@@ -1,4 +1,4 @@
-/** When a process could not keep its timers, as the engine knows it. */
+/** Records when a process could not run its timers on time, from the engine's state. */
 
 import type { Process } from '../../src/engine/worldState.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
@@ -8,10 +8,16 @@ import { TICK_MS } from './tickTolerance.ts';
 
 export const NEVER = Number.NEGATIVE_INFINITY;
 
-/** Shorter waits, as for an fsync, are within the tolerance of a timer tick. */
+/**
+ * A process that blocks for longer counts as unresponsive. Shorter waits, as for an fsync, are within the
+ * tick tolerance.
+ */
 const LONG_WAIT_MS = 25;
 
-/** Checkpoints rewind a record, so what changes must not be in a `#private` field. */
+/**
+ * Checkpoints cannot rewind `#private` fields, so this class and its subclasses keep changing state out of
+ * them.
+ */
 export class ProcessRecord {
   readonly node: string;
   readonly index: number;
@@ -37,12 +43,14 @@ export class ProcessRecord {
     onBlocked(context, index, (untilMs) => {
       if (untilMs - this.nowMs > LONG_WAIT_MS) this.blockedUntilMs = Math.max(this.blockedUntilMs, untilMs);
     });
-    // A resumed process runs during the action.
+    // Record a pause before the action that ends it, because a resumed process already runs during that
+    // action.
     world.bus.on('acting', () => {
       if (this.process.status !== 'running') this.disturbedMs = this.nowMs;
     });
     world.bus.on('acted', () => {
-      // Work in progress has used the old clock, but has later times.
+      // A busy process read the old clock for work with later timestamps, so the change counts from the end
+      // of that work.
       if (this.clockOffsetMs !== this.offsetMs)
         this.clockChangedMs = Math.max(this.nowMs, (this.process.busyUntilUs - context.zeroUs) / 1000);
       this.offsetMs = this.clockOffsetMs;
@@ -65,7 +73,7 @@ export class ProcessRecord {
     return this.context.cluster.world.state.machines[this.process.machine]!.clockOffsetUs / 1000;
   }
 
-  /** Since when the process has kept its timers and answered promptly. In the future if it does not. */
+  /** Since when the process has run its timers and answered promptly. In the future if it does not now. */
   get responsiveSinceMs(): number {
     if (this.process.status !== 'running') return Infinity;
     return Math.max(this.startedMs, this.disturbedMs, this.clockChangedMs, this.blockedUntilMs);
@@ -75,7 +83,7 @@ export class ProcessRecord {
     return ((this.process.startedUs ?? 0) - this.context.zeroUs) / 1000;
   }
 
-  /** True if the process must have acted in its last two timer ticks. */
+  /** True if the process has been undisturbed for two timer ticks, so that it must have done what was due. */
   get isSteady(): boolean {
     return this.isSteadyFor(2 * TICK_MS);
   }

@@ -1,6 +1,7 @@
 /**
- * A checker's own account of one Sentinel, from its configuration, its events and its messages. Of the model's state
- * it reads only the run ID and the config file, so a mistake in the model's bookkeeping shows as a difference.
+ * A checker's own record of one Sentinel, built from its configuration, its events and its messages. Of the
+ * model's state it reads only the run ID and the config file, so a mistake in the model's bookkeeping shows
+ * as a difference.
  */
 
 import type { Hello, Message } from '../../models/commands.ts';
@@ -61,7 +62,10 @@ export function parseDownReply(reply: Message): (Vote & { readonly isDown: boole
   return { isDown: down.value === 1, candidate: candidate.text ?? '*', epoch: epoch.value };
 }
 
-/** Below Sentinel's limit of 100, which counts both connections of a link. */
+/**
+ * From this many pending commands on, a link counts as congested. Below Sentinel's limit of 100, which counts
+ * both connections.
+ */
 const MANY_PENDING = 90;
 
 /** A connection that the Sentinel has opened. */
@@ -69,7 +73,10 @@ interface Outgoing {
   readonly end: End;
   readonly node: string;
   readonly link: LinkRecord;
-  /** The requests without a reply, oldest first, and the reports that the is-master-down-by-addr among them are for. */
+  /**
+   * The requests without a reply, oldest first. `askedAbout` has the report of each is-master-down-by-addr
+   * among them.
+   */
   readonly pending: Message[];
   readonly askedAbout: PeerReport[];
 }
@@ -80,10 +87,10 @@ export interface View {
   readonly master: MasterRecord;
 }
 
-/** Commands after which the record has the wrong periods or addresses. */
+/** Commands that change periods or addresses in a way that the record does not follow. */
 const UNTRACKED_COMMAND = /^(?:debug .|config set (?:resolve|announce)-hostnames)/i;
 
-/** The record does not recognise these under another name. */
+/** The commands that the record tracks. It does not recognise them if they are renamed. */
 const QUERIES = ['PING', 'INFO', 'SENTINEL', 'PUBLISH', 'SUBSCRIBE'];
 
 const hasRenamedQueries = ({ renamedCommands }: MonitoredMaster): boolean =>
@@ -93,9 +100,9 @@ export class SentinelRecord extends ProcessRecord {
   id = '';
   epoch = 0;
   isInTilt = false;
-  /** Up to this epoch it may vote twice, because it has lost its votes or its ID. */
+  /** The highest epoch in which the Sentinel may vote twice, because it has lost its votes or its ID. */
   forgottenEpoch = -1;
-  /** True once a command or an unsaved config file has made it forget nodes. */
+  /** True once a command or an unsaved config file has made the Sentinel forget nodes. */
   hasForgotten = false;
   /** @deprecated Listen for `resolve-failed`. True once the lookup of a hostname has failed. */
   hasFailedLookup = false;
@@ -103,17 +110,17 @@ export class SentinelRecord extends ProcessRecord {
   views: readonly View[] = [];
   /** The hello that the Sentinel has read last. */
   lastHello: Hello | null = null;
-  /** For each hello of a peer on a subscription, unless it only repeats an earlier one. */
+  /** Called for each hello of a peer that arrives on a subscription, unless it repeats an earlier one. */
   readonly helloHandlers: ((hello: Hello, master: MasterRecord) => void)[] = [];
   private readonly seenHellos = new Set<Hello>();
   readonly traits: ServerTraits;
   readonly #node: SentinelNode;
   private readonly links = new Map<string, LinkRecord>();
-  /** By the number of the connection in its process. */
+  /** The connections that the Sentinel has opened, by connection id. */
   private readonly outgoing: Outgoing[] = [];
   private incarnation: number | null = null;
   private lastEvent: EventName | null = null;
-  /** The record cannot follow the process up to this incarnation. */
+  /** The last incarnation of the process for which the checks are suspended. */
   private suspendedThrough = -1;
   /** The config file as it was when it fell behind the state. Undefined if that never happened. */
   private staleFile: SentinelConfig | undefined;
@@ -145,7 +152,8 @@ export class SentinelRecord extends ProcessRecord {
 
   /** False while the Sentinel is down or starting, and after anything that the record cannot follow. */
   get isKnown(): boolean {
-    // The record has one entry for each node, but Sentinel has one for each address.
+    // After an address change the record cannot follow: it has one entry for each node, and Sentinel one for
+    // each address.
     if (haveAddressesChanged(this.context.cluster)) return false;
     const { incarnation, state } = this.process;
     return incarnation > this.suspendedThrough && incarnation === this.incarnation && state !== null;
@@ -183,7 +191,7 @@ export class SentinelRecord extends ProcessRecord {
     const { event: name, atMs } = event;
     // A failed lookup can make a start drop a known Sentinel, and cancel a switch that was logged (S-HELLO-13).
     const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.lastEvent === '+switch-master');
-    // The record starts from the config file, which a reset before the first tick has outdated.
+    // The record starts from the config file, which is out of date after a reset before the first tick.
     const isEarlyReset = name === '+reset-master' && this.incarnation !== this.process.incarnation;
     if (isUnclear || isEarlyReset || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
@@ -254,12 +262,15 @@ export class SentinelRecord extends ProcessRecord {
     if (master === undefined) return;
     master.request = request;
     if (!this.traits.coordinatedFailover) return;
-    // S-COORD-2: this SDOWN is not logged.
+    // S-COORD-2: with coordinated failovers, a request marks the master as down without logging +sdown.
     master.sdown = { value: true, sinceMs: atMs };
     this.disturbedMs = atMs;
   }
 
-  /** S-SWITCH-6, S-SWITCH-7. */
+  /**
+   * Forgets a master's replicas and peers after SENTINEL RESET, and the master too after SENTINEL REMOVE
+   * (S-SWITCH-6, S-SWITCH-7).
+   */
   #forget(master: MasterRecord, isRemoved: boolean, atMs: number): void {
     const nodes = [...master.nodes.keys()];
     this.hasForgotten = true;
@@ -279,7 +290,7 @@ export class SentinelRecord extends ProcessRecord {
     this.views = this.views.filter((view) => view.master !== master);
   }
 
-  /** S-HELLO-7. */
+  /** Forgets a peer whose address a Sentinel with another run ID has taken (S-HELLO-7). */
   #forgetPeer(node: string, id: string): void {
     if (this.traits.keepsReplacedSentinels) this.suspend();
     this.hasForgotten = true;
@@ -315,7 +326,8 @@ export class SentinelRecord extends ProcessRecord {
     master.address = `${masterHost} ${masterPort}`;
     // A hostname that did not resolve is logged as an empty address.
     if (masterHost === '') this.suspend();
-    // Such an entry shows its node only once the name resolves, and may then be the node's second one.
+    // An entry with an unresolved name shows its node only once the name resolves, and may then be a second
+    // entry for it.
     if (
       host === '' ||
       id.startsWith(':') ||

@@ -1,4 +1,7 @@
-/** A checker's own account of a server and its good replicas, from its events and messages. Of the model's state it reads only the settings, and whether it is paused. */
+/**
+ * A checker's own record of a server and its good replicas, built from its events and messages. Of the
+ * model's state it reads only the settings, and whether the server loads or holds commands.
+ */
 
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
@@ -15,9 +18,12 @@ export const RECOUNT_INTERVAL_MS = 1200;
 
 /** Redis keeps these times in whole seconds of its wall clock (R-CLK-1). */
 interface ReplicaRecord {
-  /** The last ACK. */
+  /** The time of the last ACK. */
   readonly ackSec: number;
-  /** The last message that may count as one. Infinite after a full resync, whose exact end no message shows. */
+  /**
+   * The time of the last message that may count as an ACK. Infinite after a full resync, whose exact end no
+   * message shows.
+   */
   readonly signOfLifeSec: number;
   /** Since when its ACKs have always been in time. */
   readonly goodSinceMs: number;
@@ -79,7 +85,10 @@ export class ServerRecord extends ProcessRecord {
     this.wasHolding = isHolding;
   }
 
-  /** The connection of the Sentinel whose transaction the server is executing. Null if there is none, it was held, or it is a handover. */
+  /**
+   * The connection of the Sentinel whose transaction the server is executing. Null if there is none, if the
+   * server had held it back, or if it has a FAILOVER.
+   */
   get sentinelTransaction(): End | null {
     return this.lastExec?.atMs === this.nowMs ? this.lastExec.end : null;
   }
@@ -98,24 +107,27 @@ export class ServerRecord extends ProcessRecord {
     return (this.process.state as { readonly config: RedisConfig }).config;
   }
 
-  /** 0 if the rule is off (R-MINREP-3, R-MINREP-4). */
+  /** The good replicas that a write needs. 0 on a replica, or if the rule is off (R-MINREP-3, R-MINREP-4). */
   get required(): number {
     const { minReplicasToWrite, minReplicasMaxLagSec, replicaof } = this.config;
     return minReplicasMaxLagSec === 0 || replicaof !== null ? 0 : minReplicasToWrite;
   }
 
-  /** The replicas that have certainly been good for this long (R-MINREP-1). */
+  /** Counts the replicas that have certainly been good for `forMs` (R-MINREP-1). */
   countGood(atMs: number, forMs = 0): number {
     return [...this.replicas].filter(
       ([end, replica]) => isOpen(end) && this.#isGood(replica, atMs) && replica.goodSinceMs <= atMs - forMs,
     ).length;
   }
 
-  /** The age of the last required sign of life, from its whole second. Infinite if too few replicas are connected. */
+  /**
+   * The lag of the `required`-th most recently heard replica, from the whole second of its last sign of life.
+   * Infinite if too few replicas are connected.
+   */
   lagMs(atMs: number): number {
     // Until the server has read the end of a connection, it may count a replica that is gone.
     if (this.process.inbox.some(({ kind }) => kind === 'closed')) return 0;
-    // This runs for every write, and the answer changes only with an ACK or the end of a connection.
+    // The order is cached: this runs for every write, and only an ACK or a closed connection changes it.
     if (this.newestFirst === null || !this.newestFirst.every(isOpen)) {
       for (const end of this.replicas.keys()) if (!isOpen(end)) this.replicas.delete(end);
       this.newestFirst = [...this.replicas.keys()].sort(

@@ -74,7 +74,10 @@ const TOPOLOGY: OptionChecks<topologies.TopologyConstraints> = {
   ),
 };
 
-/** Without a bound, fast-check draws billions of nodes, so an invalid topology cannot be a mere warning. */
+/**
+ * Builds an arbitrary of random clusters. An invalid topology throws instead of warning: without a bound,
+ * fast-check would draw billions of nodes.
+ */
 function onRandomCluster<Value>(
   caller: string,
   constraints: topologies.TopologyConstraints,
@@ -108,7 +111,10 @@ function onTarget<Value>(
   });
 }
 
-/** A fault that begins after the end of the run would not count towards `minFaults`. */
+/**
+ * Shortens `untilMs`, or warns, if faults could begin after the end of the run and so not count towards
+ * `minFaults`.
+ */
 function withinRun<Constraints extends clusters.RunConstraints>(
   caller: string,
   constraints: Constraints,

@@ -47,11 +47,11 @@ export interface AssertOptions {
   readonly seed?: number;
   /** Default: 100. `fc.configureGlobal` sets the default only with fast-check 4. */
   readonly numRuns?: number;
-  /** At least one run must reach each of these. Until then, further runs are drawn. */
+  /** Situations that some run must reach. Further runs are drawn until each is reached. */
   readonly mustReach?: readonly Situation[];
   /** The folder for a counterexample. Default: `found`. */
   readonly out?: string;
-  /** No further run is drawn beyond this number. Default: `numRuns` + 200. */
+  /** The most runs to draw while evidence is missing. Default: `numRuns` + 200. */
   readonly maxRuns?: number;
   /** With `seed`, replays the failure whose message printed both. */
   readonly path?: string;
@@ -147,7 +147,10 @@ const NOT_REPEATED =
 
 const errorOf = (outcome: ReturnType<fc.IProperty<unknown>['run']>): unknown => Object(outcome).error;
 
-/** A predicate that takes one value of `runOf` or `clusterOf` can also judge an edited run. */
+/**
+ * Shrinks, saves and describes the failing run of a predicate that takes exactly one value of `runOf` or
+ * `clusterOf`.
+ */
 function reportOnDrawnValue(
   property: fc.IProperty<unknown>,
   { counterexample: values, errorInstance, seed }: fc.RunDetails<unknown>,
@@ -206,7 +209,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
         sides.set(label, (sides.get(label) ?? new Set<boolean>()).add(isTrue));
     } else if (!fc.PreconditionFailure.isFailure(failure)) {
       site ??= failureSiteOf(error);
-      // A smaller run in which something else fails would hide the failure that was found.
+      // While shrinking, ignore a failure at another place in the code: it would hide the one that was found.
       if (failureSiteOf(error) !== site) return null;
       failedRuns = started;
       failedAtMs = momentMs;
@@ -216,7 +219,8 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   const details = check(observed, options, missingEvidence);
   if (details.failed) {
     const about = `fails for ${fc.stringify(details.counterexample)}`;
-    // Such a property has no name, and the tests of a suite must not overwrite each other's files.
+    // The files are named by hash: the property has no name, and the tests of a suite must not overwrite each
+    // other's files.
     const causes = failedRuns.flatMap(({ run, replay, setUp }) =>
       failedRunLines(replay(), String(details.errorInstance), {
         setUp: setUp(),
@@ -287,7 +291,7 @@ function assertOnDrawnRuns(
     for (const name of situationsOf(checked.document)) reached[name]++;
     return true;
   };
-  // fast-check would take an exception for a failure, and shrink it.
+  // Keeps an exception away from fast-check, which would treat it as a failure and shrink it.
   const predicate = (run: ArbitraryRun): boolean => {
     try {
       return holds(run);

@@ -17,7 +17,10 @@ export const isCheckError = (error: unknown): boolean => checkErrors.has(Object(
 /** What `fc.pre` throws. Unlike `instanceof`, this recognizes every copy and version of fast-check. */
 export const isSkip = (error: unknown): boolean => fc.PreconditionFailure.isFailure(error);
 
-/** Chai, vitest and Node name it `AssertionError`, and Jest adds `matcherResult`. */
+/**
+ * Recognizes a failed assertion. Chai, vitest and Node name it `AssertionError`, and Jest adds
+ * `matcherResult`.
+ */
 const isAssertionError = (error: unknown): error is Error =>
   Object(error).name === 'AssertionError' || 'matcherResult' in Object(error);
 
@@ -40,7 +43,7 @@ function namedError(error: unknown, property: Property, { cluster, zeroUs, seed 
     checkErrors.add(error);
     return error;
   }
-  // The class stays, for callers that catch a TypeError or a RangeError.
+  // Keep the error's class, for callers that catch a TypeError or a RangeError.
   const ErrorClass = [TypeError, RangeError].find((each) => error instanceof each) ?? Error;
   const named = new ErrorClass(
     `The check of ${name} threw an exception in a run with seed ${seed}. This is an error in the check, and no counterexample: ${message}`,
@@ -52,7 +55,7 @@ function namedError(error: unknown, property: Property, { cluster, zeroUs, seed 
   return named;
 }
 
-/** The same property, whose exceptions say where they come from. */
+/** Wraps a property so that the exceptions of its checker name the property and the seed. */
 export function withNamedErrors(property: Property): Property {
   const begin = (context: CheckContext): Checker => {
     const guarded =

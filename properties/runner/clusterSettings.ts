@@ -22,14 +22,17 @@ export interface ClusterSettings {
 /** An integer, without fast-check's bias towards the bounds. */
 export const between = (min: number, max: number): Arbitrary<number> => fc.noBias(fc.integer({ min, max }));
 
-/** A count up to `max`. Two in three are at the threshold or one below it. */
+/** A count up to `max`, biased to a boundary: two in three draws are `threshold` or one less. */
 export function around(threshold: number, max: number): Arbitrary<number> {
   const upper = Math.min(threshold, max);
   const edge = between(Math.max(0, upper - 1), upper);
   return fc.oneof(between(0, max), edge, edge);
 }
 
-/** Four in five are at most `small`, because a run costs in proportion to its timers and connections. */
+/**
+ * An integer that is at most `small` in four of five draws, because long timers and many nodes make a run
+ * slow.
+ */
 const mostlySmall = (min: number, small: number, max: number): fc.Arbitrary<number> =>
   fc.noBias(
     fc.oneof(
@@ -66,7 +69,7 @@ export const definitionOf = (settings: ClusterSettings): ClusterDefinition => ({
   settings: { 'parallel-syncs': settings.parallelSyncs, 'repl-backlog-size': settings.backlogBytes },
 });
 
-/** Those of the first master and its first Sentinel. */
+/** The settings of the cluster's first master and its first Sentinel. */
 export function settingsOf({ prepared, replicas }: DefinedCluster): ClusterSettings {
   const { deployment } = prepared.scenario;
   const sentinels = nodeValuesOf(deployment, 'quorum').length;

@@ -28,7 +28,7 @@ import { anySettings, between, type ClusterSettings, definitionOf, settingsOf } 
 import { failOver } from './earlierFailover.ts';
 
 export interface DrawnCase extends ClusterSettings {
-  /** In the set-up, the first master crashes and comes back as a replica. */
+  /** If true, the set-up crashes the first master and restarts it as a replica. */
   readonly afterFailover: boolean;
   readonly seed: number;
 }
@@ -37,24 +37,27 @@ export interface StartedCase {
   readonly run: ClusterRun;
   readonly master: string;
   readonly replicas: string[];
-  /** The remote ones come first. */
+  /** All Sentinels of the group, beginning with `remoteSentinels`. */
   readonly sentinels: string[];
-  /** Those that a partition can separate from the master: they share no pod or address with it. */
+  /** The Sentinels that a partition can separate from the master: they share no pod or address with it. */
   readonly remoteSentinels: string[];
   /** When the set-up ended. */
   readonly startMs: number;
-  /** For `waitFor`. Votes can split in any attempt, so no formula limits an election. This allows for 20 attempts. */
+  /**
+   * Options for `waitFor` that allow for 20 election attempts. Votes can split in any attempt, so no formula
+   * limits an election.
+   */
   readonly eventually: { readonly within: number };
 }
 
 export interface TargetSettings extends ClusterSettings {
-  /** The settings in which its nodes differ. */
+  /** The settings whose values differ between the target's nodes. */
   readonly unequal: readonly GroupSettingName[];
-  /** Some servers have one address, so no partition can separate them. */
+  /** True if some servers share an address, so that no partition can separate them. */
   readonly sharesAddress: boolean;
   /** The most Sentinels that a partition can separate from a server. */
   readonly maxRemoteSentinels: number;
-  /** Each Sentinel starts with a script, which may rewrite its config file. */
+  /** True if every Sentinel starts with a script, which may rewrite its config file. */
   readonly hasStartScripts: boolean;
 }
 
@@ -64,11 +67,14 @@ type Arbitraries<Values> = { readonly [Name in keyof Values]: FastCheckArbitrary
 export interface DrawnClusters {
   /** The settings of the target, if there is one. */
   readonly own: TargetSettings | undefined;
-  /** `more` adds or replaces arbitraries, which may depend on the settings. It replaces no setting of a target. */
+  /**
+   * An arbitrary of cases. `more` adds or replaces arbitraries, which may depend on the settings. It replaces
+   * no setting of a target.
+   */
   cases<More extends object = object>(
     more?: (drawn: DrawnCase) => Arbitraries<More>,
   ): Arbitrary<DrawnCase & More>;
-  /** A healthy cluster at the end of its set-up. */
+  /** Starts the case's cluster, and returns it healthy at the end of its set-up. */
   start(drawn: DrawnCase, workload?: Workload): StartedCase;
   /** Runs with overlapping faults of these kinds, which last long enough to detect two failures in a row. */
   randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: Workload): Arbitrary<ArbitraryRun>;
@@ -121,7 +127,10 @@ function warnOfUnequalSettings(deployment: Deployment): void {
     );
 }
 
-/** The formulas count the writes of the built-in clients, so those of a scenario are left out. */
+/**
+ * Defines the target's cluster for each workload. A scenario's clients are left out, since the formulas count
+ * the writes of the built-in ones.
+ */
 function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => DefinedCluster {
   const prepared = loadTarget(target, 'drawnClusters');
   warnOfUnequalSettings(prepared.scenario.deployment);

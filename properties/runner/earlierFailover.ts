@@ -51,7 +51,8 @@ export function failOver(run: ClusterRun, group: MasterGroup, eventually: { read
   const deadlineMs = run.nowMs + MAX_RECOVERY_MS;
   while (run.nowMs < deadlineMs) {
     while (run.nowMs < deadlineMs && problems().length > 0) run.advance('1s');
-    // Until its next INFO, a Sentinel takes the old master for a master, and could undo its promotion (S-ROLE-5).
+    // Wait one INFO period: until then, a Sentinel believes that the old master is still one, and could undo
+    // its promotion (S-ROLE-5).
     run.advance('10110ms');
     if (problems().length === 0) return;
   }

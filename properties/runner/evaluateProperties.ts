@@ -49,7 +49,10 @@ export function toSearchProperty({
   };
 }
 
-/** The properties that are checked in every run of a deployment. Those that its version violates say nothing about it. */
+/**
+ * The properties that are checked in every run of a deployment, without those that its Redis version is known
+ * to violate.
+ */
 export function subjectProperties(deployment: Deployment): PropertyInfo[] {
   return Object.values(SUBJECT_PROPERTIES)
     .flat()

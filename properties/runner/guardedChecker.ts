@@ -21,7 +21,7 @@ export function createGuardedChecker(
   const endBy = (atUs: number) => {
     precondition.endUs = Math.min(precondition.endUs, atUs);
   };
-  // A run that starts from a checkpoint gets its faults later.
+  // Recompute the end at each action: a run that starts from a checkpoint gets its faults after its checkers.
   world.bus.on('acting', () => endBy(plannedEndUs()));
   const endingEvents = eventsThatEnd(property.arena, cluster.scenario);
   if (endingEvents !== null)

@@ -8,16 +8,16 @@ import type { Property, Verdict } from '../definition/property.ts';
 import { evaluateRun } from './checkRun.ts';
 
 export interface PooledRun {
-  /** With the context that shrinking needs. */
+  /** The run, with the context that shrinking needs. */
   readonly drawn: fc.Value<ArbitraryRun>;
   readonly verdicts: () => ReadonlyMap<Property, Verdict>;
 }
 
-/** A property that so many runs do not exercise counts as not applicable. */
+/** A property counts as not applicable if none of this many runs exercises it. */
 export const SEARCHED_RUNS = 150;
 const MAX_POOLED_RUNS = 5000;
 
-/** fast-check creates a generator from a seed only for an arbitrary. */
+/** An arbitrary of random generators. fast-check has no other way to create a generator from a seed. */
 class Generators extends fc.Arbitrary<fc.Random> {
   generate = (random: fc.Random): fc.Value<fc.Random> => new fc.Value(random, undefined);
   canShrinkWithoutContext = (_: unknown): _ is fc.Random => false;
@@ -28,7 +28,7 @@ export class RunPool {
   readonly #runs: fc.Arbitrary<ArbitraryRun>;
   readonly #properties: readonly Property[];
   readonly #bySeed = new Map<number, PooledRun>();
-  /** The latest run with each number, and the properties that have had it. */
+  /** By run number: the latest run, and the properties that were checked on it. */
   readonly #latest: { readonly run: PooledRun; readonly takers: Set<Property> }[] = [];
   readonly #witnesses = new Map<Property, PooledRun>();
   #searched = 0;
@@ -39,11 +39,12 @@ export class RunPool {
   }
 
   /**
-   * Tests without a stated seed each have their own, so a property takes the run that another has drawn. It draws
-   * one only if there is none that it has not had.
+   * Returns a property's run with this number. Tests without a stated seed each have their own seed, so to
+   * share runs, a property takes the one that another has drawn. It draws a new run only if it was already
+   * checked on that.
    */
   take(property: Property, runId: number, random: fc.Random): PooledRun {
-    // The draws of `nextDouble`, which the generator of fast-check 5 lacks.
+    // Identifies the generator by the same draws as `nextDouble`, which fast-check 5 lacks.
     const seed = random.nextInt(0, 2 ** 26 - 1) * 2 ** 27 + random.nextInt(0, 2 ** 27 - 1);
     const latest = this.#latest[runId];
     const run =

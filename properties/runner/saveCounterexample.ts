@@ -28,7 +28,10 @@ import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
 import { shellCommand } from '../../src/util/text/shellCommand.ts';
 
-/** Returns what to tell the user. A folder that cannot be written must not hide the violation. */
+/**
+ * Saves a run, and returns the text for the user. Never throws for an unwritable folder, which would hide the
+ * violation.
+ */
 export function saveCounterexample(
   run: ArbitraryRun,
   title: string,
@@ -57,22 +60,27 @@ export function saveCounterexample(
 }
 
 interface SaveOptions {
-  /** Other draws of the generator, if the check is the user's own. It may hold only for runs like these. */
+  /**
+   * Other draws of the arbitrary, for a user's own check. Shrinking stays close to them, since the check may
+   * hold only for such runs.
+   */
   readonly sample?: readonly ArbitraryRun[] | undefined;
-  /** That of the property. A fast-check predicate has none. */
+  /** The name of the property. A fast-check predicate has none. */
   readonly name?: string;
   readonly folder: string | undefined;
   /** Saves the run as it was drawn. */
   readonly endOnFailure?: boolean | undefined;
 }
 
-/** `drawn` must fail. `text` is what to tell the user after the violation. */
+/**
+ * Shrinks the failing run `drawn` and saves the result. `text` is what to tell the user after the violation.
+ */
 export function shrinkAndSave(
   drawn: ArbitraryRun,
   judge: Judge,
   { name, folder, sample, endOnFailure }: SaveOptions,
 ): { readonly failure: Failure; readonly text: string } {
-  // A check that fails on one run may throw on another, such as one without a failover.
+  // A check may throw on a shrunk run, such as one without a failover. That run then counts as passing.
   const errors = new Set<string>();
   const tolerant = cachedJudge((run) => {
     try {

@@ -12,10 +12,13 @@ import { emittingSentinelFor, instancesOf } from '../../world/clusterQueries.ts'
 import { onEachServer } from '../replication/onEachServer.ts';
 import { isAccepted, onExchange } from './replies.ts';
 
-/** Redis moves the values of these into their range. */
+/** Settings whose value Redis clamps to a range, so that it may differ from the one that was set. */
 const CLAMPED = ['repl-backlog-size', 'hz'];
 
-/** R-MINREP-2: otherwise the new values would apply to the last count, which is 0 while the rule is off. */
+/**
+ * Asserts that CONFIG SET has made the master recount its good replicas (R-MINREP-2). Otherwise the new
+ * settings would apply to the last count, which is 0 while the rule is off.
+ */
 function assertRecounted(scope: PropertyScope, server: ServerRecord, state: RedisState): void {
   const { node, nowMs, required, config } = server;
   const maxLagMs = 1000 * (config.minReplicasMaxLagSec + 1);
@@ -39,7 +42,7 @@ function checkServer(scope: PropertyScope, server: ServerRecord): void {
     return (reply) => {
       if (!isAccepted(reply)) return;
       const { config, persistence } = state;
-      // CONFIG GET gives other values in a form of its own.
+      // Compare only plain integers and yes/no, since CONFIG GET reformats other values.
       for (const [name, value] of pairs.filter(([, text]) => /^(?:0|[1-9]\d{0,8}|yes|no)$/.test(text)))
         scope.assert(
           CLAMPED.includes(name.toLowerCase()) || getDirectives(config, name)[0]?.[1] === value,
@@ -61,7 +64,7 @@ function checkServer(scope: PropertyScope, server: ServerRecord): void {
 
 function checkSentinels(scope: PropertyScope): void {
   const sentinels = observeSentinels(scope);
-  // The later events show what a new or reset entry inherits.
+  // The events other than `+set` check that a new or reset entry inherits the settings.
   scope.on(['+set', '+slave', '+sentinel', '+switch-master'], ({ node, master: name }, raw) =>
     scope.at(scope.nowMs() + 0.001, () => {
       const expected = sentinels.viewsOf(name).find(({ sentinel }) => sentinel.node === node)?.master.config;

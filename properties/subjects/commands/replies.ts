@@ -6,8 +6,8 @@ import { onMessage } from '../../records/messages.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 
 /**
- * `onRequest` sees the server before it executes a request of these kinds. What it returns gets the reply, unless the
- * server holds the request or blocks the client.
+ * Calls `onRequest` before the server executes a request of these kinds. The function that it returns is
+ * called with the reply, unless the server holds the request or blocks the client.
  */
 export function onExchange<Kind extends Message['kind']>(
   scope: PropertyScope,
@@ -34,6 +34,6 @@ export function onExchange<Kind extends Message['kind']>(
   });
 }
 
-/** A request that a transaction has only queued is not accepted yet. */
+/** True unless the reply is an error or QUEUED. */
 export const isAccepted = (reply: Message): boolean =>
   reply.kind === 'status' ? reply.text !== 'QUEUED' : reply.kind !== 'error';

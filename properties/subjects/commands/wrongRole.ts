@@ -9,7 +9,10 @@ import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from '../replication/onEachServer.ts';
 import { isAccepted, onExchange } from './replies.ts';
 
-/** What the server is, if that rules the request out. Null if it does not. */
+/**
+ * The server's state that rules the request out, as a phrase such as "a replica". Null if the request is
+ * allowed.
+ */
 function objectionTo(request: Message, { config, link, failover }: RedisState): string | null {
   const isReplica = config.replicaof !== null;
   const asReplica = isReplica ? 'a replica' : null;
@@ -53,7 +56,10 @@ function checkRefusals(scope: PropertyScope, server: ServerRecord): void {
   });
 }
 
-/** Each error of a role names that role, by which clients decide whether to ask the Sentinels again. */
+/**
+ * Checks that a server sends no error of the other role. Clients decide by these errors whether to ask the
+ * Sentinels again.
+ */
 function checkErrors(scope: PropertyScope, server: ServerRecord): void {
   onMessage(scope, server.index, 'sent', ['error'], ({ text }) => {
     const isReplica = server.config.replicaof !== null;

@@ -142,9 +142,9 @@ export const switchFollowed = defineProperty({
       if (epoch <= (highestEpochs.get(name) ?? 0)) return;
       highestEpochs.set(name, epoch);
       for (const { sentinel: peer, master } of connectedPeers(sentinels, view)) {
-        // A hello waits for the reply to the last one (S-PERIOD-6).
+        // A Sentinel sends no hello until the last one has its reply (S-PERIOD-6).
         if (master.step.value !== null || view.sentinel.awaitsReplyFrom(peer.node)) continue;
-        // After a jump back, it waits until the clock has caught up with the last one.
+        // After its clock jumps back, a Sentinel sends no hello until the clock is past the last one.
         if (sameClock.sinceMs(view.sentinel) >= view.master.nodes.get(peer.node)!.helloMs) continue;
         scope.at(atMs + 2 * TICK_MS + network.roundTripMs(view.sentinel.machine, peer.machine), () => {
           const { isConnected, connectedMs } = view.sentinel.linkTo(peer.node);

@@ -16,9 +16,12 @@ import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../re
 import { sameClock, sampledRun, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import { MIN_TICK_MS } from '../../records/tickTolerance.ts';
 
-/** A tick has ten lengths, so chance makes this many intervals equal less than once in 10^11 times. */
+/**
+ * This many equal intervals in a row fail the check. A tick has ten possible lengths, so chance gives that
+ * less than once in 10^11 times.
+ */
 const EQUAL_INTERVALS = 12;
-/** A delay has 1,000 values. */
+/** This many equal retry delays in a row fail the check. A delay has 1,000 possible values. */
 const EQUAL_DELAYS = 4;
 const START_UPS = 2;
 const FALSE_ALARM_RATE = 1e-7;
@@ -35,7 +38,7 @@ function createRepeatCounter(): (value: number) => number {
 function checkRandomTimers(scope: PropertyScope): void {
   observeSentinels(scope);
   const countIntervals = createRepeatCounter();
-  /** All Sentinels draw alike, so one connection is enough. */
+  /** One connection is enough, since all Sentinels draw their ticks in the same way. */
   let ping: { readonly end: End; readonly atMs: number } | null = null;
   onSentinelMessage(scope, 'sent', ['PING'], (_, { node }, end, atMs) => {
     if (ping?.end.open && ping.end !== end) return;
@@ -76,7 +79,8 @@ function checkRate(scope: PropertyScope): void {
     if (fault === undefined) continue;
     const { latencyUs, jitterUs, lossPerMillion } = conditionsBetween(scenario, fault.voters);
     const { spec } = scope.cluster.world.plan.programs[sentinelRecordsOf(scope)[0]!.index]!;
-    // A candidate's request leaves when its own vote is on disk.
+    // The time in which a peer can become a rival. It includes an fsync, since a candidate saves its own vote
+    // before it asks.
     const windowMs = (latencyUs + jitterUs + (spec as SentinelSpec).machine.fsyncUs.max) / 1000;
     const rivalRate = Math.min(1, windowMs / MIN_TICK_MS + lossPerMillion / 1e6);
     const needed = votesNeeded(

@@ -137,7 +137,7 @@ class ForkComparison {
   }
 
   evaluate(scope: PropertyScope): void {
-    // A run ends early if it need not wait for a resync.
+    // The run may have ended before the fork, since it skips the wait for a resync that it does not need.
     const untilUs = Math.min(this.#untilUs, scope.cluster.world.nowUs);
     const isComparable = ({ atUs }: SimulationEvent) => atUs < untilUs;
     const expected = this.#forkEvents.filter(isComparable);

@@ -17,7 +17,7 @@ interface Progress {
 
 function checkReconfiguration(scope: PropertyScope): void {
   const sentinels = observeSentinels(scope);
-  // A switch replaces the records of all servers.
+  // Keyed by node record, so that entries expire with a switch, which replaces the records of all servers.
   const progress = new Map<NodeRecord | undefined, Progress>();
   sentinels.on(
     ['+slave-reconf-sent', '-slave-reconf-sent-timeout', '+slave-reconf-inprog', '+slave-reconf-done'],

@@ -22,9 +22,9 @@ import { FAST_INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 
 /** The longest random delay that an attempt or a vote adds to the timers (S-START-3). */
 const MAX_DESYNC_MS = 1000;
-/** S-RECONF-5. */
+/** How long a leader waits for a replica to obey REPLICAOF (S-RECONF-5). */
 export const RECONFIGURATION_TIMEOUT_MS = 10_000;
-/** S-FSM-3. */
+/** How long a candidate waits to be elected (S-FSM-3). */
 const electionTimeoutMs = ({ config }: MasterRecord): number => Math.min(10_000, config.failoverTimeoutMs);
 
 export const failoverStarts = defineProperty({
@@ -159,7 +159,7 @@ export const promotedSoon = defineProperty({
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.
       if (step.value === '+selected-slave' && isOpen(link.subscription) && link.subscribedMs < step.sinceMs)
         sentinels.assertNotOverdue(sentinel, step.sinceMs, 0, 'send REPLICAOF NO ONE');
-      // After a jump back, the next INFO waits until the clock has caught up with the last one.
+      // After the clock jumps back, the next INFO waits until the clock is past the last one.
       if (step.value !== '+failover-state-wait-promotion' || sameClock.sinceMs(sentinel) >= link.infoMs)
         return;
       const limitMs =
@@ -246,7 +246,7 @@ export const noEarlyTimeout = defineProperty({
     sentinels.on('-failover-abort-slave-timeout', (event, view) =>
       assertWaited(event, view, view.master.step.sinceMs, view.master.config.failoverTimeoutMs),
     );
-    // A promotion is logged after the disk write that follows it.
+    // Allow one tick: the timeout counts from the promotion, which is logged only after a disk write.
     sentinels.on('+failover-end-for-timeout', (event, view) =>
       assertWaited(event, view, view.master.step.sinceMs - TICK_MS, view.master.config.failoverTimeoutMs),
     );

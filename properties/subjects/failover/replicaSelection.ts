@@ -7,7 +7,10 @@ import { type Instance, linkOf } from '../../../models/sentinel/state.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { type EmittingSentinel, emittingSentinelOf, instancesOf } from '../../world/clusterQueries.ts';
 
-/** Takes the figures from the replica's last INFO again, so that a mistake in reading them shows. */
+/**
+ * The leader's replicas, with their fields recomputed from the last INFO, so that a parsing mistake in the
+ * model shows.
+ */
 function replicasOf({ state, master }: EmittingSentinel): Instance[] {
   return instancesOf(state, master.replicaIds).map((replica) => {
     const reported = replica.info?.replica;

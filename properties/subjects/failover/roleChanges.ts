@@ -58,7 +58,7 @@ function objectionTo(view: View, server: NodeRecord, target: string | null, atMs
   return target === announcedNode ? null : 'that is not its master';
 }
 
-/** A failover begins only if the Sentinel really had no working master. */
+/** Checks that a failover begins only if the Sentinel could not reach a working master. */
 function checkOutage(scope: PropertyScope): void {
   const [network, servers] = [networkOf(scope), serverRecordsOf(scope)];
   observeSentinels(scope).on('+try-failover', ({ node, subject, atMs }, { sentinel, master }) => {
@@ -115,7 +115,8 @@ export const roleChangeHasCause = defineProperty({
     const allowances = servers.map(() => 0);
     for (const { index } of servers)
       onMessage(scope, index, 'read', ['REPLICAOF', 'FAILOVER', 'PSYNC', 'UNKNOWN'], (request) => {
-        // An aborted FAILOVER changes the role back, and an unknown name may be that of a renamed one.
+        // Count the role changes that each request allows. FAILOVER allows two, since an abort changes the
+        // role back. So does an unknown command, which may be a renamed FAILOVER.
         allowances[index]! +=
           request.kind === 'PSYNC' ? Number(request.failover) : request.kind === 'REPLICAOF' ? 1 : 2;
       });

@@ -18,7 +18,10 @@ import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 import { ASK_PERIOD_MS } from './quorum.ts';
 import { RECONNECT_PERIOD_MS } from './sentinelPeriods.ts';
 
-/** A master that reports the replica role gets two INFO periods more (S-SDOWN-5). */
+/**
+ * A master that reports the replica role is marked as down only after this much more time: two INFO periods
+ * (S-SDOWN-5).
+ */
 const WRONG_ROLE_MS = 20_000;
 
 /** The earliest time from which down-after-milliseconds may count. `NEVER` if the messages do not show it. */
@@ -153,9 +156,9 @@ function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: Vie
     steadyNode.sinceMs(sentinel),
     master.nodes.get(node)!.knownSinceMs,
   );
-  // After a jump back, the Sentinel waits until its clock has caught up with the last PING.
+  // After its clock jumps back, a Sentinel sends no PING until the clock is past the last one.
   if (sameClock.sinceMs(sentinel) > Math.min(validReplyMs, pingMs)) return NEVER;
-  // The PING of the first reconnection starts the time again (S-SDOWN-2).
+  // Allow one reconnection period: the PING of the first reconnection restarts the time (S-SDOWN-2).
   return sentinel.nowMs - sinceMs - master.config.downAfterMs - RECONNECT_PERIOD_MS - 2 * TICK_MS;
 }
 

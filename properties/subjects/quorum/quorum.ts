@@ -8,10 +8,13 @@ import { NEVER } from '../../records/processRecord.ts';
 import { parseDownReply } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 
-/** S-ASK-4. */
+/** How often a Sentinel asks its peers whether the master is down (S-ASK-4). */
 export const ASK_PERIOD_MS = 1000;
 
-/** The Sentinel itself, and the peers whose report may count. An old one is dropped only at the end of a tick. */
+/**
+ * An upper bound on the down reports: the Sentinel's own, and those of peers that may still count. An expired
+ * report is dropped only at the end of a tick.
+ */
 function possibleReports({ sentinel, master }: View, graceMs: number): number {
   const { nowMs } = sentinel;
   const mayBeValid = (repliedMs: number) =>
@@ -26,7 +29,10 @@ function possibleReports({ sentinel, master }: View, graceMs: number): number {
   );
 }
 
-/** The Sentinel itself, and the peers whose report has been valid from `fromMs` until `untilMs`. */
+/**
+ * A lower bound on the down reports: the Sentinel's own, and those of peers that were valid from `fromMs`
+ * until `untilMs`.
+ */
 function certainReports({ sentinel, master }: View, fromMs: number, untilMs: number): number {
   return (
     1 +
@@ -157,7 +163,8 @@ export const truthfulReplies = defineProperty({
       const { ip: host, runId: candidate, epoch } = request;
       const master = sentinel.masterAt(request);
       if (master === undefined) {
-        // Only numeric addresses cannot be other names of a monitored master.
+        // Expect a reply for an unknown master only if all addresses are numeric. A hostname may be an alias
+        // of a monitored master.
         const hosts = [host, ...[...sentinel.masters.values()].map(({ address }) => address.split(' ')[0]!)];
         if (hosts.every(isNumeric)) expected.set(end, textOf(false, noVote));
         return;

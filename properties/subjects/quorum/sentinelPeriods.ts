@@ -15,12 +15,15 @@ import { NEVER } from '../../records/processRecord.ts';
 import type { View } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 
-/** S-PERIOD-2, S-PERIOD-3, S-PERIOD-6, S-LINK-3. */
+/**
+ * Sentinel's periods for INFO, hello messages and reconnection (S-PERIOD-2, S-PERIOD-3, S-PERIOD-6,
+ * S-LINK-3).
+ */
 export const INFO_PERIOD_MS = 10_000;
 export const FAST_INFO_PERIOD_MS = 1000;
 export const HELLO_PERIOD_MS = 2000;
 export const RECONNECT_PERIOD_MS = 1000;
-/** A younger connection is kept even if it is silent (S-SDOWN-3, S-SDOWN-4). */
+/** Sentinel keeps a connection that is younger than this, even if it is silent (S-SDOWN-3, S-SDOWN-4). */
 const MIN_CONNECTION_AGE_MS = 15_000;
 
 /** Since when the node must get INFO every second. Infinite if it need not. */
@@ -76,7 +79,7 @@ function checkReconnection(
       : Math.max(link.subscribedMs + MIN_CONNECTION_AGE_MS, link.pushMs + 3 * HELLO_PERIOD_MS);
   const dueMs = Math.max(Math.min(commandsDueMs, hellosDueMs), knownSinceMs);
   if (dueMs > sentinel.nowMs || sentinel.isInTilt || link.end === null) return;
-  // The silence counts from a time that was read from the old clock.
+  // After a clock jump, Sentinel measures the silence from a time of the old clock.
   if (sameClock.sinceMs(sentinel) > link.pongMs) return;
   // After a switch, the master's entry keeps the last reconnection time of the old one (S-SWITCH-3).
   if (sameClock.sinceMs(sentinel) !== NEVER && link.connectedMs < knownSinceMs) return;
@@ -98,13 +101,13 @@ function checkLowerLimits(scope: PropertyScope): void {
     const views = sentinel.views.filter(
       ({ master }) => master.nodes.has(node) && (masterName ?? master.config.name) === master.config.name,
     );
-    // The masters of a peer share one link, and each may send on it.
+    // Skip a peer that several masters share: they have one link to it, and each may send on it.
     if (views.length !== 1) return;
     const { master } = views[0]!;
     const known = master.nodes.get(node)!;
     const { link } = known;
     const assertWaited = (sinceMs: number, periodMs: number, what: string): void => {
-      // Times within one tick differ by its disk writes.
+      // Allow one tick, since the timestamps within a tick differ by its disk writes.
       if (
         atMs - sinceMs < periodMs - TICK_MS &&
         oneEntry.holds(link) &&

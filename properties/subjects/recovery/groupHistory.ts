@@ -6,7 +6,9 @@ import type { PropertyScope } from '../../definition/defineProperty.ts';
 import { NEVER } from '../../records/processRecord.ts';
 
 export interface GroupHistory {
-  /** The elections that were won, and the commands after which a Sentinel can have an epoch without its master. */
+  /**
+   * The number of won elections, and of commands after which a Sentinel can have an epoch without its master.
+   */
   epochChanges: number;
   splitVoteMs: number;
   tiltEndMs: number;

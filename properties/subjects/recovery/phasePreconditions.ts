@@ -1,6 +1,7 @@
 /**
- * What the liveness properties need at the end of a run. The set must have what their statements name: enough
- * Sentinels and replicas. The other preconditions are about what faults and commands have left behind.
+ * The preconditions of the liveness properties, judged at the end of a run. The connected set must have
+ * enough Sentinels and replicas, and faults and commands must have left nothing behind that prevents
+ * recovery.
  */
 
 import { getDirectives } from '../../../models/redis/config/directives.ts';
@@ -42,7 +43,10 @@ export const connectedMajority: PhasePrecondition = {
   },
 };
 
-/** S-SELECT-1. INFO rounds the time without a link to whole seconds. */
+/**
+ * True if the voter could promote this replica (S-SELECT-1). Allows 1 s, since INFO rounds the time without a
+ * link.
+ */
 function isEligible({ name, state }: Server, voter: Voter, { history, nowMs }: RepairedPhase): boolean {
   const lostForMs = state.link.phase === 'connected' ? 0 : nowMs - (history.linkLostMs.get(name) ?? nowMs);
   return (

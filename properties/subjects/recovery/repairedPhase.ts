@@ -30,12 +30,14 @@ export interface Voter {
   readonly name: string;
   readonly state: SentinelState;
   readonly master: Instance;
-  /** The server that it gives to clients. */
+  /** The server that the Sentinel gives to clients as the master. */
   readonly announced: string;
-  /** True if another node has taken the address that it resolved for a hostname. It goes on watching that address. */
+  /**
+   * True if another node has taken an address that the Sentinel resolved for a hostname, and still watches.
+   */
   readonly hasReusedAddress: boolean;
   entriesOf(node: string): Instance[];
-  /** 0 unless it marks the entry as down. */
+  /** How long the Sentinel has marked the entry as down. 0 if it does not. */
   downForMs(entry: Instance): number;
 }
 
@@ -44,7 +46,7 @@ export interface RepairedPhase {
   readonly cluster: Cluster;
   readonly group: MasterGroup;
   readonly history: GroupHistory;
-  /** When the last action had ended, and the platform had had the time to replace pods. */
+  /** When the phase began: the last action had ended, and the platform had had time to replace pods. */
   readonly fromMs: number;
   readonly nowMs: number;
   readonly voters: readonly Voter[];
@@ -135,7 +137,7 @@ function phaseOf(
     fromMs: settledMs({ ...scenario, timeline: changingEntriesOf(scenario) }),
     nowMs: scope.nowMs(),
     voters,
-    // Sentinel neither discovers nor moves the replica of a replica.
+    // Leave out a replica of a replica, which Sentinel neither discovers nor reconfigures.
     servers: servers
       .filter(isMember)
       .filter(

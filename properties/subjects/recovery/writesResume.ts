@@ -12,7 +12,10 @@ import { NEVER } from '../../records/processRecord.ts';
 import { PHASE_PRECONDITIONS } from './phasePreconditions.ts';
 import { onRepairedPhase, type RepairedPhase } from './repairedPhase.ts';
 
-/** A lost packet can cause a short SDOWN, and single writes may be refused (R-MINREP-10). */
+/**
+ * A shorter gap in writes, or a shorter SDOWN, is tolerated: a lost packet can cause SDOWN, and single writes
+ * may be refused (R-MINREP-10).
+ */
 export const MAX_GAP_MS = 10_000;
 
 /** The end of the client's last outage, or `NEVER`. Infinite if it lasts until now. */
@@ -30,7 +33,10 @@ export function resumedMsOf(
   return index < 0 ? NEVER : (acksUs[index]! - zeroUs) / 1000;
 }
 
-/** The time counts from the end of TILT mode, and from the last retransmission that a partition can have delayed. */
+/**
+ * When the time limit starts: after the last action, TILT mode, and the last retransmission that a partition
+ * can have delayed.
+ */
 function startMsOf(scope: PropertyScope, { fromMs, history, members }: RepairedPhase): number {
   const network = networkOf(scope);
   const clearMs = members.flatMap((one) =>
@@ -60,7 +66,8 @@ export const writesResume = defineProperty({
   check(scope) {
     const { scenario } = scope.cluster;
     const { deployment } = scenario;
-    // An interrupted attempt, its retry delay, a whole failover, and the repair of the other roles.
+    // The limit allows for an interrupted attempt, its retry delay, a whole failover, and the repair of the
+    // other roles.
     const failoverMs =
       60_000 +
       2 * maxMasterSetting(deployment, 'downAfterMs') +
@@ -69,7 +76,7 @@ export const writesResume = defineProperty({
     onRepairedPhase(scope, (phase) => {
       const startMs = startMsOf(scope, phase);
       const limitMs = failoverMs + resyncWaitMs(scenario, phase.fromMs);
-      // A run skips the time of the resyncs once the cluster is in sync.
+      // Two conditions, since a run that is in sync ends without waiting for the time of the resyncs.
       const isLongEnough =
         1000 * (startMs + failoverMs) < minDurationUs(scope.prepared.scenario) &&
         1000 * (startMs + limitMs) < scope.prepared.scenario.durationUs;

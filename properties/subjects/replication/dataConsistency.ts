@@ -20,7 +20,10 @@ function sizeDifference(one: Keyspace, other: Keyspace): string | null {
   return oneCount === otherCount ? null : `the key counts differ (${oneCount} and ${otherCount})`;
 }
 
-/** Without the consumer groups of a stream, of which Redis does not replicate every detail. */
+/**
+ * A value as text, for comparison. Omits a stream's consumer groups, of which Redis does not replicate every
+ * detail.
+ */
 function contentOf(value: Value | undefined): string | undefined {
   if (typeof value !== 'object') return value;
   if (Array.isArray(value)) return JSON.stringify(value);

@@ -11,7 +11,10 @@ import { NEVER } from '../../records/processRecord.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
 
-/** A second of replicationCron, whose ticks each end late by their own run time (R-CLK-2). */
+/**
+ * The longest that one second of replicationCron may take, since each tick ends late by its own run time
+ * (R-CLK-2).
+ */
 const CRON_MS = 1300;
 
 /** The time of the last message of these kinds on each connection. */
@@ -48,7 +51,7 @@ function assertActed(
   if (elapsedMs >= 0) scope.assertAtMost(elapsedMs, limitMs, () => `${server.node} did not ${what} in time`);
 }
 
-/** Redis compares whole seconds, once a second. */
+/** The latest time at which a timeout is noticed: Redis compares whole seconds, once a second. */
 const latestMs = (seconds: number): number => 1000 * (seconds + 1) + CRON_MS;
 
 function checkReplica(scope: PropertyScope, server: ServerRecord): void {
@@ -155,12 +158,15 @@ function checkMaster(scope: PropertyScope, server: ServerRecord): void {
   });
 }
 
-/** Reads the PINGs from the messages, so it needs a replica whose stream is not delayed. */
+/**
+ * Checks the master's PING period. It sees PINGs only when they are sent, so it skips times in which the
+ * stream is delayed.
+ */
 function checkPings(scope: PropertyScope, server: ServerRecord): void {
   let [pingMs, interruptedMs] = [NEVER, 0];
   onMessage(scope, server.index, 'sent', ['stream'], ({ items }, _, atMs) => {
     if (!items.some(({ command }) => command.kind === 'PING') || atMs === pingMs) return;
-    // It has waited in the output buffer.
+    // A PING that is sent with other items has waited in the output buffer.
     if (items.length > 1) interruptedMs = Math.max(interruptedMs, atMs);
     const { config } = stateOf(server)!;
     if (Math.max(interruptedMs, steadyNode.sinceMs(server)) < pingMs)
@@ -196,7 +202,10 @@ function checkPings(scope: PropertyScope, server: ServerRecord): void {
   });
 }
 
-/** The target of a FAILOVER must reach the master's offset, so no PING may move that. */
+/**
+ * Checks that a master sends no PING while FAILOVER waits: it would move the offset that the target must
+ * reach.
+ */
 function checkPausedPings(scope: PropertyScope, server: ServerRecord): void {
   let last = { deadlineUs: Infinity, offset: 0 };
   scope.everySecond(() => {

@@ -5,7 +5,10 @@ import { type ServerRecord, serverRecordsOf } from '../../records/serverRecord.t
 /** Null while the server is down or starting. */
 export const stateOf = ({ process }: ServerRecord): RedisState | null => process.state as RedisState | null;
 
-/** Runs these checks for each server, so that they can keep its state in local variables. */
+/**
+ * Combines checks into one that calls each of them once for each server, so that they can keep per-server
+ * state in local variables.
+ */
 export function onEachServer(
   ...checks: readonly ((scope: PropertyScope, server: ServerRecord) => void)[]
 ): (scope: PropertyScope) => void {

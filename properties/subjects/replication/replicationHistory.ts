@@ -8,7 +8,7 @@ import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
 
 function checkPosition(scope: PropertyScope, server: ServerRecord): void {
-  /** The incarnation whose data is at its replication ID and offset. */
+  /** The incarnation whose data matches its replication ID and offset. Null while the data does not. */
   let positioned = stateOf(server)?.backlog ? server.process.incarnation : null;
   scope.on(
     [

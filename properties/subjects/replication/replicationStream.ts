@@ -9,7 +9,7 @@ import { onMessage } from '../../records/messages.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
 
-/** The backlog and a connection exceed their sizes by at most two blocks of 16 kB. */
+/** The backlog and a connection may exceed their sizes by this much: two blocks of 16 kB. */
 const SLACK_BYTES = 32_768;
 
 const bytesOf = (items: readonly StreamItem[]): number => items.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -34,7 +34,10 @@ function checkResyncKind(scope: PropertyScope, server: ServerRecord): void {
   scope.on('full-resync-needed', (_, { process }) => process === server.index && assertKind(false));
 }
 
-/** Judges a backlog that has been written to since the last second, because only a write trims it. */
+/**
+ * Checks the size of a backlog, but only if it was written to in the last second, because only a write trims
+ * it.
+ */
 function checkBacklogSize(scope: PropertyScope, server: ServerRecord): void {
   let last = { backlog: {}, firstOffset: 0, offset: 0, sizeBytes: 0, wasTooLarge: false };
   scope.everySecond(() => {
@@ -71,12 +74,15 @@ export const partialResyncIfCovered = defineProperty({
   check: onEachServer(checkResyncKind, checkBacklogSize),
 });
 
-/** Redis counts whole seconds, and looks at a buffer only when it adds to it. */
+/**
+ * How late the soft limit may take effect: Redis counts whole seconds, and checks a buffer only when it adds
+ * to it.
+ */
 const SOFT_LIMIT_SLACK_SEC = 3;
 
 function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
   const seen = new Map<Replica, { bytes: number; limits: string; overSoftSec: number }>();
-  // An action can set the clock.
+  // Start again after an action, which may have changed the clock.
   scope.afterAction(() => seen.clear());
   scope.everySecond(() => {
     const state = stateOf(server);

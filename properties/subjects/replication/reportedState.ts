@@ -53,7 +53,7 @@ function checkWait(scope: PropertyScope): void {
     );
     onMessage(scope, server.index, 'read', ['WAIT'], (_, end) => {
       const { clients, load, offset } = stateOf(server)!;
-      // Otherwise the next reply belongs to an earlier command.
+      // Skip a loading server and a blocked client, whose next reply may belong to an earlier command.
       if (load === null && entryOf(clients, end.id)?.blocked === 'no') waiting.set(end, offset);
     });
     onMessage(scope, server.index, 'sent', ['integer', 'error', 'status'], (reply, end) => {

@@ -48,7 +48,10 @@ const isAt = (
     address.hostname === host ||
     (address.hostname !== address.ip && (host === '' || isNumeric(host))));
 
-/** Names what differs between a master in memory and in the file. Values stay out, because some are passwords. */
+/**
+ * Names the fields in which a master differs between memory and the file. Omits the values, because some are
+ * passwords.
+ */
 function masterDifferences(
   state: SentinelState,
   master: Instance,
@@ -78,7 +81,10 @@ function masterDifferences(
   ].map((name) => `${name} of ${master.name}`);
 }
 
-/** `withEpoch` has the masters whose configuration epoch has just been saved or loaded. */
+/**
+ * Names what differs between memory and the file. Configuration epochs are compared only for the masters in
+ * `withEpoch`.
+ */
 function differencesOf(state: SentinelState, file: SentinelConfig, withEpoch: ReadonlySet<string>): string[] {
   const masters = instancesOf(state, state.masterIds);
   // A new attempt saves its epoch with its vote, which SENTINEL FAILOVER leaves to the next tick.
@@ -133,7 +139,7 @@ export const restartRemembers = defineProperty({
         );
       if (scope.nowMs() >= 0) scope.markExercised();
     };
-    /** A change is complete when the Sentinel has handled its input. */
+    /** Compares once the Sentinel has finished with its current input, when the change is complete. */
     const compareSoon = (sentinel: SentinelRecord): Set<string> => {
       if (!due.has(sentinel)) {
         due.set(sentinel, new Set());

@@ -170,11 +170,11 @@ class PersistedData {
   }
 }
 
-/** An earlier data set is then no prefix of the last one. */
+/** True if the server has evicted keys, so that an earlier data set is no prefix of the last one. */
 const hasEvicted = ({ keyspace, counts }: RedisState): boolean =>
   Boolean(keyspace.evictedKeys) || counts.evicted > 0;
 
-/** R-RDB-2. */
+/** True if the server deletes the RDB file of a full resync after use (R-RDB-2). */
 const deletesRdb = ({ config }: RedisState): boolean => config.rdbDelSyncFiles && config.save.length === 0;
 
 /** True for a master with a backlog, or a replica with a backlog that is or was connected (R-RST-1). */

@@ -97,7 +97,7 @@ export const refusedForAReason = defineProperty({
       );
     servers.on('writes-refused', (server, atMs) => assertTooFew(server, server.countGood(atMs)));
     const refusing = refusingServers(scope);
-    // A replica that resumes is counted at once, before its first ACK.
+    // After a partial resync, the master counts the replica at once, before its first ACK.
     for (const server of serverRecordsOf(scope))
       onMessage(scope, server.index, 'sent', ['continue'], (_, end, atMs) =>
         scope.at(scope.nowMs() + 0.001, () => {
