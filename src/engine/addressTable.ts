@@ -7,7 +7,7 @@ function addressTableOf(state: WorldState) {
   return state.podNetwork ?? state.containerNetwork;
 }
 
-/** Takes its address from a machine. Nothing answers there any more, not even with a reset. */
+/** Releases a machine's address. Nothing answers there any more, not even with a reset. */
 export function releaseAddress(state: WorldState, machine: number): void {
   addressTableOf(state)!.released.add(state.machines[machine]!.address);
   silenceConnections(state, machine);
@@ -21,7 +21,7 @@ export function setAddress(state: WorldState, machine: number, address: string):
 }
 
 /**
- * The container that an endpoint stood for at a time: the last one with that address that listens on the port.
+ * The container that had this address at `atUs`, or else the last one before, if it listens on the port.
  * Undefined if there is none, or if no address has changed.
  */
 export function containerAt(

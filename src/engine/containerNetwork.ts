@@ -24,7 +24,7 @@ export function areAllServersDown({ plan, state }: NetworkAccess, machine: numbe
   return hasServer;
 }
 
-/** Until its first start, a container's address is reserved for it. */
+/** True if the container has started and is now down. Until its first start, its address stays reserved. */
 function hasExited(world: NetworkAccess, machine: number): boolean {
   return (
     areAllServersDown(world, machine) &&
@@ -35,7 +35,10 @@ function hasExited(world: NetworkAccess, machine: number): boolean {
 const poolOf = ({ addressPools }: WorldPlan, machine: number) =>
   addressPools?.find((pool) => pool.includes(machine));
 
-/** A host without power cannot give up the addresses of its containers. */
+/**
+ * True if a starting container may take the address. A host without power cannot release those of its
+ * containers.
+ */
 function isFree(world: NetworkAccess, address: string): boolean {
   const { owners, released, attachments } = world.state.containerNetwork!;
   const owner = owners.get(address);
@@ -66,7 +69,10 @@ function nextAddressOf(world: NetworkAccess, machine: number): string {
   return wanted.find((address) => address === own || isFree(world, address)) ?? unusedAddress(state);
 }
 
-/** A container that is not simulated takes the address that a stopped one would get, and leaves its own. */
+/**
+ * Lets a container that is not simulated take the address that this stopped one would get. A new address
+ * replaces it in the pool.
+ */
 export function loseNextAddress(world: NetworkAccess, machine: number): void {
   const member = poolOf(world.plan, machine)?.find((each) => isFree(world, poolAddressOf(world, each)));
   if (member !== undefined && hasExited(world, machine))
@@ -84,7 +90,8 @@ function attach(world: NetworkAccess, machine: number): void {
       leases.push(
         ...plan.machines.map((each, index) => ({ address: each.address, machine: index, fromUs: 0 })),
       );
-    // Names and routes need an address for every machine, so an absent owner is given the one that becomes free.
+    // Names and routes need an address for every machine, so the absent owner of `address` gets `former` in
+    // exchange.
     const absent = owners.get(address)!;
     const wasReleased = released.has(address);
     releaseAddress(state, machine);
@@ -99,7 +106,7 @@ function attach(world: NetworkAccess, machine: number): void {
   if (leases.length > 0) leases.push({ address, machine, fromUs: state.nowUs });
 }
 
-/** Called before a process starts. */
+/** Attaches the process's container again if it has exited. Called before the process starts. */
 export function attachAtStart(world: NetworkAccess, process: number): void {
   const program = world.plan.programs[process]!;
   if (keepsContainerUp(program) && hasExited(world, program.machine)) attach(world, program.machine);
@@ -118,14 +125,20 @@ export function reconnect(world: NetworkAccess, machine: number, attachment?: At
   for (const name of attachment?.names ?? []) if (!state.names.has(name)) state.names.set(name, address);
 }
 
-/** If all containers of a network have lost power, so has their engine, which then forgets their addresses. */
+/**
+ * Releases all addresses of a network once all its containers have lost power: so has Docker, which forgets
+ * them.
+ */
 export function releaseAfterPowerLoss({ plan, state }: NetworkAccess, machine: number): void {
   const pool = poolOf(plan, machine) ?? [];
   if (pool.every((each) => state.network.off[each]))
     for (const each of pool) state.containerNetwork!.released.add(state.machines[each]!.address);
 }
 
-/** False if `docker network disconnect` has taken the name from its machine, or DNS from the one that asks. */
+/**
+ * False if `docker network disconnect` has detached either machine, or `to` was reconnected without this
+ * name.
+ */
 export function isNameAttached(
   { containerNetwork }: WorldState,
   from: number,

@@ -76,7 +76,7 @@ export function createQueue(): EventQueue {
 function precedes(one: QueuedEvent, other: QueuedEvent): boolean {
   if (one.atUs !== other.atUs) return one.atUs < other.atUs;
   if (one.eventClass !== other.eventClass) return one.eventClass < other.eventClass;
-  // Timers go by process, so that a run is the same whether or not the models skip their idle ticks.
+  // Timers are ordered by process, so that a run is the same whether or not the models skip their idle ticks.
   if (one.eventClass === 2 && one.subject !== other.subject) return one.subject < other.subject;
   return one.sequence < other.sequence;
 }

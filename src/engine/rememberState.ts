@@ -1,5 +1,5 @@
 /**
- * Takes plain data back to an earlier value in place. That allocates nothing, so it is several times faster
+ * Restores plain data to an earlier value in place. That allocates nothing, so it is several times faster
  * than `copyState` when many runs start from one state.
  */
 
@@ -65,7 +65,10 @@ function restoreObject(remembered: RememberedObject): void {
   if (count < keys.length) rebuildObject(remembered);
 }
 
-/** For an object that has gained or lost keys. Their order is part of the state. */
+/**
+ * Restores an object that has gained or lost keys. It recreates all keys, because their order is part of the
+ * state.
+ */
 function rebuildObject({ object, keys, values }: RememberedObject): void {
   for (const key of Object.keys(object)) delete object[key];
   keys.forEach((key, index) => {
@@ -73,7 +76,7 @@ function rebuildObject({ object, keys, values }: RememberedObject): void {
   });
 }
 
-/** An assignment would not do for the key `__proto__`, which users' names can produce. */
+/** For `defineProperty`. An assignment would fail for the key `__proto__`, which users' names can produce. */
 const ORDINARY_PROPERTY = { writable: true, enumerable: true, configurable: true };
 
 function restoreArray(array: unknown[], items: readonly unknown[]): void {

@@ -11,6 +11,6 @@ export interface TrafficObserver {
   sent(end: End, messages: Segment, atUs: number): void;
   /** Called when a segment arrives. `end` is the receiver's end; its process may read the messages later. */
   arrived(end: End, messages: Segment, atUs: number): void;
-  /** The process reads nothing until then. */
+  /** Called when a process blocks. It reads nothing until `untilUs`. */
   blocked?(process: number, untilUs: number): void;
 }

@@ -133,7 +133,10 @@ export class World {
     this.state = copyState(snapshot);
   }
 
-  /** Includes an observer's state in later checkpoints. Closures and `#private` fields are out of their reach. */
+  /**
+   * Registers an observer's state, so that later checkpoints rewind it. They cannot rewind closures or
+   * `#private` fields.
+   */
   rewindable<State extends object>(state: State): State {
     this.observerStates.push(state);
     return state;
@@ -327,7 +330,10 @@ export class World {
     this.loops.interact(process, act);
   }
 
-  /** Ends what a process sends on a connection. It receives until the peer has read the FIN and closed. */
+  /**
+   * Half-closes a connection: the process sends no more, but receives until the peer has read the FIN and
+   * closed.
+   */
   halfClose(process: number, connection: ConnectionId): void {
     const end = this.state.processes[process]!.ends[connection];
     if (end?.open) halfCloseEnd(this.state, end);

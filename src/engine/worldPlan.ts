@@ -17,7 +17,7 @@ export interface Program {
   // biome-ignore lint/suspicious/noExplicitAny: a world holds behaviours of every kind side by side
   readonly behaviour: Behaviour<any, any, any>;
   readonly spec: unknown;
-  /** Takes the place of `spec` once the process `isReplaced`. */
+  /** Replaces `spec` once a rollout has set the process's `isReplaced`. */
   readonly nextSpec?: unknown;
   readonly bootUs: Range;
   readonly killTeardownUs: Range;
@@ -40,7 +40,7 @@ export interface WorldPlan {
   readonly ideal?: { readonly addresses?: true; readonly names?: true } | undefined;
   /** Groups of containers, by machine index, that take each other's addresses. The lowest address comes first. */
   readonly addressPools?: readonly (readonly number[])[];
-  /** The machines whose address is configured, and so ends with their attachment. */
+  /** The machines with a configured address, which they lose when they are reconnected without one. */
   readonly fixedAddresses?: readonly number[];
   readonly programs: readonly Program[];
   readonly network: {

@@ -24,7 +24,7 @@ export interface Process {
   readonly port: number;
   readonly tls?: TlsSettings | undefined;
   status: ProcessStatus;
-  /** Set once a rollout has reached it. */
+  /** Set once a rollout has replaced the process, which then starts from `nextSpec`. */
   isReplaced?: true;
   /** Set while its node is no part of the cluster: before it is added, or after it is removed. */
   isAbsent?: boolean;
@@ -97,7 +97,10 @@ export interface Attachment {
 interface ContainerNetworkState extends Pick<PodNetworkState, 'owners' | 'released'> {
   /** Machine → its attachment, if that is not the deployment's. Null if it is detached. */
   readonly attachments: Map<number, Attachment | null>;
-  /** Machine → what replaces its first address in the pool, since a container that is not simulated took that. */
+  /**
+   * Machine → the address that replaces its first one in the pool, after a container that is not simulated
+   * took that.
+   */
   readonly substitutes: Map<number, string>;
   /** All assignments in order of time. Empty until an address changes. */
   readonly leases: { readonly address: string; readonly machine: number; readonly fromUs: number }[];

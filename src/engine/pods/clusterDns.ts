@@ -13,10 +13,10 @@ export interface Lookup {
 /** The time that a lookup takes to fail when the DNS server of a container network answers at once. */
 export const CONTAINER_LOOKUP_FAILURE_US = 5000;
 
-/** The resolver's defaults: two attempts of five seconds. */
+/** The time that a lookup takes to time out, by the resolver's defaults: two attempts of five seconds. */
 const LOOKUP_TIMEOUT_US = 10_000_000;
 
-/** A name with fewer dots is tried with the search domains first. */
+/** The resolver's `ndots`: a name with fewer dots is tried with the search domains first. */
 const NDOTS = 5;
 
 /** A name in the cluster's zone: that of a Service, or of one of its pods. */
@@ -31,7 +31,10 @@ const DASHED_ADDRESS = /^(\d+-\d+-\d+-\d+)\.(.*)$/;
 export class ClusterDns {
   readonly #plan: PodNetworkPlan;
   readonly #records = new Map<string, DnsRecord>();
-  /** By machine: hostname → the names to ask for. Sentinel resolves a name for each hello message. */
+  /**
+   * By machine: hostname → the names to query. Cached, because Sentinel resolves a name for each hello
+   * message.
+   */
   readonly #candidates: readonly Map<string, readonly string[]>[];
 
   constructor(plan: PodNetworkPlan) {
@@ -153,7 +156,7 @@ function searchOrder(name: string, searchDomains: readonly string[]): string[] {
   return name.split('.').length > NDOTS ? [name, ...completed] : [...completed, name];
 }
 
-/** CoreDNS varies the order of the records in each answer. */
+/** Rotates the addresses of an answer, because CoreDNS varies the order of its records. */
 function rotated(addresses: readonly string[], { seed, nowUs }: WorldState, from: number): readonly string[] {
   if (addresses.length === 1) return addresses;
   const first = below(bitsAt(seed + from, nowUs), addresses.length);

@@ -12,7 +12,7 @@ type Destination = Pick<Route, 'machine' | 'port'>;
 /** New pods get addresses in 10.244.128.0/17, without the first and last ones of each /24. */
 const ADDRESS_COUNT = 128 * 250;
 
-/** Holds no state of a run: that is in `WorldState.podNetwork`. */
+/** Routes connections between pods. Holds no state of a run: that is in `WorldState.podNetwork`. */
 export class PodNetwork {
   readonly dns: ClusterDns;
   readonly #serviceByIp = new Map<string, ServicePlan>();
@@ -97,10 +97,10 @@ export function assignAddress(state: WorldState, machine: number, isKept = false
     setAddress(state, machine, target.address);
     return;
   }
-  // The same for all seeds, so that the runs share the cached steps of scripts that see the address.
+  // The address does not depend on the seed, so that runs share the cached steps of scripts that see it.
   for (let slot = below(bitsOf(0, `address/${target.address}`), ADDRESS_COUNT); ; slot++) {
     const address = `10.244.${128 + (Math.floor(slot / 250) % 128)}.${(slot % 250) + 2}`;
-    // Only a run with more pods than addresses gives one out again.
+    // An address is reused only once all have been given out.
     if (owners.has(address) && owners.size < ADDRESS_COUNT) continue;
     supersededUs.delete(address);
     supersededUs.set(target.address, state.nowUs);

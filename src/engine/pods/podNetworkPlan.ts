@@ -42,7 +42,7 @@ export interface PodNetworkState {
   readonly owners: Map<string, number>;
   /** The addresses that lead nowhere, because their pod is gone. */
   readonly released: Set<string>;
-  /** The addresses of pods that have a newer one → since when. */
+  /** The former addresses of pods → when the pod got a newer one. */
   readonly supersededUs: Map<string, number>;
   /** Name or address → the cached answer. */
   readonly dnsCache: Map<string, { readonly answer: readonly string[]; readonly untilUs: number }>;

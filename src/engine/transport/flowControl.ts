@@ -7,7 +7,10 @@ import type { WorldState } from '../worldState.ts';
 import { isPathOpen } from './connectionEnds.ts';
 import { transmit } from './dataTransfer.ts';
 
-/** While an end does not read, what its peer sends is held, the FIN included. */
+/**
+ * Stops or resumes reading on an end. While it does not read, all that its peer sends is held, the FIN
+ * included.
+ */
 export function setReading(world: WorldState, { peer }: End, isReading: boolean): void {
   const { held } = peer;
   peer.held = isReading ? null : (held ?? []);
@@ -28,7 +31,10 @@ export function outputFlowOf(
   return isWaiting ? 'waiting' : 'blocked';
 }
 
-/** A receiver that is busy for less, as with an fsync, catches up before the sender's next step. */
+/**
+ * A receiver that is busy for longer blocks the sender. After a shorter wait, such as an fsync, it catches up
+ * in time.
+ */
 const LONG_BUSY_US = 50_000;
 
 export function throughputOf(world: WorldState, end: End): Throughput {

@@ -72,8 +72,8 @@ function resumeConnecting(world: WorldState, connection: Connection): void {
 }
 
 /**
- * Drops all further packets of the connections that a machine has left behind at its former address. Each gets
- * paths of its own that stay cut, because the paths between the machines serve the new address.
+ * Drops all further packets of the connections at a machine's former address. Each connection gets its own
+ * paths, which stay cut, because the shared paths between the machines now serve the new address.
  */
 export function silenceConnections(world: WorldState, machine: number, includesOpen = false): void {
   for (const connection of usedSlots(world.connections)) {
