@@ -22,7 +22,7 @@ import { applyRare } from './replication/stream.ts';
 import type { RedisDisk, RedisSpec } from './spec.ts';
 import { isReplica, NO_REPLID, type RedisState } from './state.ts';
 
-/** The first tick after the loop starts. */
+/** The delay from the start of the event loop to the first tick. */
 const FIRST_TICK_US = 1_000;
 /** What a tick costs beyond its period: 1 s jobs come every 1.002 to 1.0045 s (R-CLK-2). */
 const TICK_COST_US = { min: 200, max: 450 };
@@ -43,7 +43,10 @@ export function bootServer(spec: RedisSpec, disk: RedisDisk, host: Host): RedisS
   return state;
 }
 
-/** Returns false if the server exits. CONFIG REWRITE saves all loaded modules, wherever they were named. */
+/**
+ * Loads the modules of the config and of the command line. False if one is named twice, which ends the
+ * server. The config gets them all, because CONFIG REWRITE saves every loaded module.
+ */
 function loadModules(state: RedisState, added: readonly string[], host: Host): boolean {
   const modules = [...modulesOf(state.config), ...added];
   if (added.length > 0) state.config.unmodelled.loadmodule = modules.join('\n');
@@ -92,7 +95,7 @@ function ready(state: RedisState, host: Host): void {
   host.announce('ready', '');
 }
 
-/** The snapshot, and the commands behind it in an AOF. */
+/** Begins to load a snapshot and, for an AOF, the `tail` of commands behind it. */
 function loadFile(
   state: RedisState,
   host: Host,
@@ -103,7 +106,7 @@ function loadFile(
   if (beginLoad(state, host, 'boot', snapshot, timeLoad(state, rdb, tail))) finishBootLoad(state, host);
 }
 
-/** The data and the history are there; the server works. */
+/** Ends the load at start-up: installs the data and, from an RDB, the replication history. */
 export function finishBootLoad(state: RedisState, host: Host): void {
   if (state.config.appendonly) {
     const aof = state.disk.aof!;
@@ -135,7 +138,10 @@ function logLoaded(state: RedisState, host: Host): void {
   );
 }
 
-/** R-RST-2: an RDB restores the history of a replica, and becomes the second history of a master. */
+/**
+ * R-RST-2: a replica takes the RDB's replication ID and offset as its own, and a master as its previous ID
+ * (replid2).
+ */
 function restoreHistory(state: RedisState): void {
   const repl = state.disk.rdb?.repl;
   if (repl === null || repl === undefined) return;
@@ -151,7 +157,7 @@ function restoreHistory(state: RedisState): void {
   }
 }
 
-/** What its files say, and a script after them. */
+/** The config at a start: that of the files, with `replicaof` as a start script sets it (`told`). */
 function configAtBoot({ config: first, told }: RedisSpec, disk: RedisDisk): RedisConfig {
   const config = cloneRedisConfig(disk.config ?? first);
   if (!disk.booted) return config;

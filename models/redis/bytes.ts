@@ -8,7 +8,7 @@ export function digits(value: number): number {
   return count;
 }
 
-/** `$<len>\r\n<arg>\r\n`. */
+/** The length of a bulk string in RESP: `$<len>\r\n<arg>\r\n`. */
 function bulkBytes(length: number): number {
   return 5 + digits(length) + length;
 }
@@ -32,7 +32,7 @@ function payloadBytes(payload: Payload): number {
   return typeof payload === 'string' ? payload.length : helloBytes(payload);
 }
 
-/** `*3` and the word SET. */
+/** The length of the array header `*3` and the word SET. */
 const SET_FIXED_BYTES = 4 + bulkBytes(3);
 const PUBLISH_FIXED_BYTES = 4 + bulkBytes(7);
 export const MULTI_BYTES = 15;
@@ -48,7 +48,6 @@ function wordsBytes(words: readonly string[]): number {
   return words.reduce((bytes, word) => bytes + bulkBytes(word.length), 3 + digits(words.length));
 }
 
-/** The command with its length. */
 export function streamItem(command: StreamCommand): StreamItem {
   return { command, bytes: commandBytes(command) };
 }

@@ -46,12 +46,12 @@ export function forkChild(state: RedisState, host: Host, kind: Child['kind'], fo
   return child;
 }
 
-/** Starting the child, and the fsync of its file. */
+/** The time that a child needs besides writing: for its start, or the fsync of its file. */
 function childOverheadUs(state: RedisState, kind: Child['kind']): number {
   return kind === 'rdb-socket' ? 2 * state.machine.forkMinUs : state.machine.fsyncUs.max;
 }
 
-/** R-RST-1. */
+/** The replication ID and offset to store in an RDB. Null if the server has no valid ones (R-RST-1). */
 export function replicationInfo(state: RedisState): { replId: string; offset: number } | null {
   const known = isReplica(state)
     ? state.link.phase === 'connected' || state.link.cached !== null
@@ -123,7 +123,7 @@ function childFailed(state: RedisState, host: Host, child: Child): void {
   host.announce('disk-error', isAof ? 'AOF rewrite failed' : 'Background saving error');
 }
 
-/** A complete snapshot replaces `dump.rdb`. */
+/** Completes a save: the snapshot replaces `dump.rdb`. */
 export function saved(
   state: RedisState,
   host: Host,
@@ -139,7 +139,10 @@ export function saved(
   host.announce('saved-rdb', '');
 }
 
-/** SIGUSR1: an RDB child is reaped by the next serverCron, which lets go who waits for it (R-FULL-6). */
+/**
+ * Kills the child with SIGUSR1. The next serverCron reaps an RDB child, and drops the replicas that wait for
+ * it (R-FULL-6).
+ */
 export function killChild(state: RedisState, host: Host): void {
   const { child } = state;
   if (child === null) return;
@@ -153,7 +156,10 @@ export function killChild(state: RedisState, host: Host): void {
   state.rescheduleNeeded = true;
 }
 
-/** R-AOF-6: the old AOF stays the durable one until this rewrite is done. */
+/**
+ * Starts or schedules the rewrite that turns the AOF on. The old AOF stays the durable one until it is done
+ * (R-AOF-6).
+ */
 export function beginInitialRewrite(state: RedisState, host: Host): void {
   waitForRewrite(state);
   if (state.child === null) startRewrite(state, host);

@@ -18,7 +18,7 @@ function flagsOf(client: Client): string {
   return flags === '' ? 'N' : flags;
 }
 
-/** A replica lists its master, too. */
+/** The entry for the master link, which a connected replica lists among its clients. */
 function masterEntry({ link, config }: RedisState, host: Host): ClientListEntry[] {
   if (link.phase !== 'connected') return [];
   const connection = link.connection!;

@@ -1,4 +1,4 @@
-/** Who is connected: accepting, closing, killing (R-ROLE-6). */
+/** Accepts, closes and kills client connections (R-ROLE-6). */
 
 import { defaultLimits, needsNoAuth } from '../acl/access.ts';
 import { rejectRemoteConnection } from '../acl/remoteAccess.ts';
@@ -57,7 +57,7 @@ export function acceptClient(state: RedisState, host: Host, connection: Connecti
   });
 }
 
-/** The other side is gone. */
+/** Removes a client whose peer has closed the connection. */
 export function removeClient(state: RedisState, host: Host, client: Client): void {
   if (client.replica !== null) dropReplica(state, host, client.replica);
   forgetClient(state, client);
@@ -71,7 +71,7 @@ function forgetClient(state: RedisState, client: Client): void {
   if (client.wait !== null) state.waiting = state.waiting.filter((each) => each !== client.connection);
 }
 
-/** Ends a client after the replies it is owed. */
+/** Closes a client's connection after its pending replies. */
 export function closeClient(state: RedisState, host: Host, client: Client): void {
   if (client.replica !== null) {
     dropReplica(state, host, client.replica);
@@ -81,7 +81,7 @@ export function closeClient(state: RedisState, host: Host, client: Client): void
   host.close(client.connection);
 }
 
-/** Those that a demotion has unblocked, or whose output buffer is over its limit. */
+/** Closes the clients that a demotion has unblocked, or whose output buffer is over its limit. */
 export function closeDismissed(state: RedisState, host: Host): void {
   for (const connection of state.dismissed.splice(0)) {
     const client = entryOf(state.clients, connection);
@@ -110,7 +110,7 @@ export function killClients(
     if (type !== 'all' && typeOf(client) !== type) continue;
     if (client === sender) client.leaving = true;
     else {
-      // Its replies of this pass are never sent.
+      // A dismissed client loses the replies of this pass of the event loop.
       if (state.dismissed.includes(client.connection)) host.abandon(client.connection);
       closeClient(state, host, client);
     }
@@ -123,7 +123,10 @@ export function killClients(
   return { kind: 'integer', value: killed };
 }
 
-/** The idle time-out: normal clients only. */
+/**
+ * Closes the clients that have been idle for longer than `timeout`. Replicas, subscribers and blocked clients
+ * are exempt.
+ */
 export function closeIdleClients(state: RedisState, host: Host): void {
   const limitSec = state.config.timeoutSec;
   if (limitSec === 0) return;

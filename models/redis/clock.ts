@@ -4,7 +4,7 @@ import { drawFrom } from '../random.ts';
 import type { RedisState } from './state.ts';
 
 export const SECOND_US = 1_000_000;
-/** A shorter load or save is not worth a state of its own: the server is just busy. */
+/** A load or save that takes less than this is modelled as a stall, without a loading or saving state. */
 export const NOTICEABLE_US = 10_000;
 
 /** `server.unixtime`. */
@@ -28,14 +28,17 @@ export function stall(state: RedisState, host: Host, durationUs: number): void {
   wasBusy(state, host, sinceUs);
 }
 
-/** The server did nothing but this since then. */
+/** Accounts for a stall since `sinceUs`: counts the ticks before it, and delays the next tick until now. */
 export function wasBusy(state: RedisState, host: Host, sinceUs: number): void {
   if (host.nowUs === sinceUs) return;
   passTicks(state, sinceUs);
   delayTick(state, host.nowUs);
 }
 
-/** Counts the ticks that have run before `untilUs`; those that were not asked for had nothing to do. */
+/**
+ * Advances the cron over the idle ticks before `untilUs`. They had nothing to do, so the server was not woken
+ * for them.
+ */
 export function passTicks(state: RedisState, untilUs: number): void {
   const cron = state.cron;
   if (cron.nextUs >= untilUs || state.load !== null) return;
@@ -57,7 +60,7 @@ export function loopsPerSecond(hz: number): number {
   return Math.max(1, Math.floor(1000 / tickMs(hz)));
 }
 
-/** CONFIG SET hz: the tick that is due comes as planned, those after it at the new pace. */
+/** Applies CONFIG SET hz. The next tick comes as planned, and later ones at the new rate. */
 export function changeHz(state: RedisState, host: Host, before: number): void {
   const { cron, config } = state;
   passTicks(state, host.nowUs);

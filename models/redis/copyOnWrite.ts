@@ -1,4 +1,7 @@
-/** What a child costs in memory: a page that the server writes to is copied first, and the child keeps the old one. */
+/**
+ * The copy-on-write memory of a child: a page that the server writes to is copied first, and the child keeps
+ * the old one.
+ */
 
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -13,10 +16,13 @@ const MB = 1_048_576;
 const PAGE_BYTES = 4096;
 /** The memory of a child process on an empty server without writes. */
 const CHILD_BYTES = 262_144;
-/** Fitted: a SET touches so much of the keys and their table, and only this share of them is ever written to. */
+/**
+ * Fitted to measurements: the bytes of keys and hash table that one SET touches, and the share of them that
+ * is ever written to.
+ */
 const TOUCHED_KEY_BYTES = 2 * PAGE_BYTES;
 const WRITTEN_KEY_SHARE = 0.8;
-/** The points of a save at which its peak is sought. */
+/** The fractions of a save's progress at which the copied memory is evaluated to find its peak. */
 const PROGRESS_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1];
 
 /** The share of pages left untouched after `often` random writes per page: e^-often, computed with deterministic arithmetic. */
@@ -34,7 +40,7 @@ function overhangBytes(bytes: number): number {
   return PAGE_BYTES - alignment;
 }
 
-/** The peak of a save during which so many random keys were overwritten. */
+/** The peak copy-on-write memory of a save during which `changes` random keys were overwritten. */
 export function copiedBytesAfter(
   changes: number,
   snapshot: Snapshot,

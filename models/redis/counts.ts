@@ -10,7 +10,7 @@ export interface Counts {
   evicted: number;
   saves: number;
   rewrites: number;
-  /** By the first word of the reply. */
+  /** The number of error replies, by their first word. */
   readonly errors: Map<string, number>;
 }
 

@@ -1,4 +1,7 @@
-/** serverCron and the wake-ups: only the ticks that can act are asked for, unless the cron is literal (R-CLK-2). */
+/**
+ * serverCron, and the scheduling of wake-ups. Ticks that have nothing to do are skipped, unless `literalCron`
+ * is set (R-CLK-2).
+ */
 
 import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
@@ -24,13 +27,13 @@ import { checkOutputBuffers } from './subscriberOutput.ts';
 /** A failed BGSAVE is tried again after this many seconds. */
 const SAVE_RETRY_SEC = 5;
 
-/** When the tick that was asked for is due. */
+/** The time of the tick for which the server has scheduled a wake-up. */
 export function tickDueUs(state: RedisState): number {
   const cron = state.cron;
   return cron.nextUs + (cron.dueLoops - cron.loops) * cron.periodUs;
 }
 
-/** The tick that was asked for runs now; the next one a period after its end. */
+/** Runs the scheduled tick. The next one is due a period after its end. */
 export function serverCron(state: RedisState, host: Host): void {
   const cron = state.cron;
   cron.loops = cron.dueLoops;
@@ -64,7 +67,7 @@ function attendChild(state: RedisState, host: Host): void {
   else if (unixSeconds(host) >= savePointDueSec(state)) startBackgroundSave(state, host);
 }
 
-/** R-AOF-9. */
+/** True if an AOF rewrite is scheduled, or the AOF has grown enough for an automatic one (R-AOF-9). */
 function rewriteDue(state: RedisState): boolean {
   const { aof, aofRewriteAtBytes, rewriteScheduled } = state.persistence;
   if (rewriteScheduled) return true;
@@ -81,7 +84,7 @@ function savePointDueSec(state: RedisState): number {
   return persistence.lastSaveOk ? dueSec : Math.max(dueSec, persistence.lastSaveTrySec + SAVE_RETRY_SEC + 1);
 }
 
-/** The number of changes at which another save point counts. */
+/** The next higher `dirty` count at which a save point can become due. */
 function nextDirtyMark(state: RedisState): number {
   let mark = Number.POSITIVE_INFINITY;
   for (const { changes } of state.config.save) {
@@ -90,7 +93,7 @@ function nextDirtyMark(state: RedisState): number {
   return mark;
 }
 
-/** Asks for the next wake-up. */
+/** Schedules the next wake-up. */
 export function reschedule(state: RedisState, host: Host): void {
   state.rescheduleNeeded = false;
   if (state.exited) return;
@@ -106,7 +109,7 @@ export function reschedule(state: RedisState, host: Host): void {
   host.wakeAt(Math.min(tickDueUs(state), transferDueUs(state)));
 }
 
-/** Transfers proceed independently of ticks. */
+/** The next step of an RDB transfer or of a buffered stream. These do not wait for a tick. */
 function transferDueUs(state: RedisState): number {
   let dueUs = Number.POSITIVE_INFINITY;
   if (state.child?.kind === 'rdb-socket' && !state.child.sent) dueUs = state.child.doneUs;
@@ -114,7 +117,9 @@ function transferDueUs(state: RedisState): number {
   return dueUs;
 }
 
-/** The first tick that can act: replicationCron's, or the first one after some deadline. */
+/**
+ * The number of the first tick with something to do: that of replicationCron, or the first after a deadline.
+ */
 function nextDueLoops(state: RedisState, host: Host): number {
   const { cron } = state;
   const phase = cron.loops % cron.loopsPerSecond;
@@ -125,7 +130,7 @@ function nextDueLoops(state: RedisState, host: Host): number {
   return Math.min(replicationTick, cron.loops + wait);
 }
 
-/** From when on a tick has something to do besides replicationCron. */
+/** The earliest time at which a tick has something to do besides replicationCron. */
 function tickDeadlineUs(state: RedisState, host: Host): number {
   if (state.shutdown.phase !== 'none' || state.failover.phase !== 'none') return host.nowUs;
   let deadlineUs = Number.POSITIVE_INFINITY;

@@ -20,7 +20,7 @@ import { refuse } from './refuse.ts';
 import type { Client, RedisState } from './state.ts';
 import { flagsOf } from './syntax/requestFlags.ts';
 
-/** A request has arrived, or a held one may go on. */
+/** Handles a request that has just arrived, or that was held until now. */
 export function handleRequest(state: RedisState, host: Host, client: Client, sent: Request): void {
   if (client.blocked !== 'no') {
     client.pending.push(sent);
@@ -55,7 +55,10 @@ export function handleRequest(state: RedisState, host: Host, client: Client, sen
   if (client.blocked === 'no') client.writeOffset = state.offset;
 }
 
-/** A refused EXEC discards its transaction; a command refused while queueing marks it (R-ROLE-2). */
+/**
+ * Sends a refusal. A refused EXEC discards its transaction, and a command refused while queueing makes the
+ * EXEC fail (R-ROLE-2).
+ */
 function reject(state: RedisState, host: Host, client: Client, request: Request, refusal: Reply): void {
   // A replica that would get a reply is disconnected.
   if (client.replica !== null) {
@@ -71,7 +74,7 @@ function reject(state: RedisState, host: Host, client: Client, request: Request,
   answer(state, host, client, reply);
 }
 
-/** INFO counts errors by their first word. */
+/** Sends a reply, and counts an error by its first word, for INFO. */
 function answer({ counts: { errors } }: RedisState, host: Host, client: Client, reply: Reply): void {
   if (reply !== OK && reply.kind === 'error') {
     const end = reply.text.indexOf(' ');
@@ -82,7 +85,7 @@ function answer({ counts: { errors } }: RedisState, host: Host, client: Client, 
   host.send(client.connection, reply);
 }
 
-/** Clients that were blocked go on with what they sent meanwhile. */
+/** Handles the requests that unblocked clients have sent while they were blocked. */
 export function servePending(state: RedisState, host: Host): void {
   while (state.unblocked.length > 0 && state.save === undefined) {
     const client = entryOf(state.clients, state.unblocked.shift()!);

@@ -4,9 +4,9 @@
 export interface StreamFlow {
   creditBytes: number;
   creditedUs: number;
-  /** Sent since `creditedUs` without a look at the connection, which spares an idle cluster the cost. */
+  /** Bytes sent since `creditedUs` without a check of the connection, which saves time in an idle cluster. */
   uncheckedBytes: number;
-  /** Sent while the replica took nothing. */
+  /** Bytes sent while the replica read nothing. They wait in the socket buffers. */
   socketBytes: number;
   /** Sent since the last step of an RDB transfer on the same link. */
   competingBytes: number;

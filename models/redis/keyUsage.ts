@@ -39,7 +39,9 @@ export function noteUse(state: RedisState, { nowUs }: Host, name: string): void 
   usage.set(name, { atUs: nowUs, frequency: isCounted ? raised(state, before, nowUs) : NEW_KEY_FREQUENCY });
 }
 
-/** For a command that changes nothing. Under LRM, the least recently modified key goes first. */
+/**
+ * As `noteUse`, for a command that changes nothing. An LRM policy (least recently modified) ignores reads.
+ */
 export function noteRead(state: RedisState, host: Host, name: string): void {
   if (!state.config.maxmemoryPolicy.endsWith('lrm')) noteUse(state, host, name);
 }
@@ -63,7 +65,7 @@ export function leastFrequentlyUsed(
     if (!among.has(name)) continue;
     const frequency = decayed(config, usage, nowUs);
     if (frequency < lowest) [least, lowest] = [name, frequency];
-    // This key was used once, and each later one has had less time to decay.
+    // Stop at a key whose counter was never raised: later keys have had less time to decay, so none is lower.
     if (usage.frequency <= NEW_KEY_FREQUENCY) break;
   }
   return least;

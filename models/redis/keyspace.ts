@@ -27,7 +27,7 @@ export interface Keyspace extends ExpiryIndex {
   map: Map<string, Value>;
   /** @deprecated True if `undo` is set. */
   shared: boolean;
-  /** While a snapshot holds `map`: how to get back to its earlier versions. */
+  /** While a snapshot shares `map`: the log that restores its earlier versions. */
   undo?: UndoLog<Value> | undefined;
   expiresUndo?: UndoLog<number> | undefined;
   /** The lengths of all names and values in `map`, except the values that are `owned`. */
@@ -38,24 +38,28 @@ export interface Keyspace extends ExpiryIndex {
   /** The populated keys that were evicted from this data, on whichever server. */
   evictedKeys?: number | undefined;
   populatedValueBytes: number;
-  /** Of a populated value in an RDB. Default: that of a value of DEBUG POPULATE. */
+  /** The size of a populated value in an RDB. Default: that of a value of DEBUG POPULATE. */
   storedValueBytes?: number | undefined;
-  /** All bulk writes that have gone into this data. */
+  /** The total stream bytes of the bulk writes that this data set includes. */
   bulkBytes?: number | undefined;
-  /** The exact times of those `expires` that a number rounds: Redis accepts any 64-bit time. */
+  /** The exact values of those `expires` that a JavaScript number rounds. Redis accepts any 64-bit time. */
   exactExpires: Map<string, bigint>;
-  /** The hashes with fields that expire, each at or before the first of these times. Null until there is one. */
+  /**
+   * The hashes with expiring fields, each with a time at or before its first expiry. Null until there is one.
+   */
   fieldExpiry: ExpiryIndex | null;
   /** By key, the least recently used first. */
   usage: Map<string, KeyUsage>;
 }
 
-/** Begins the names of keys outside database 0. It is no byte, so no key begins with it. */
+/** The prefix of key names outside database 0. It is not a byte value, so no key begins with it. */
 export const DATABASE_MARK = '\uffff';
 
 /** Header, auxiliary fields and checksum of an RDB. */
 const RDB_FIXED_BYTES = 120;
-/** Type, key length, value length and a short key. */
+/**
+ * The size of a populated key in an RDB without its value: type, key length, value length and a short key.
+ */
 const RDB_POPULATED_KEY_BYTES = 14;
 /** The values of DEBUG POPULATE are mostly zero bytes, which LZF squeezes (R-FULL-7: 36 MB for a million values of 100 B). */
 export const RDB_POPULATED_VALUE_MAX_BYTES = 22;
@@ -91,7 +95,7 @@ function ownMap(keyspace: Keyspace, map: Map<string, Value>): void {
   keyspace.undo = undefined;
 }
 
-/** Keeps the key's value for the snapshots, and takes it out of the counted bytes. */
+/** Call it before a key changes. Saves its value for the snapshots, and subtracts it from `countedBytes`. */
 function prepareChange(keyspace: Keyspace, key: string): void {
   const { map, undo } = keyspace;
   const old = map.get(key);
@@ -100,7 +104,7 @@ function prepareChange(keyspace: Keyspace, key: string): void {
   if (undo !== undefined && !logChange(undo, key, old)) ownMap(keyspace, new Map(map));
 }
 
-/** Keeps the key's expiry for the snapshots. */
+/** Call it before a key's expiry changes. Saves the expiry for the snapshots. */
 export function prepareExpiryChange(keyspace: Keyspace, key: string): void {
   const { expires, expiresUndo } = keyspace;
   if (expiresUndo === undefined || logChange(expiresUndo, key, expires.get(key))) return;
@@ -108,7 +112,7 @@ export function prepareExpiryChange(keyspace: Keyspace, key: string): void {
   keyspace.expiresUndo = undefined;
 }
 
-/** Nothing else may hold a list or collection that is put here. */
+/** Sets a value. The keyspace takes ownership of a list or collection, so nothing else may hold it. */
 export function putValue(keyspace: Keyspace, key: string, value: Value): void {
   prepareChange(keyspace, key);
   keyspace.map.set(key, value);
@@ -138,13 +142,13 @@ export function clearExpiry(keyspace: Keyspace, key: string): void {
   keyspace.exactExpires.delete(key);
 }
 
-/** SET: the key does not expire any more. */
+/** Sets a string and clears the key's expiry, as SET does. */
 export function writeText(keyspace: Keyspace, key: string, text: string): void {
   putValue(keyspace, key, text);
   if (keyspace.expires.size > 0) clearExpiry(keyspace, key);
 }
 
-/** Removes keys; the number removed. */
+/** Removes keys, and returns how many existed. */
 export function deleteKeys(keyspace: Keyspace, keys: readonly string[]): number {
   let removed = 0;
   for (const key of keys) {
@@ -165,7 +169,7 @@ export function clearKeyspace(keyspace: Keyspace): void {
   Object.assign(keyspace, createKeyspace());
 }
 
-/** Populated keys are only counted; the last of them can be removed. */
+/** The name of a populated key. These keys are only counted, so only the last of them can be removed. */
 export function populatedKey(index: number): string {
   return `key:${index}`;
 }
@@ -189,7 +193,7 @@ export function populate(
   keyspace.storedValueBytes = storedValueBytes;
 }
 
-/** Of the one key that bulk writes create where there is no data. */
+/** The value size of the one key that bulk writes create in an empty data set. */
 const BULK_VALUE_BYTES = 100;
 /** A SET in the stream, without its value. */
 const SET_OVERHEAD_BYTES = 38;
@@ -317,7 +321,7 @@ export function memoryOfKey(key: string, value: Value): number {
   return 46 + key.length + valueBytes(value);
 }
 
-/** A key with everything that is kept for it. */
+/** The memory of a key with its value and its overhead. */
 export function memoryWith(key: string, value: Value): number {
   return KEY_OVERHEAD_BYTES - POPULATED_NAME_BYTES + key.length + valueBytes(value);
 }

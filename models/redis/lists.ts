@@ -1,6 +1,6 @@
 /**
- * RPUSH, LPOP and BLPOP of the built-in queue clients, where no key expires or is observed. `data/lists.ts` has the
- * general case, which the lab loads on demand.
+ * The fast path of RPUSH, LPOP and BLPOP for the built-in queue clients, where no key expires or is observed.
+ * `data/lists.ts` has the general case, which the lab loads on demand.
  */
 import type { Reply, Request } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -20,7 +20,7 @@ function editableList(keyspace: Keyspace, key: string): string[] | null {
     : null;
 }
 
-/** The new length; null: the key holds something else. */
+/** Appends to a list, and returns its new length. Null if the key has another type. */
 export function pushRight(keyspace: Keyspace, { key, values }: Omit<Push, 'kind'>): number | null {
   if (!keyspace.map.has(key)) putValue(keyspace, key, []);
   const list = editableList(keyspace, key);
@@ -29,7 +29,10 @@ export function pushRight(keyspace: Keyspace, { key, values }: Omit<Push, 'kind'
   return list.length;
 }
 
-/** The oldest item; undefined: there is none, null: the key holds something else. A list that is empty is gone. */
+/**
+ * Pops the first item, and deletes a list that becomes empty. Undefined if there is no item, and null if the
+ * key has another type.
+ */
 export function popLeft(keyspace: Keyspace, key: string): string | null | undefined {
   if (!keyspace.map.has(key)) return undefined;
   const list = editableList(keyspace, key);
@@ -51,14 +54,14 @@ export function pop(state: RedisState, host: Host, { key }: { readonly key: stri
   return item === null ? WRONG_TYPE : bulk(item ?? null);
 }
 
-/** What a blocking command takes reaches the replicas as LPOP (R-BLOCK-1). */
+/** Pops the first item as `popLeft` does, and replicates that as LPOP, also for BLPOP (R-BLOCK-1). */
 export function take(state: RedisState, host: Host, key: string): string | null | undefined {
   const item = popLeft(state.keyspace, key);
   if (typeof item === 'string') propagateWrite(state, host, { kind: 'LPOP', key });
   return item;
 }
 
-/** BLPOP: an item at once, or when there is one; in a transaction it does not block. */
+/** BLPOP: returns an item, or blocks the client until there is one. In a transaction it does not block. */
 export function popOrWait(
   state: RedisState,
   host: Host,

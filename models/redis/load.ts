@@ -1,4 +1,7 @@
-/** Loading a data set, at start-up or after a full sync: the process is inside the loader (R-CLK-5, R-FULL-8, R-LOAD-1). */
+/**
+ * Loading a data set, at start-up or in a full resync. Meanwhile the server runs only in progress callbacks
+ * (R-CLK-5, R-FULL-8, R-LOAD-1).
+ */
 
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -20,7 +23,7 @@ import { handleStream, sendAck } from './replication/stream.ts';
 import { writeRdb } from './spec.ts';
 import { NO_REPLID, type RedisState } from './state.ts';
 
-/** Starts a load; true when it is over at once. */
+/** Starts a load. Returns true if it is so short that it has already ended. */
 export function beginLoad(
   state: RedisState,
   host: Host,
@@ -53,13 +56,13 @@ function makeUpForTicks(state: RedisState, timing: LoadTiming, startWallUs: numb
   state.cron.loops += ticksMadeUpFor(timing, startWallUs, Math.floor(state.cron.periodUs / 1000));
 }
 
-/** The process was stopped in the middle of it. */
+/** Postpones a load by the time for which the process was paused. */
 export function delayLoad(load: Load, byUs: number): void {
   load.startedUs += byUs;
   load.endUs += byUs;
 }
 
-/** The load is over; the cron continues from here. */
+/** Ends the loading state, and resumes the cron. */
 export function leaveLoad(state: RedisState, host: Host, load: Load): void {
   state.load = null;
   state.roomBytes = -1;
@@ -69,7 +72,10 @@ export function leaveLoad(state: RedisState, host: Host, load: Load): void {
   host.announce('loaded', '');
 }
 
-/** R-FULL-8: a payload that the disk does not take is given up, and asked for again at once. */
+/**
+ * True if the replica can store the RDB. If its disk is full, it gives up the transfer and reconnects at once
+ * (R-FULL-8).
+ */
 export function keepsRdb(state: RedisState, host: Host, receivedBytes: number): boolean {
   if (loadsFromSocket(state) || fitsOnDisk(state, host, receivedBytes)) return true;
   log(
@@ -92,8 +98,8 @@ export function onRdbReceived(state: RedisState, host: Host, snapshot: Snapshot)
 export const rdbFormatError = (format: number): string => `Can't handle RDB format version ${format}`;
 
 /**
- * The file has replaced `dump.rdb` by then (R-RST-6). Redis retries at once. Here the next attempt waits for
- * replicationCron, which bounds the number of events.
+ * Rejects an RDB of an unknown format, whose file has already replaced `dump.rdb` (R-RST-6). Redis retries at
+ * once. Here the next attempt waits for replicationCron, which bounds the number of events.
  */
 export function rejectRdb(state: RedisState, host: Host, snapshot: Snapshot, format: number): void {
   if (!loadsFromSocket(state)) writeRdb(state.disk, { snapshot, repl: null, format });
@@ -119,7 +125,10 @@ function discardData(state: RedisState, host: Host, action = 'Flushing old data'
   clearKeyspace(state.keyspace);
 }
 
-/** R-FULL-8, steps 1 to 5; R-FULL-14. */
+/**
+ * Begins to load a master's RDB: stops the AOF, flushes the old data unless `swapdb` keeps it, and stores the
+ * file (R-FULL-8, R-FULL-14).
+ */
 export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void {
   const { link, config, traits } = state;
   const swaps = config.replDisklessLoad === 'swapdb';
@@ -144,13 +153,18 @@ export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void
       link.replId === state.replId && !traits.forgetsHistoryBeforeSync ? 'served' : 'kept';
 }
 
-/** Without a file: the old `dump.rdb` stays (R-FULL-8). */
+/**
+ * True if the replica loads the RDB straight from the socket, so that the old `dump.rdb` stays (R-FULL-8).
+ */
 export function loadsFromSocket({ config, keyspace }: RedisState): boolean {
   if (config.replDisklessLoad === 'on-empty-db') return keyspaceSize(keyspace) === 0;
   return config.replDisklessLoad === 'swapdb';
 }
 
-/** R-FULL-8, steps 6 to 8. */
+/**
+ * Ends the load of a full resync: installs the data and the master's history, and restarts the AOF
+ * (R-FULL-8).
+ */
 export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot, swaps: boolean): void {
   const link = state.link;
   if (swaps) discardData(state, host, 'Swapping active DB with loaded DB');
@@ -166,13 +180,13 @@ export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot
   log(state, host, `* Done loading RDB, keys loaded: ${snapshotSize(snapshot)}, keys expired: 0.`);
   log(state, host, '* MASTER <-> REPLICA sync: Finished with success');
   host.announce('full-resync-done', '');
-  // R-ACK-2.
+  // R-ACK-2: a diskless resync is acknowledged at once.
   if (link.eofMarked) sendAck(state, host, state.offset);
   if (state.config.appendonly) beginInitialRewrite(state, host);
   readOn(state, host);
 }
 
-/** What had come from the master during the load, and perhaps the end of the link. */
+/** Applies the stream that arrived during the load, and handles a loss of the link in that time. */
 function readOn(state: RedisState, host: Host): void {
   const link = state.link;
   const unread = link.unread;
@@ -186,7 +200,10 @@ function readOn(state: RedisState, host: Host): void {
   }
 }
 
-/** A bare newline at most once a second keeps the master from giving up (R-ACK-4). */
+/**
+ * Sends the master a newline, at most once a second, so that it does not time out a loading replica
+ * (R-ACK-4).
+ */
 export function sendNewline(state: RedisState, host: Host, load: Load): void {
   const now = unixSeconds(host);
   if (load.kind !== 'sync' || load.newlineSec === now || state.link.connection === null) return;

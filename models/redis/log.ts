@@ -3,7 +3,7 @@ import type { Host } from '../process.ts';
 import { PID } from '../serverLog.ts';
 import { isReplica, type RedisState } from './state.ts';
 
-/** Children get the numbers that follow those of what ran at its start. */
+/** The PIDs of child processes count up from here. */
 const FIRST_CHILD = 20;
 
 export function log(state: RedisState, host: Host, text: string): void {
@@ -14,7 +14,7 @@ export function childPid(state: RedisState): number {
   return FIRST_CHILD + state.forks;
 }
 
-/** What the latest child writes. */
+/** Logs a line of the latest child process. */
 export function logChild(state: RedisState, host: Host, text: string): void {
   host.log(`${childPid(state)}:C ${text}`);
 }

@@ -20,7 +20,10 @@ export function snapshotIntervalMs({ save }: Pick<RedisConfig, 'save'>, writeMs:
   );
 }
 
-/** An AOF without automatic rewrites is taken to be rewritten by hand, as often as with the defaults. */
+/**
+ * The most bytes behind an AOF's base before it is rewritten. Without automatic rewrites, an operator is
+ * assumed to rewrite it as often as the defaults would.
+ */
 export function maxAofTailBytes(config: RedisConfig, baseBytes: number): number {
   const rule = config.autoAofRewritePercentage === 0 ? defaultRedisConfig() : config;
   return aofRewriteSize(rule, baseBytes) - baseBytes;
@@ -47,7 +50,10 @@ export interface FileAges {
   readonly aofTailBytes: number;
 }
 
-/** `draw` returns a number in [0, 1): how much of the time until the next save or rewrite has passed. Neither is due within `leadSec`. */
+/**
+ * Draws the ages of a server's files. `draw` returns a number in [0, 1): how much of the time until the next
+ * save or rewrite has passed. Neither is due within `leadSec`.
+ */
 export function fileAgesOf(
   { config, keyspace, machine }: RedisState,
   loadBytesPerSecond: number,

@@ -4,7 +4,10 @@ import { unixSeconds } from './clock.ts';
 import type { RedisConfig } from './config/config.ts';
 import type { BufferedOutput } from './state.ts';
 
-/** Over the hard limit, or over the soft one for longer than its seconds. A limit of 0 is none. */
+/**
+ * True if the buffer is over the hard limit, or has been over the soft limit for longer than its seconds. A
+ * limit of 0 is off.
+ */
 export function isOverLimit(
   limit: RedisConfig['outputBufferLimits']['pubsub'],
   output: BufferedOutput,

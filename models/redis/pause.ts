@@ -1,4 +1,7 @@
-/** Pauses: commands are held, not refused (R-ROLE-1 number 12, R-SHUT-7). */
+/**
+ * Pauses of clients. Their commands are held, not refused, after all checks of R-ROLE-1 have passed
+ * (R-SHUT-7).
+ */
 
 import type { Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
@@ -23,7 +26,7 @@ function mayReplicate(request: Request): boolean {
   return flags.write || flags.mayReplicate;
 }
 
-/** The client waits with this command; whatever it sends next waits behind it. */
+/** Holds a request until the pause ends. The client's later requests wait behind it. */
 export function holdClient(state: RedisState, client: Client, request: Request): void {
   client.blocked = 'pause';
   client.pending.unshift(request);
@@ -47,7 +50,7 @@ export function unpauseClients(state: RedisState, host: Host): void {
   state.pauses.clientAll = false;
 }
 
-/** Evaluated by serverCron. */
+/** Ends a CLIENT PAUSE whose time is over. Called by serverCron. */
 export function expirePause(state: RedisState, host: Host): void {
   if (state.pauses.clientUs > 0 && host.nowUs >= state.pauses.clientUs) unpauseClients(state, host);
 }

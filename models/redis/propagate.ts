@@ -1,4 +1,4 @@
-/** What a command leaves behind: the dirty count, the append-only file and the replication stream. */
+/** Propagates a command to the dirty count, the append-only file and the replication stream. */
 
 import type { StreamCommand, StreamItem } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -9,7 +9,10 @@ import { appendToAof } from './persistence/aof.ts';
 import { feedStream } from './replication/replicas.ts';
 import { isReplica, type RedisState } from './state.ts';
 
-/** A write of a client was applied: AOF and stream leave together with the reply (R-ACKW-1). */
+/**
+ * Propagates an applied write. The AOF and the stream get it in the same pass as the client's reply
+ * (R-ACKW-1).
+ */
 export function propagateWrite(state: RedisState, host: Host, command: StreamCommand, database = 0): void {
   countDirty(state, command);
   const wantsAof = state.persistence.aof !== 'off';
@@ -65,7 +68,7 @@ export function atomically<Result>(state: RedisState, host: Host, body: () => Re
   }
 }
 
-/** Several commands are wrapped in MULTI and EXEC, whose bytes the outer items carry. */
+/** Wraps several commands in MULTI and EXEC, by adding the bytes of those to the first and the last item. */
 function wrapped(batch: StreamItem[]): StreamItem[] {
   const [first, last] = [batch[0]!.command.kind === 'SELECT' ? 1 : 0, batch.length - 1];
   if (last > first) {

@@ -20,7 +20,7 @@ export function publish(state: RedisState, host: Host, publication: Publication)
   return { kind: 'integer', value: receivers };
 }
 
-/** Hands a message to this server's own subscribers; the number of receivers. */
+/** Delivers a message to this server's own subscribers, and returns their number. */
 export function deliver(
   state: RedisState,
   host: Host,
@@ -50,7 +50,7 @@ function deliverToPatterns(state: RedisState, host: Host, channel: string, paylo
   return receivers;
 }
 
-/** Null if each name has been confirmed with a push. */
+/** Subscribes to channels or patterns. Returns null on success, since each name is confirmed with a push. */
 export function subscribe(
   state: RedisState,
   host: Host,
@@ -61,7 +61,7 @@ export function subscribe(
   if (state.batch !== null) return IN_TRANSACTION;
   for (const name of names) {
     if (!addSubscription(host, client, kind, name)) continue;
-    // It may match the channels of keyspace notifications.
+    // The name may match the channels of keyspace notifications, which need the general path.
     if ((kind === 'patterns' ? /^[_*?[]/ : /^__key/).test(name)) state.areKeysObserved = true;
     const subscribers = state[kind].get(name);
     if (subscribers === undefined) state[kind].set(name, [client.connection]);
@@ -70,7 +70,10 @@ export function subscribe(
   return null;
 }
 
-/** Without names, from all of this kind. Null: each has been confirmed with a push. */
+/**
+ * Unsubscribes from these names, or from all of this kind if there are none. Returns null on success, since
+ * each is confirmed with a push.
+ */
 export function unsubscribe(
   state: RedisState,
   host: Host,
@@ -84,7 +87,7 @@ export function unsubscribe(
   return null;
 }
 
-/** Without confirmations: the client is gone, or has sent RESET. */
+/** Removes all subscriptions without confirmations, when the client is gone or has sent RESET. */
 export function unsubscribeAll(state: RedisState, client: Client): void {
   for (const kind of ['channels', 'patterns', 'shardChannels'] as const) {
     for (const name of client[kind].splice(0)) remove(state[kind], name, client.connection);

@@ -52,7 +52,10 @@ export function refuse(
   return state.load.oldData === 'served' && !flags.noAsyncLoading ? null : LOADING;
 }
 
-/** The built-in clients make their keys up, so only other requests are matched against key patterns. */
+/**
+ * Checks the user's ACL. Key patterns apply only to requests with real keys, since the built-in clients make
+ * theirs up.
+ */
 function refuseByUser(limits: readonly Permissions[], request: Request): Reply | null {
   const hasRealKeys = request.kind === 'UNKNOWN' || 'exactKeys' in request;
   return hasRealKeys ? refuseWordsByLimits(limits, requestWords(request)) : refuseByLimits(limits, request);

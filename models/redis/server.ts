@@ -1,4 +1,7 @@
-/** The Redis server as a process: every stimulus enters here, and each one ends as a pass of Redis's event loop does. */
+/**
+ * The Redis server as a process. Every stimulus enters here, and ends with `endPass`, like a pass of Redis's
+ * event loop.
+ */
 
 import type { Message, Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
@@ -164,7 +167,7 @@ export const redisBehaviour: Behaviour<RedisSpec, RedisState, RedisDisk> = {
   closed(state, host, connection) {
     const client = entryOf(state.clients, connection);
     if (connection === state.link.connection) linkClosed(state, host);
-    // While it was busy both sides may have closed.
+    // The client is unknown if the server has itself closed the connection in the meantime.
     else if (client !== undefined) removeClient(state, host, client);
     endPass(state, host);
   },

@@ -11,8 +11,10 @@ import type { KeyLayout } from './memory/keyMemory.ts';
 export type ConfigFile = 'writable' | 'not-replaceable' | 'read-only' | 'none';
 
 /**
- * When a script sets the server's master, outside its files: once, so that it forgets it unless CONFIG REWRITE has noted it;
- * whenever it starts, whatever its role has been; or whom the Sentinels then name, whom it asks.
+ * How a script sets the server's master, outside its files:
+ * - `once`: at the first start, so that a restart forgets it unless CONFIG REWRITE has saved it;
+ * - `at-each-start`: at every start, whatever the server's role was;
+ * - `by-sentinels`: to the master that the Sentinels report at the start.
  */
 export type Told = 'once' | 'at-each-start' | 'by-sentinels';
 
@@ -34,7 +36,7 @@ export interface RedisSpec {
   /** The configuration as the operator wrote it. */
   readonly config: RedisConfig;
   readonly configFile: ConfigFile;
-  /** Absent if `replicaof` is in its files. */
+  /** How a script sets the server's master. Absent if `replicaof` is in its files. */
   readonly told?: Told | undefined;
   /** The modules that the command line adds to those of the file. */
   readonly addedModules?: readonly string[];
@@ -46,7 +48,7 @@ export interface RedisSpec {
   readonly dataset: {
     readonly keys: number;
     readonly valueBytes: number;
-    /** Of a value in an RDB. Default: that of a value of DEBUG POPULATE. */
+    /** The size of a value in an RDB. Default: that of a value of DEBUG POPULATE. */
     readonly storedValueBytes?: number;
   };
   /** Runs every 100 ms tick instead of only those that can act. */
@@ -89,7 +91,7 @@ export interface RedisDisk {
   wallOffsetUs: number;
 }
 
-/** RDB generations that an operator finds in the backup folder. */
+/** The number of earlier RDB files that are kept as backups. */
 const BACKUPS_KEPT = 8;
 /** The kernel writes dirty pages back after about this long (R-AOF-4). */
 const WRITE_BACK_US = 30_000_000;
@@ -131,7 +133,7 @@ export function restoreBackup(disk: RedisDisk, n: number): boolean {
 export function losePower(disk: RedisDisk, nowUs: number, ranUntilUs: number): void {
   const aof = disk.aof;
   if (aof === null || disk.appendfsync === 'always') return;
-  // A clock that was set back syncs nothing until it has caught up.
+  // After the clock was set back, Redis does not fsync until the clock has caught up.
   const latestUs = aof.writtenWallUs.reduce((a, b) => Math.max(a, b), ranUntilUs + disk.wallOffsetUs);
   const writtenBackUs = nowUs + disk.wallOffsetUs - WRITE_BACK_US;
   const syncedWallUs =

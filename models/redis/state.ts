@@ -20,7 +20,7 @@ import type { ConfigFile, RedisDisk, ServerLimits } from './spec.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';
 
-/** R-RSM-1, with the transient states left out. */
+/** The state of a replica's link to its master (R-RSM-1), without the transient states. */
 export type LinkPhase =
   | 'none'
   | 'connect'
@@ -39,7 +39,7 @@ export interface MasterLink {
   ioSec: number;
   /** Replies of the pipelined batch that are still to come (R-RSM-2). */
   repliesAwaited: number;
-  /** The next of them is the one to AUTH. */
+  /** True if the next of those replies is the one to AUTH. */
   authAwaited: boolean;
   /** PSYNC was not understood and SYNC was sent (R-RSM-5). */
   syncSent: boolean;
@@ -59,14 +59,19 @@ export interface MasterLink {
   /** Input that waits until a received RDB is loaded: in the socket, or in the replica's buffer (R-DUAL-2). */
   unread: Message[];
   lostWhileLoading: boolean;
-  /** When the last +CONTINUE came, and how many in a row came together with the end of the connection. */
+  /**
+   * The time of the last +CONTINUE, and how many times in a row the connection closed at that same instant.
+   */
   continuedUs?: number;
   immediateLosses?: number;
   /** FAILOVER's PSYNC asks the new master to promote itself (R-FO-1). */
   psyncFailover: boolean;
 }
 
-/** R-FULL-1; `wait-load` is Valkey's, from the end of the RDB to the first ACK (R-DUAL-4). */
+/**
+ * The state of a replica on its master (R-FULL-1). Only Valkey has `wait-load`, from the end of the RDB to
+ * the first ACK (R-DUAL-4).
+ */
 export type ReplicaPhase = 'wait-start' | 'wait-end' | 'send-bulk' | 'wait-load' | 'online';
 
 /** The master side: one connected replica. */
@@ -100,7 +105,7 @@ export interface Replica extends BufferedOutput {
 
 /** The messages that a subscriber has not taken yet. */
 export interface OutputBuffer extends BufferedOutput {
-  /** The number and time of the command that published the first. */
+  /** The number and time of the command that published the first of the messages. */
   readonly command: number;
   readonly atUs: number;
   /** The bytes that the kernels hold. They are not part of `bufferBytes` or `messages`. */
@@ -113,7 +118,7 @@ export interface Client extends Session {
   ip: string;
   database: number;
   sinceSec: number;
-  /** Closed once it has its reply. */
+  /** True if the connection is to be closed after the reply. */
   leaving: boolean;
   /** Commands queued since MULTI, or null. */
   queued: Request[] | null;
@@ -126,7 +131,9 @@ export interface Client extends Session {
   writeOffset: number;
   lastInputSec: number;
   blocked: 'no' | 'wait' | 'pause' | 'shutdown' | 'save';
-  /** Input behind the command it is blocked on; the held command itself comes first under a pause. */
+  /**
+   * The requests that wait while the client is blocked. Under a pause, the held command itself comes first.
+   */
   pending: Request[];
   wait: Waiting | null;
   /** What REPLCONF said (R-RSM-2). */
@@ -149,7 +156,7 @@ export interface KeyWait {
   readonly retries: readonly (readonly string[])[];
 }
 
-/** For replicas to acknowledge (WAIT), or for data in one of some keys. */
+/** What a blocked client waits for: replicas to acknowledge (WAIT), or data in one of some keys. */
 export type Waiting = { readonly deadlineUs: number } & (
   | { readonly for: 'replicas'; readonly target: number; readonly replicas: number }
   | KeyWait
@@ -163,9 +170,12 @@ export interface Cron {
   loopsPerSecond: number;
   /** Calls of replicationCron, for the PING period (R-TMO-3). */
   replicationLoops: number;
-  /** The tick that was asked for, as its number. */
+  /** The number of the tick for which a wake-up is scheduled. */
   dueLoops: number;
-  /** The last tick that a pause or a long operation delayed. It may precede input of its instant, so it is never folded (S-TIMER-6). */
+  /**
+   * The number of the last tick that a pause or a long operation delayed. It is never skipped, because it may
+   * run before input of the same instant (S-TIMER-6).
+   */
   resumedLoops: number;
 }
 
@@ -214,7 +224,7 @@ export interface RedisState {
   /** Slow commands, the latest first. */
   slowlog: SlowCommand[];
   counts: Counts;
-  /** Its first start: there was no file to load. */
+  /** True at the server's first start, when there was no file to load. */
   isNew: boolean;
   runId: string;
   idRandom: RandomStream;
@@ -230,11 +240,11 @@ export interface RedisState {
   /** A client has used WATCH, a blocking command other than BLPOP, or keyspace notifications. */
   areKeysObserved: boolean;
   limits?: ServerLimits | undefined;
-  /** A lower bound of what the data leaves of `maxmemory`. Negative if it must be recomputed. */
+  /** A lower bound on `maxmemory` minus the memory of the data. Negative if it must be recomputed. */
   roomBytes: number;
   /** Commands that take memory get -OOM. */
   isFull: boolean;
-  /** Keys that had to go for others. */
+  /** The names of the evicted keys, without populated ones. */
   evicted: Set<string>;
   /** By connection. */
   clients: ConnectionTable<Client>;
@@ -244,7 +254,7 @@ export interface RedisState {
   shardChannels: Map<string, ConnectionId[]>;
   /** The buffers of subscribers that have fallen behind. */
   outputBuffers: Map<ConnectionId, OutputBuffer>;
-  /** By SHA-1. */
+  /** The script cache, by SHA-1. */
   scripts: Map<string, CachedScript>;
   /** The 48 bits of the generator behind Lua's `math.random`. */
   scriptRandom: number;
@@ -270,7 +280,7 @@ export interface RedisState {
   syncFull: number;
   syncPartialOk: number;
   syncPartialErr: number;
-  /** Children so far. */
+  /** The number of child processes so far. */
   forks: number;
   child: Child | null;
   load: Load | null;
@@ -293,13 +303,18 @@ export interface RedisState {
   watching: ConnectionId[];
   /** Clients that are closed at the end of this pass, once they have their last reply. */
   dismissed: ConnectionId[];
-  /** Clients that may go on with their pending input. */
+  /** The clients that have been unblocked, and whose pending requests are still to be handled. */
   unblocked: ConnectionId[];
-  /** Due times changed: ask for another wake-up at the end of this stimulus. */
+  /**
+   * True if due times have changed, so that the wake-up must be scheduled again at the end of this stimulus.
+   */
   rescheduleNeeded: boolean;
 }
 
-/** The typed requests on keys have a fast path, which knows no further databases, expiry or observers. */
+/**
+ * False if a typed request on keys may take the fast path, which ignores other databases, expiry and
+ * observers.
+ */
 export function needsGeneralPath(state: RedisState, client: Client): boolean {
   return client.database !== 0 || state.areKeysObserved || state.keyspace.expires.size > 0;
 }

@@ -36,7 +36,7 @@ export function sendToSubscriber(
   host.send(connection, message);
 }
 
-/** Counts a message. False if the subscriber is disconnected instead. */
+/** Adds a message to the subscriber's output buffer. Returns false if that disconnects the subscriber. */
 function fitsBuffer(state: RedisState, host: Host, connection: ConnectionId, bytes: number): boolean {
   const flow = flowOf(host, connection);
   const { hardBytes } = state.config.outputBufferLimits.pubsub;
@@ -78,7 +78,9 @@ function closeIfOverLimit(
   return true;
 }
 
-/** Once a second: the soft limit runs out without a further message too. */
+/**
+ * Checks the subscribers' buffers once a second, since the soft limit can expire without a further message.
+ */
 export function checkOutputBuffers(state: RedisState, host: Host): void {
   for (const [connection, buffer] of state.outputBuffers) {
     if (flowOf(host, connection) !== 'waiting') state.outputBuffers.delete(connection);

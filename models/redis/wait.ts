@@ -34,7 +34,7 @@ export function waitForReplicas(
 
 type Without<T, Key extends PropertyKey> = T extends unknown ? Omit<T, Key> : never;
 
-/** The client waits for this; 0 ms: as long as it takes. */
+/** Blocks the client until it has what it waits for. A timeout of 0 is no limit. */
 export function blockClient(
   state: RedisState,
   host: Host,
@@ -51,7 +51,7 @@ export function blockClient(
   state.rescheduleNeeded = true;
 }
 
-/** It has what it waited for, or not in time. */
+/** Unblocks a client with this reply, when its wait is satisfied or has timed out. */
 export function unblockClient(state: RedisState, host: Host, client: Client, reply: Reply): void {
   host.send(client.connection, replyIn(client.protocol, reply));
   client.wait = null;

@@ -11,7 +11,10 @@ import type { RedisState } from '../state.ts';
 
 const OVERWRITE: Request = { kind: 'SET', key: '', value: '' };
 
-/** One stimulus, with so many bytes of the replication stream. False if a SET would be refused or held. */
+/**
+ * Applies writes that add `bytes` to the replication stream, as one stimulus. False if a SET would be refused
+ * or held.
+ */
 export function writeInBulk(state: RedisState, host: Host, bytes: number): boolean {
   if (state.load !== null || state.save !== undefined || writesPaused(state)) return false;
   if (state.config.maxmemoryBytes > 0) makeRoom(state, host, OVERWRITE);

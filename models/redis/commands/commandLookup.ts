@@ -27,7 +27,7 @@ const TYPED: Readonly<Record<string, Reply>> = {
   ),
 };
 
-/** Words that `refuseWords` has accepted. Null: the reply comes later. */
+/** Executes a command that `refuseWords` has accepted. Returns null if the reply comes later. */
 export function executeWords(
   state: RedisState,
   host: Host,

@@ -31,10 +31,10 @@ export function configGet(state: RedisState, patterns: readonly string[]): Reply
   return { ...textMap(fields), addressesIn: 'fields' };
 }
 
-/** The least backlog that CONFIG SET gives; a file may ask for less (R-BKLG-6). */
+/** The smallest backlog that CONFIG SET allows. A file may ask for less (R-BKLG-6). */
 const LEAST_BACKLOG_BYTES = 16_384;
 
-/** DENY_LOADING_CONFIG: refused before anything else is looked at. */
+/** The directives that cannot be set while the server loads (DENY_LOADING_CONFIG). */
 const NOT_WHILE_LOADING: ReadonlySet<string> = new Set(['appendonly', 'repl-diskless-load', 'dir']);
 
 function refuseSet(name: string, problem: string): Reply {
@@ -45,7 +45,7 @@ function refuseSet(name: string, problem: string): Reply {
   );
 }
 
-/** All pairs or none: first their names are looked at, then the values. */
+/** CONFIG SET applies all pairs or none. It checks all names first, then the values. */
 export function configSet(
   state: RedisState,
   host: Host,
@@ -72,7 +72,7 @@ export function configSet(
   return OK;
 }
 
-/** What takes effect by more than the new value. */
+/** Applies the side effects of changed settings, such as starting the AOF. */
 function applyChanges(state: RedisState, host: Host, before: RedisConfig): void {
   const now = state.config;
   state.roomBytes = -1;
@@ -95,7 +95,7 @@ function applyChanges(state: RedisState, host: Host, before: RedisConfig): void 
   state.rescheduleNeeded = true;
 }
 
-/** AOF on at run time: durable once the first rewrite is done. */
+/** Turns the AOF on at run time. It is durable once the first rewrite is done. */
 function startAof(state: RedisState, host: Host): void {
   waitForRewrite(state);
   if (state.child === null) startRewrite(state, host);

@@ -11,7 +11,7 @@ const FAILOVER_NAMES = {
   'waiting-for-sync': 'waiting-for-sync',
   'in-progress': 'failover-in-progress',
 } as const;
-/** R-FULL-1. */
+/** The `state` that INFO shows for each phase of a replica (R-FULL-1). */
 const PHASE_NAMES: Readonly<Record<ReplicaPhase, ReplicaInfo['state']>> = {
   'wait-start': 'wait_bgsave',
   'wait-end': 'wait_bgsave',
@@ -106,13 +106,13 @@ function replicaSide(state: RedisState, now: number): ReplicaSideInfo {
   };
 }
 
-/** 1 with neither a live nor a cached master (R-OFF-4). */
+/** The `slave_repl_offset` of INFO. It is 1 with neither a live nor a cached master (R-OFF-4). */
 function appliedOffset(state: RedisState): number {
   if (state.link.phase === 'connected') return state.offset;
   return state.link.cached === null ? 1 : state.link.cached.offset;
 }
 
-/** -1: never lost (R-CACHE-2). */
+/** The `master_link_down_since_seconds` of INFO. It is -1 if the link was never lost (R-CACHE-2). */
 function downSinceSeconds(sinceSec: number, now: number): number {
   return sinceSec === 0 ? -1 : now - sinceSec;
 }

@@ -1,6 +1,7 @@
 /**
- * INFO as a person gets it: every section and field of Redis 7.0.15. What the simulation does not have (threads, modules, tracking,
- * defragmentation, bytes on the network) has the value of a server that does not use it.
+ * The full text of INFO, with every section and field of Redis 7.0.15. Fields for what is not simulated
+ * (threads, modules, tracking, defragmentation, network bytes) have the values of a server that does not use
+ * it.
  */
 import { unixSec } from '../../calendar.ts';
 import { entriesOf } from '../../connectionTable.ts';
@@ -202,7 +203,7 @@ function errors({ counts }: RedisState): string {
 
 const nothing = () => '';
 
-/** In Redis's order; those that only `all` and `everything` show are marked. */
+/** The sections, in Redis's order. `isRare` marks those that are not shown by default. */
 const SECTIONS: readonly (readonly [
   title: string,
   lines: (state: RedisState, host: Host) => string,

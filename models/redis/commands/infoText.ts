@@ -31,7 +31,7 @@ export function renderInfo(info: NodeInfo, sections: readonly string[]): string 
   return parts.join('\r\n');
 }
 
-/** R-INFO-3. */
+/** The Server section (R-INFO-3). */
 function serverLines(info: NodeInfo): readonly Line[] {
   const { traits = DEFAULT_TRAITS } = info;
   return [
@@ -63,7 +63,7 @@ function statsLines(info: NodeInfo): readonly Line[] {
   ];
 }
 
-/** In Redis's order (R-INFO-1, R-INFO-2). */
+/** The Replication section, in Redis's order (R-INFO-1, R-INFO-2). */
 export function replicationLines(info: NodeInfo): readonly Line[] {
   const lines: Line[] = [['role', info.role]];
   if (info.replica !== null) lines.push(...replicaSideLines(info.replica));

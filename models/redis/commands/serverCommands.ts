@@ -111,7 +111,10 @@ function monitor(_state: RedisState, host: Host, { last }: Client): Reply {
   return OK;
 }
 
-/** By the name of a subcommand, or of a whole command. The number of words has been checked. */
+/**
+ * The handlers, by the name of a subcommand or of a whole command. The arity has been checked before they
+ * run.
+ */
 export const SERVER_COMMANDS: Readonly<Record<string, CommandHandler>> = {
   ...CONNECTION_COMMANDS,
   ...SCRIPTING_COMMANDS,

@@ -7,7 +7,10 @@ import { requestWords } from '../../requestWords.ts';
 import { unixSeconds } from '../clock.ts';
 import type { Client, RedisState } from '../state.ts';
 
-/** `slowlog-log-slower-than` by default; the commands of a simulation take either no time or much of it. */
+/**
+ * The default of `slowlog-log-slower-than`. The setting is ignored, since simulated commands take either no
+ * time or far more.
+ */
 export const SLOW_US = 10_000;
 
 export function noteSlow(

@@ -45,11 +45,11 @@ export interface RedisConfig {
   replDisklessSyncDelaySec: number;
   replDisklessSyncMaxReplicas: number;
   replDisklessLoad: 'disabled' | 'on-empty-db' | 'swapdb';
-  /** Hidden option of Redis 8. */
+  /** A hidden option of Redis 8: use a second connection for the RDB of a full resync. */
   replRdbChannel: boolean;
-  /** Redis 8. 0: the hard limit of a replica's output buffer. */
+  /** Since Redis 8. With 0, the hard limit of a replica's output buffer applies. */
   replicaFullSyncBufferLimitBytes: number;
-  /** Valkey 8. */
+  /** Since Valkey 8: use a second connection for the RDB of a full resync. */
   dualChannelReplicationEnabled: boolean;
   minReplicasToWrite: number;
   minReplicasMaxLagSec: number;
@@ -77,7 +77,7 @@ export interface RedisConfig {
   shutdownOnSigterm: readonly string[];
   hz: number;
   slowlogMaxLen: number;
-  /** Hidden option, microseconds a key: slows a load down (`key-load-delay`). */
+  /** The hidden option `key-load-delay`: slows a load down by this much for each key. */
   keyLoadDelayUs: number;
   /** Hidden option: bytes of RDB between two progress callbacks of a load (R-CLK-5). */
   loadingProcessEventsIntervalBytes: number;
@@ -116,7 +116,7 @@ export function defaultRedisConfig(): RedisConfig {
     replRdbChannel: true,
     replicaFullSyncBufferLimitBytes: 0,
     dualChannelReplicationEnabled: false,
-    // R-MINREP-4.
+    // R-MINREP-4: the check is off by default.
     minReplicasToWrite: 0,
     minReplicasMaxLagSec: 10,
     outputBufferLimits: {

@@ -6,7 +6,7 @@ import { log } from '../log.ts';
 import type { RedisState } from '../state.ts';
 import { cloneRedisConfig } from './config.ts';
 
-/** Role and CONFIG SET changes survive a restart (R-ROLE-6). */
+/** Saves the configuration, so that the role and the changes of CONFIG SET survive a restart (R-ROLE-6). */
 export function configRewrite(state: RedisState, host: Host): Reply {
   if (state.configFile === 'none') return errorReply('ERR The server is running without a config file');
   const problem = rewriteProblem(state, host);

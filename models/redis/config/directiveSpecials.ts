@@ -117,7 +117,9 @@ function limitText(className: string, limit: OutputBufferLimit): string {
   return `${className} ${limit.hardBytes} ${limit.softBytes} ${limit.softSeconds}`;
 }
 
-/** The value of such a directive as CONFIG GET shows it; null: it has no field. */
+/**
+ * The value of a `special` directive as CONFIG GET shows it. Null for any other, and for one without a field.
+ */
 export function specialText(config: RedisConfig, name: string): string | null {
   const { outputBufferLimits: limits, replicaof } = config;
   switch (name) {

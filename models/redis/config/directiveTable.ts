@@ -5,7 +5,7 @@ import { INT_MAX, LONG_MAX, UINT_MAX } from './directiveValues.ts';
 /** The type of a directive's value: boolean, integer, memory size, string, enum, or a syntax of its own. */
 export type ValueType =
   | { readonly type: 'boolean' }
-  /** `clamp`: what lies outside is taken, and counts as the nearest of these. */
+  /** `clamp`: a value outside this range is accepted, and replaced by the nearest bound. */
   | {
       readonly type: 'integer';
       readonly min: number;
@@ -34,7 +34,7 @@ export interface Directive {
   readonly field: keyof RedisConfig | null;
   /** What CONFIG GET shows while the directive is not set; only used without a field. */
   readonly initial: string;
-  /** Whether CONFIG SET takes it: never, or not without `enable-protected-configs`. */
+  /** Whether CONFIG SET may change it: always, never, or only with `enable-protected-configs`. */
   readonly change: 'free' | 'immutable' | 'protected';
   /** CONFIG GET shows it only when asked for by its full name. */
   readonly hidden: boolean;

@@ -3,7 +3,7 @@ import { lookUp } from '../../lookUp.ts';
 
 export const NOT_ONE_OF = 'argument(s) must be one of the following: ';
 
-/** A value that was read, or Redis's own text why it is none. */
+/** A parsed value, or Redis's own error text. */
 export type Parsed<T> = { readonly value: T } | { readonly error: string };
 
 export const INT_MAX = 2_147_483_647;
@@ -79,7 +79,9 @@ export function parseMemoryOrPercent(text: string): Parsed<string> {
   return { value: String(memory.value) };
 }
 
-/** What `sscanf`-free number parsing of special directives takes: decimal digits with an optional minus. */
+/**
+ * Parses a number in a `special` directive: decimal digits with an optional minus. Null for anything else.
+ */
 export function parseCount(text: string): number | null {
   return /^-?[0-9]{1,15}$/.test(text) ? Number(text) : null;
 }

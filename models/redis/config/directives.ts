@@ -1,7 +1,7 @@
 /**
- * The directives of redis.conf and CONFIG SET: their types, ranges and Redis's own error texts (R-CONF-3 to R-CONF-8).
- * Files and CONFIG SET share this table; what is special about a file (`include`, `save` lines that add up) is its
- * reader's business.
+ * The directives of redis.conf and CONFIG SET: their types, ranges and Redis's own error texts (R-CONF-3 to
+ * R-CONF-8). Files and CONFIG SET share this table. The reader of a file handles what is special there, such
+ * as `include` and `save` lines that add up.
  */
 import { matchesGlob } from '../../glob.ts';
 import { type Renaming, renamingError } from '../../renaming.ts';
@@ -24,7 +24,7 @@ export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 const SAVE_AND_NOSAVE = "shutdown options SAVE and NOSAVE can't be used simultaneously";
 const WRONG_COUNT = 'wrong number of arguments';
 
-/** Directives of a file alone: several lines add up, and CONFIG knows nothing of them. */
+/** Directives that only a file can have. Their lines add up, and CONFIG does not know them. */
 const FILE_ONLY = ['rename-command', 'user', 'loadmodule', 'include'];
 
 /** Directives of older versions. A file may still set them without effect, and CONFIG does not know them. */
@@ -62,7 +62,7 @@ export function changeRefusal(config: RedisConfig, name: string): string | null 
   return open ? null : `can't set ${directive.change} config`;
 }
 
-/** What stands for the directive in the file: its type and range in words, for a diagnostic. */
+/** Describes the type and range of a directive's value in words, for a diagnostic. */
 export function describeDirective(name: string): string {
   const value = BY_NAME.get(name.toLowerCase())?.value;
   switch (value?.type) {
@@ -226,7 +226,7 @@ export function getDirectives(config: RedisConfig, pattern: string): readonly (r
   return found;
 }
 
-/** Syntaxes in which a value is as many words as it has blanks between. */
+/** The value types whose text is written as several arguments, split at blanks. */
 const SEVERAL_WORDS: ReadonlySet<string> = new Set(['special', 'flags', 'numbers']);
 
 /** Every directive, hidden ones too, with its arguments in a file. */

@@ -15,7 +15,7 @@ export function choiceArg<const Choice extends string>(
 
 const NEGATIVE_TIMEOUT = 'ERR timeout is negative';
 
-/** Returns milliseconds. */
+/** Parses a timeout in seconds, and returns it in milliseconds. */
 export function timeoutSecondsArg(text: string): number {
   const seconds = longDoubleIn(text) ?? fail('ERR timeout is not a float or out of range');
   if (seconds === 'infinite') return fail(NEGATIVE_TIMEOUT);

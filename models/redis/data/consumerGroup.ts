@@ -29,7 +29,7 @@ export function openGroup(data: Database, key: string, name: string): OpenGroup 
   return { key, name, stream, group: stream.groups.get(name)! };
 }
 
-/** Notes that the consumer was seen. Returns whether it is new. */
+/** Records that the consumer was seen. Returns whether it is new. */
 export function touchConsumer(data: Database, { key, group }: OpenGroup, consumer: string): boolean {
   const isNew = !group.consumers.has(consumer);
   group.consumers.set(consumer, data.nowMs);
@@ -105,7 +105,7 @@ function entriesUpTo(stream: Stream, id: StreamId): number {
   return entriesAdded - entries.length + (id === firstId ? 1 : 0);
 }
 
-/** The group has read the entry with this id. */
+/** Advances the group past the entry with this id. */
 export function advance({ stream, group }: OpenGroup, id: StreamId): void {
   if (group.entriesRead !== UNKNOWN_COUNT && !hasDeletionsFrom(stream, id)) group.entriesRead++;
   else if (stream.entriesAdded > 0) group.entriesRead = entriesUpTo(stream, id);

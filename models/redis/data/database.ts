@@ -67,7 +67,7 @@ export interface Execution {
 
 export class Database {
   readonly index: number;
-  /** Since 1970. */
+  /** The Unix time of the command. */
   readonly nowMs: number;
   readonly state: RedisState;
   readonly #execution: Execution;
@@ -146,7 +146,7 @@ export class Database {
     return editableValue(this.state.keyspace, name, copyOf) as ValueByType[Type];
   }
 
-  /** Keeps the expiry. Call {@link changed} afterwards. */
+  /** Sets a value, and keeps the key's expiry. Call {@link changed} afterwards. */
   put(key: string, value: Value): void {
     const isNew = this.peek(key) === null;
     const name = nameOf(this.index, key);
@@ -167,7 +167,7 @@ export class Database {
     this.changed(key, event);
   }
 
-  /** Whether the key existed. */
+  /** Deletes a key. Returns whether it existed. */
   delete(key: string, event: string | null = 'del'): boolean {
     if (this.peek(key) === null) return false;
     deleteKeys(this.state.keyspace, [nameOf(this.index, key)]);
@@ -226,7 +226,7 @@ export class Database {
     }
   }
 
-  /** The field must exist. Call {@link changed} afterwards. */
+  /** Sets the expiry of a hash field, which must exist. Call {@link changed} afterwards. */
   expireField(key: string, field: string, atMs: number): void {
     const hash = this.edit(key, 'hash');
     hash.expires ??= new Map();
@@ -239,7 +239,7 @@ export class Database {
     return atMs <= this.nowMs && !this.isReplay && !isReplica(this.state);
   }
 
-  /** Expired keys included, populated keys not. */
+  /** The keys of this database, including expired ones, but not the populated keys. */
   storedKeys(): string[] {
     const keys: string[] = [];
     for (const name of this.state.keyspace.map.keys())

@@ -60,7 +60,7 @@ const begin = (
   rewritten: null,
 });
 
-/** Null if the client is blocked. */
+/** Runs a data command for a client, and replicates its effects. Returns null if it blocks the client. */
 export function executeDataCommand(
   state: RedisState,
   host: Host,
@@ -95,7 +95,10 @@ export function executeDataCommand(
   return null;
 }
 
-/** The reply to a blocked client after a change of this key; null: it waits on. */
+/**
+ * Retries a blocked client's command after a change of this key. Returns the reply, or null if it keeps
+ * waiting.
+ */
 export function retryBlocked(
   state: RedisState,
   host: Host,

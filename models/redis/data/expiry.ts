@@ -24,7 +24,7 @@ export function expireKey(
   data.replicateAs(['PEXPIREAT', key, String(atMs), ...conditions]);
 }
 
-/** Whether the key had an expiry. */
+/** Removes a key's expiry. Returns whether it had one. */
 export function persistKey(data: Database, key: string): boolean {
   if (data.find(key) === null || data.expiryMs(key) === null) return false;
   data.expire(key, null);
@@ -33,7 +33,7 @@ export function persistKey(data: Database, key: string): boolean {
   return true;
 }
 
-/** A key without an expiry counts as living longest. */
+/** The options NX, XX, GT and LT. For GT and LT, a key without an expiry counts as never expiring. */
 export const EXPIRY_CONDITIONS = new Map<string, (present: bigint | null, atMs: bigint) => boolean>([
   ['nx', (present) => present === null],
   ['xx', (present) => present !== null],

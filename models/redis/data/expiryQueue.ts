@@ -4,7 +4,7 @@
  */
 import { type Expiry, type ExpiryIndex, type Keyspace, prepareExpiryChange } from '../keyspace.ts';
 
-/** Below this length outdated entries are not worth a new heap. */
+/** The heap is not rebuilt for its outdated entries while it is shorter than this. */
 const MIN_REBUILD_LENGTH = 64;
 
 export function setExpiry(keyspace: Keyspace, name: string, exactMs: bigint): void {

@@ -16,7 +16,7 @@ const nowMsOf = ({ wallUs }: Host) => Math.floor(unixUs(wallUs) / 1000);
 const expiriesOf = (value: Value | undefined) =>
   value !== undefined && typeOf(value) === 'hash' ? (value as Hash).expires : undefined;
 
-/** Makes sure that the hash is looked at by this time. */
+/** Schedules a check of the hash for expired fields, at `atMs` at the latest. */
 export function scheduleFieldExpiry(state: RedisState, name: string, atMs: number): void {
   state.keyspace.fieldExpiry ??= { expires: new Map(), expiryQueue: null };
   const index = state.keyspace.fieldExpiry;
@@ -25,7 +25,9 @@ export function scheduleFieldExpiry(state: RedisState, name: string, atMs: numbe
   state.rescheduleNeeded = true;
 }
 
-/** For a key whose value is new, or whose scheduled time has come. */
+/**
+ * Schedules the check for a hash's first field expiry. Call it when the value is new, or its check has run.
+ */
 export function scheduleFieldsOf(state: RedisState, name: string): void {
   const expires = expiriesOf(state.keyspace.map.get(name));
   if (expires === undefined || expires.size === 0) return;
@@ -43,7 +45,7 @@ function expiredFieldsOf(value: Value | undefined, host: Host): string[] {
   return [...(expiriesOf(value) ?? [])].filter(([, atMs]) => atMs < nowMs).map(([field]) => field);
 }
 
-/** Whether the hash had the field. */
+/** Deletes a field and its expiry. Returns whether the hash had the field. */
 export function deleteField({ fields, expires }: Hash, field: string): boolean {
   expires?.delete(field);
   return fields.delete(field);

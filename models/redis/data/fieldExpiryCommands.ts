@@ -9,7 +9,7 @@ import { EXPIRY_CONDITIONS, failExpireTime } from './expiry.ts';
 import { deleteField } from './fieldExpiry.ts';
 import { int64Arg, integerIn } from './numbers.ts';
 
-/** What a reply says of one field. */
+/** The codes in the reply for each field. */
 const NO_FIELD = -2;
 const NO_EXPIRY = -1;
 const CONDITION_FAILED = 0;
@@ -164,7 +164,7 @@ function hexpire(unit: TimeUnit): DataCommand {
   };
 }
 
-/** Unlike TTL, it rounds up. */
+/** HTTL and its variants. Unlike TTL, they round up. */
 function httl({ unitMs, isRelative }: TimeUnit): DataCommand {
   return (data, [key = '', ...words]) => {
     const hash = data.get(key, 'hash');

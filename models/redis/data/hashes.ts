@@ -14,7 +14,7 @@ const NO_FIELDS: ReadonlyMap<string, string> = new Map();
 
 const fieldsAt = (data: Database, key: string) => data.get(key, 'hash')?.fields ?? NO_FIELDS;
 
-/** Returns how many fields are new. An increment keeps the expiry of its field. */
+/** Sets fields, and returns how many are new. An increment keeps the expiry of its field. */
 function setFields(
   data: Database,
   key: string,
@@ -73,7 +73,7 @@ export const HASH_COMMANDS: DataCommands = {
     const old = longDoubleIn(fieldsAt(data, key).get(field) ?? '0') ?? fail('ERR hash value is not a float');
     const sum = sumText(old, amount);
     setFields(data, key, [[field, sum]], 'hincrbyfloat');
-    // HSET would take the expiry from the replica's field. Redis 8 never uses it here.
+    // HSET would clear the field's expiry on the replica. Redis 8 always replicates HSETEX here.
     const keepsExpiry =
       hasSince(data.state.traits, { redis: '8.0', valkey: '' }) || data.get(key, 'hash')!.expires?.has(field);
     data.replicateAs(

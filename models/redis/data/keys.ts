@@ -28,7 +28,7 @@ interface Entry {
   readonly expiryMs: bigint | null;
 }
 
-/** With a copy of the value, because a snapshot may share the original. */
+/** A key with its expiry and a copy of its value, because a snapshot may share the original. */
 function entryOf(data: Database, key: string): Entry | null {
   const value = data.find(key);
   return value === null ? null : { key, value: copyOf(value), expiryMs: data.expiryMs(key) };

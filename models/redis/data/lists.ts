@@ -23,7 +23,7 @@ function pushItems(data: Database, key: string, end: End, items: readonly string
   return list.length;
 }
 
-/** The list must exist. */
+/** Pops up to `count` items from a list, which must exist. */
 function popItems(data: Database, key: string, end: End, count: number): string[] {
   const list = data.edit(key, 'list');
   const items = Array.from({ length: Math.min(count, list.length) }, () =>
@@ -77,7 +77,7 @@ function move(data: Database, source: string, target: string, from: End, to: End
   const list = data.edit(source, 'list');
   if (from === 'left') list.shift();
   else list.pop();
-  // Pushes before the source counts as changed, which would delete a rotated list of one item with its expiry.
+  // Push before `changed` on the source, which would delete a rotated list of one item, and lose its expiry.
   pushItems(data, target, to, [item]);
   data.changed(source, `${from[0]}pop`);
   return bulk(item);

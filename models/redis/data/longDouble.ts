@@ -33,7 +33,7 @@ function scaled({ numerator, denominator }: Fraction, base: bigint, exponent: nu
     : { numerator: numerator * factor, denominator };
 }
 
-/** Returns null if the value is too large or too small. */
+/** Rounds to the precision of a `long double`. Returns null if the value is too large or too small. */
 function rounded(value: Fraction): Fraction | null {
   if (value.numerator === 0n) return value;
   let exponent = bitLength(value.numerator) - bitLength(value.denominator);
@@ -44,7 +44,7 @@ function rounded(value: Fraction): Fraction | null {
   return scaled({ numerator: nearestInteger(scaled(value, 2n, shift)), denominator: 1n }, 2n, -shift);
 }
 
-/** Null if the text is no number. */
+/** Parses a `long double`. Null if the text is not a number. */
 export function longDoubleIn(text: string): LongDouble | null {
   if (text.length >= MAX_CHARACTERS) return null;
   if (INFINITY.test(text)) return 'infinite';

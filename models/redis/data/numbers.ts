@@ -14,7 +14,7 @@ export function int64In(text: string | undefined): bigint | null {
   return value < INT64_MIN || value > INT64_MAX ? null : value;
 }
 
-/** For indexes and counts, where rounding beyond 2^53 does not matter. */
+/** As `int64In`, but as a number. For indexes and counts, where rounding beyond 2^53 does not matter. */
 export function integerIn(text: string | undefined): number | null {
   const value = int64In(text);
   return value === null ? null : Number(value);
@@ -83,7 +83,7 @@ export function lenientDouble(text: string): number {
   return start === '' ? 0 : parseDouble(start.replace(/^[ \t-\r]+/, ''));
 }
 
-/** Null also for a number that overflows or underflows. */
+/** Parses a double. Null if the text is not a number, or the number overflows or underflows. */
 export function doubleIn(text: string): number | null {
   const value = parseDouble(text);
   const overflows = !Number.isFinite(value) && !INFINITY.test(text);

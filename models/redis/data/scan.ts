@@ -18,7 +18,10 @@ import { typeOf, type ValueByType } from './valueTypes.ts';
 
 /** Cursors from here on are positions among the populated keys. */
 const HASH_RANGE = 2 ** 32;
-/** Each call looks at all names. COUNT is only a hint, so a large scan takes larger steps. */
+/**
+ * A scan takes at most about this many calls, since each looks at all names. COUNT is only a hint, so it may
+ * be exceeded.
+ */
 const MAX_CALLS = 100;
 
 export function matches(pattern: string, text: string): boolean {

@@ -39,7 +39,7 @@ function remove(data: Database, key: string, names: readonly string[], event: st
   return removed;
 }
 
-/** Replicas receive the members that were drawn. */
+/** SPOP. It is replicated as the removal of the members that were drawn. */
 const spop: DataCommand = (data, [key = '', amount, ...rest]) => {
   if (rest.length > 0) fail(SYNTAX);
   const count = amount === undefined ? 1 : nonNegativeArg(amount);

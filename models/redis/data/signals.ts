@@ -1,4 +1,7 @@
-/** Who learns that a key has changed: clients that WATCH it, are blocked on it, or subscribe to keyspace notifications. */
+/**
+ * Signals a change of a key to the clients that WATCH it, are blocked on it, or subscribe to keyspace
+ * notifications.
+ */
 import { entryOf } from '../../connectionTable.ts';
 import type { Host } from '../../process.ts';
 import { readKey } from '../keyspace.ts';
@@ -32,7 +35,7 @@ export function notify(state: RedisState, host: Host, name: string, event: strin
     deliver(state, host, { channel: `__keyevent@${database}__:${event}`, payload: key });
 }
 
-/** Clients that are blocked on the key look at it again after the present command. */
+/** Marks a key as ready, so that the clients blocked on it check it again after the current command. */
 export function signalReady(state: RedisState, name: string): void {
   if (state.waiting.length > 0) state.readyKeys.add(name);
 }
@@ -45,7 +48,7 @@ export function signalChange(state: RedisState, name: string): void {
   }
 }
 
-/** A key is gone without a command of a client. */
+/** Signals the removal of a key by expiry or eviction. */
 export function signalRemoval(
   state: RedisState,
   host: Host,
@@ -56,7 +59,7 @@ export function signalRemoval(
   notify(state, host, name, event);
 }
 
-/** Call before all keys are removed. */
+/** Signals a change of every key that is watched or waited for. Call it before all keys are removed. */
 export function signalFlush(state: RedisState): void {
   const observed = [...state.watching, ...state.waiting].flatMap((connection) => {
     const { watched, wait } = entryOf(state.clients, connection)!;

@@ -20,7 +20,7 @@ export function rankOf({ members, scores }: SortedSet, member: string, score: nu
   });
 }
 
-/** Whether it was a member. */
+/** Removes a member. Returns whether the set had it. */
 export function removeMember(set: SortedSet, member: string): boolean {
   const score = set.scores.get(member);
   if (score === undefined) return false;
@@ -31,7 +31,7 @@ export function removeMember(set: SortedSet, member: string): boolean {
 export function setScore(set: SortedSet, member: string, score: number): void {
   removeMember(set, member);
   set.members.splice(rankOf(set, member, score), 0, member);
-  // A listpack stores -0 as the integer 0.
+  // Adding 0 turns -0 into 0, because a listpack stores -0 as the integer 0.
   set.scores.set(member, score + 0);
 }
 

@@ -91,7 +91,7 @@ function command(operation: Operation, result: Result): DataCommand {
     const { length } = set.members;
     if (result === '') return membersReply(data, sliceOf(set, 0, length), withScores);
     if (result === 'store') {
-      // A listpack stores -0 as the integer 0.
+      // Adding 0 turns -0 into 0, because a listpack stores -0 as the integer 0.
       for (const [member, score] of set.scores) set.scores.set(member, score + 0);
       data.store(args[0]!, set, `z${operation}store`);
     }

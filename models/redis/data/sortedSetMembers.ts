@@ -40,7 +40,7 @@ function addArgs(args: readonly string[]) {
   };
 }
 
-/** Undefined: the options forbid the change. */
+/** The score that ZADD gives a member. Undefined if the options forbid the change. */
 function newScore(options: ReadonlySet<string>, old: number | undefined, given: number): number | undefined {
   if (old === undefined) return options.has('xx') ? undefined : given;
   if (options.has('nx')) return undefined;

@@ -69,7 +69,7 @@ export function appendEntry(data: Database, stream: Stream, entry: StreamEntry):
   stream.lastId = id;
 }
 
-/** Whether there was such an entry. */
+/** Deletes an entry. Returns whether it existed. */
 export function deleteEntry(stream: Stream, id: StreamId): boolean {
   const { entries, nodes } = stream;
   if (!removeById(entries, id)) return false;

@@ -63,7 +63,7 @@ const xpending: DataCommand = (data, [key = '', name = '', ...words]) => {
 interface Claim {
   readonly consumer: string;
   deliveredMs: number;
-  /** Negative: counts one more delivery, unless `idsOnly`. */
+  /** The new delivery count. If negative, the count is incremented instead, unless `idsOnly` is set. */
   deliveries: number;
   idsOnly: boolean;
 }

@@ -57,7 +57,7 @@ function defaultLimit(data: Database): number {
   return Math.min(100 * data.setting('stream-node-max-entries') || 10_000, 1_000_000);
 }
 
-/** Replicas may have other nodes, so they get the exact result of approximate trimming. */
+/** Rewrites approximate trimming as its exact result, because a replica's stream may have other nodes. */
 function withExactTrimming(
   args: readonly string[],
   { entries }: Stream,

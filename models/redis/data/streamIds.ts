@@ -33,7 +33,7 @@ export function idArg(text: string, missingSequence = 0n): StreamId {
   return idIn(text, missingSequence) ?? fail(INVALID_ID);
 }
 
-/** Also `-` and `+`. */
+/** As `idArg`, but also accepts `-` and `+`, the lowest and the highest id. */
 export function idOrEndArg(text: string, missingSequence = 0n): StreamId {
   return text === '-' ? 0n : text === '+' ? MAX_ID : idArg(text, missingSequence);
 }
@@ -68,7 +68,7 @@ export function findById<Item extends Identified>(items: readonly Item[], id: St
   return item?.id === id ? item : undefined;
 }
 
-/** Whether there was such an item. */
+/** Removes an item. Returns whether it existed. */
 export function removeById(items: Identified[], id: StreamId): boolean {
   const index = indexFrom(items, id);
   return items[index]?.id === id && items.splice(index, 1).length > 0;

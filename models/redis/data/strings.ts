@@ -40,7 +40,7 @@ function storeExpiring(data: Database, key: string, text: string, atMs: bigint):
   data.replicateAs(['SET', key, text, 'PXAT', String(atMs)]);
 }
 
-/** Keeps the expiry. */
+/** Sets a string, and keeps the key's expiry. */
 function update(data: Database, key: string, text: string, event: string): void {
   data.put(key, text);
   data.changed(key, event);
@@ -86,7 +86,7 @@ function pairArgs(command: string, args: readonly string[]): [string, string][] 
   return args.length % 2 === 1 ? failArity(command) : pairsOf(args);
 }
 
-/** Half of what the JavaScript engine allows. */
+/** The longest simulated string: half of what the JavaScript engine allows. */
 const MAX_STRING_BYTES = 256 * 1024 * 1024;
 
 /** Appends zero bytes until the text has this length. */

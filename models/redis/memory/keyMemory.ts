@@ -4,7 +4,7 @@ import { type Keyspace, mappedKeysMemory } from '../keyspace.ts';
 
 /** The cost of a populated key with a name of about ten bytes. */
 export interface KeyLayout {
-  /** Beside the allocation of its value, with its share of the hash table. */
+  /** The bytes of a key besides the allocation of its value, including its share of the hash table. */
   readonly keyBytes: number;
   /** A key and a value that fit in this size share one allocation. */
   readonly maxEmbeddedBytes?: number;

@@ -15,7 +15,9 @@ import { type Client, isReplica, type RedisState } from '../state.ts';
 import { flagsOf } from '../syntax/requestFlags.ts';
 import { allocatedBytes, dataMemory, populatedKeyMemory } from './keyMemory.ts';
 
-/** How much more the data are afterwards, at most. Commands that come as words count theirs when they run. */
+/**
+ * An upper bound on the memory that a request adds. Commands that arrive as words count theirs when they run.
+ */
 function bytesOf(request: Request): number {
   if (request.kind === 'SET') return memoryWith(request.key, request.value);
   if (request.kind === 'RPUSH') return memoryWith(request.key, [...request.values]);
@@ -41,7 +43,10 @@ function victim(state: RedisState, { nowUs }: Host): string | undefined {
   return how === 'lfu' ? leastFrequentlyUsed(state, keys, nowUs) : leastRecentlyUsed(keyspace, keys);
 }
 
-/** Before 7.0 the backlog is allocated whole. What exceeds its size waits for a replica, and is not counted here. */
+/**
+ * The memory of the backlog. Before 7.0 it is allocated in full. Bytes beyond its size wait for a replica,
+ * and count as buffers.
+ */
 export function backlogMemory({
   backlog,
   config,
@@ -74,7 +79,9 @@ function evictPopulated(state: RedisState, host: Host): void {
   propagateWrite(state, host, { kind: 'EVICT', count });
 }
 
-/** Until there is room again, or nothing is left that may go. */
+/**
+ * Evicts keys until the server is within `maxmemory`. Sets `isFull` if no key is left that may be evicted.
+ */
 function evict(state: RedisState, host: Host): void {
   while (excessBytes(state) > 0) {
     const key = victim(state, host);
@@ -96,7 +103,9 @@ function evict(state: RedisState, host: Host): void {
   }
 }
 
-/** Evicts what has to go; notes whether it is enough (R-LOSS-18). */
+/**
+ * Enforces `maxmemory` before a request: evicts keys, and sets `isFull` if that is not enough (R-LOSS-18).
+ */
 export function makeRoom(state: RedisState, host: Host, request: Request): void {
   const { config, keyspace, limits } = state;
   const isIgnored = isReplica(state) && config.replicaIgnoreMaxmemory;

@@ -21,7 +21,7 @@ export interface MemoryAccount {
   readonly files?: number;
 }
 
-/** Of an empty 7.0.15: what is resident beside what is used. */
+/** The resident memory beyond `used_memory`, of an empty Redis 7.0.15. */
 export const RESIDENT_BESIDE_BYTES = 6_046_400;
 const KILLED_STATUS = 137;
 
@@ -35,7 +35,9 @@ export function chargedMemory(account: MemoryAccount): number {
   return usedMemory(account) + RESIDENT_BESIDE_BYTES + (account.copyOnWrite ?? 0) + (account.files ?? 0);
 }
 
-/** Since 7.0, the replicas and the backlog share one copy of the stream. */
+/**
+ * The memory of the replicas' output buffers. Since 7.0, they and the backlog share one copy of the stream.
+ */
 export function outputMemory(
   traits: ServerTraits,
   unsentBytes: readonly number[],
@@ -53,7 +55,7 @@ function unreadBytes({ link }: RedisState): number {
   return bytes;
 }
 
-/** A load in progress counts in full. */
+/** The server's memory by part. The data of a load in progress counts in full. */
 export function memoryAccountOf(state: RedisState): Required<MemoryAccount> {
   const { keyspace, traits, replicas, load, child, limits } = state;
   const backlog = backlogMemory(state);

@@ -19,7 +19,7 @@ export function createAof({ config, traits }: RedisState, base: Snapshot): AofFi
 /** Writes one command before its reply leaves (R-AOF-2). */
 export function appendToAof(state: RedisState, host: Host, command: StreamCommand, bytes: number): void {
   const persistence = state.persistence;
-  // R-AOF-6: before the AOF is on, only a running rewrite gathers what is written.
+  // R-AOF-6: until the AOF is on, writes are buffered only while its first rewrite runs.
   if (persistence.aof === 'off' || (persistence.aof === 'wait-rewrite' && state.child?.kind !== 'aof'))
     return;
   if (!persistence.aofWriteOk || !fitsOnDisk(state, host, bytes)) {
@@ -47,7 +47,9 @@ function writeCommand(state: RedisState, host: Host, command: StreamCommand, byt
   if (aof.commandBytes >= persistence.aofRewriteAtBytes) state.rescheduleNeeded = true;
 }
 
-/** R-AOF-5: kept for a later try; with `always` the process cannot go on. */
+/**
+ * Handles a failed AOF write: keeps the command for a retry, and exits with `appendfsync always` (R-AOF-5).
+ */
 function refuseAofWrite(state: RedisState, host: Host, command: StreamCommand): void {
   const persistence = state.persistence;
   if (persistence.aofWriteOk) {
@@ -63,7 +65,9 @@ function refuseAofWrite(state: RedisState, host: Host, command: StreamCommand): 
   }
 }
 
-/** Tries again to write what the disk refused; without anything to write the error stays (`flushAppendOnlyFile`). */
+/**
+ * Retries the failed AOF writes. With nothing to write, the error state stays, as in `flushAppendOnlyFile`.
+ */
 export function retryAofWrite(state: RedisState, host: Host): void {
   const persistence = state.persistence;
   const [next] = persistence.aofUnwritten;
@@ -91,11 +95,14 @@ export function stopAof(state: RedisState, host: Host): void {
   dropRewrite(state);
 }
 
-/** From now on commands go to a file that the manifest does not know until the rewrite is done (R-AOF-6). */
+/**
+ * Turns the AOF on, pending a rewrite. Until that is done, commands go to a file that the manifest does not
+ * list (R-AOF-6).
+ */
 export function waitForRewrite(state: RedisState): void {
   state.persistence.aof = 'wait-rewrite';
   state.persistence.aofWriteOk = true;
-  // What a rewrite of before does not gather is what is written from now on.
+  // A rewrite that is already running has not buffered the writes since its fork, so it cannot be used.
   dropRewrite(state);
 }
 
@@ -104,7 +111,7 @@ function dropRewrite(state: RedisState): void {
   dropGathered(state);
 }
 
-/** What was written during a rewrite that has come to nothing. */
+/** Discards the writes that were buffered for a rewrite that has failed or was cancelled. */
 export function dropGathered({ persistence }: RedisState): void {
   persistence.aofPending = [];
   persistence.aofPendingWallUs = [];
@@ -138,7 +145,7 @@ function countCommandBytes(state: RedisState): void {
   for (const command of aof.commands) aof.commandBytes += commandBytes(command);
 }
 
-/** R-AOF-9. */
+/** Computes the size of the AOF's tail at which an automatic rewrite starts (R-AOF-9). */
 export function setRewriteMark(state: RedisState): void {
   const { config, persistence, disk } = state;
   persistence.aofRewriteAtBytes = Number.POSITIVE_INFINITY;

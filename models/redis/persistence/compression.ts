@@ -1,4 +1,7 @@
-/** What LZF leaves of a JSON value, from scripts/measure/snapshotSpeeds.ts. Each value is compressed alone, so short ones do not shrink. */
+/**
+ * The share of a JSON value's bytes that LZF leaves, by byte range, from scripts/measure/snapshotSpeeds.ts.
+ * Each value is compressed alone, so short ones do not shrink.
+ */
 const RANGES = [
   { fromBytes: 0, toBytes: 100, share: 1 },
   { fromBytes: 100, toBytes: 1000, share: 0.62 },

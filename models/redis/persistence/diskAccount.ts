@@ -23,7 +23,7 @@ function diskAccountOf({ disk: { rdb, aof } }: RedisState, temporary: number): D
   };
 }
 
-/** With the whole file that a child is writing. */
+/** The disk space in use, counting the file that a child is writing at its full size. */
 export function usedDiskBytes(state: RedisState): number {
   const { child } = state;
   return diskBytes(

@@ -10,7 +10,7 @@ import type { RedisState } from '../state.ts';
 import type { Load, LoadTiming } from './persistenceState.ts';
 
 const COMMANDS_BETWEEN_CALLBACKS = 1024;
-/** From the begin of a load to its first byte. */
+/** The time from the start of a load to its first byte. */
 const OPENING_US = 100;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -21,7 +21,7 @@ interface Part {
   readonly keys: number;
 }
 
-/** An RDB, or an AOF with `tail` commands behind its RDB part. */
+/** The timing of loading an RDB, or an AOF with `tail` commands behind its RDB part. */
 export function timeLoad(state: Server, rdb: Part, tail: Part | null, flushUs = 0): LoadTiming {
   const rdbUs = flushUs + partUs(state, rdb);
   const tailUs = tail === null ? 0 : partUs(state, tail);
@@ -41,7 +41,10 @@ export function flushDurationUs({ config, machine }: Server, populatedKeys: numb
   return Math.round(populatedKeys * (machine.flushUsPerKey ?? 0));
 }
 
-/** Call it while the replica still has its old data. */
+/**
+ * The timing of the load in a full resync. Call it while the replica still has its old data, whose flush it
+ * includes.
+ */
 export function timeSyncLoad(state: RedisState, snapshot: Snapshot): LoadTiming {
   const rdb = { bytes: snapshot.rdbBytes, keys: snapshotSize(snapshot) };
   return timeLoad(state, rdb, null, flushDurationUs(state, state.keyspace.populatedKeys));
@@ -61,7 +64,10 @@ function partUs({ machine, config }: Server, { bytes, keys }: Part): number {
   );
 }
 
-/** The hidden delay for every key: a sleep, which lasts longer than asked for; a negative one is a short sleep every so many keys. */
+/**
+ * The delay for each key from `key-load-delay`, including the overshoot of the sleep. A negative setting -n
+ * sleeps 1 microsecond every n keys.
+ */
 function keyDelayUs(keyLoadDelayUs: number, { sleepOvershootUs }: RedisState['machine']): number {
   if (keyLoadDelayUs > 0) return keyLoadDelayUs + sleepOvershootUs;
   return keyLoadDelayUs === 0 ? 0 : (1 + sleepOvershootUs) / -keyLoadDelayUs;
@@ -83,8 +89,8 @@ function multipleAfter(originUs: number, periodUs: number, timeUs: number, first
 }
 
 /**
- * The ticks that the last callback makes up for: they run nothing, but count, so that what runs once a second comes after the
- * load at another phase than that of a fresh start (whileBlockedCron). `startWallUs` is when the load began.
+ * The number of ticks that whileBlockedCron counts up to a load's last callback. They run nothing, but shift
+ * the phase of the once-a-second jobs after the load. `startWallUs` is when the load began.
  */
 export function ticksMadeUpFor(timing: LoadTiming, startWallUs: number, tickMs: number): number {
   const { lastingUs, rdbUs, rdbCallbackUs, tailCallbackUs } = timing;

@@ -13,9 +13,9 @@ export interface Child {
   repl: { replId: string; offset: number } | null;
   /** When it exits; it is reaped at a tick. For a socket child that still sends, the next step of its transfer. */
   doneUs: number;
-  /** SIGUSR1 has ended it: no failure, but nothing comes of it. */
+  /** True once SIGUSR1 has ended the child. That is no failure, but its result is discarded. */
   killed: boolean;
-  /** A socket child's last bytes have left. */
+  /** True once a socket child has sent its last bytes. */
   sent: boolean;
   transfer?: RdbTransfer;
   dirtyAtFork: number;
@@ -36,7 +36,10 @@ export interface LoadTiming {
   readonly rdbUs: number;
   /** Time between two callbacks in the RDB part; Infinity: there is none. */
   readonly rdbCallbackUs: number;
-  /** Time between two callbacks among the commands, of which the first is at their begin; Infinity: there is none. */
+  /**
+   * The time between two callbacks in the commands of an AOF, the first at their start. Infinity if there is
+   * none.
+   */
   readonly tailCallbackUs: number;
 }
 
@@ -59,7 +62,7 @@ export interface Load {
 export interface Persistence {
   /** Changes since the last save. */
   dirty: number;
-  /** A write that brings `dirty` here may make a save point due. */
+  /** The value of `dirty` at which a save point may become due, so that the wake-up must be rescheduled. */
   dirtyMark: number;
   lastSaveSec: number;
   lastSaveTrySec: number;
@@ -68,14 +71,17 @@ export interface Persistence {
   aofWriteOk: boolean;
   /** Commands that the disk refused, to be written when it recovers. */
   aofUnwritten: StreamCommand[];
-  /** Commands since the sync that the manifest does not know yet (R-AOF-6). */
+  /**
+   * The commands since the fork of the AOF's first rewrite, in a file that the manifest does not list yet
+   * (R-AOF-6).
+   */
   aofPending: StreamCommand[];
   aofPendingWallUs: number[];
   /** Bytes at which an automatic rewrite may start; Infinity: never (R-AOF-9). */
   aofRewriteAtBytes: number;
   rewriteScheduled: boolean;
   rewriteFailures: number;
-  /** What the last child of each kind has cost in copied pages, as its log says; 0 if logs are off. */
+  /** The copy-on-write size that the last child of each kind has logged. 0 if logs are off. */
   rdbCopiedBytes: number;
   aofCopiedBytes: number;
   /** No rewrite before this time, after repeated failures. */

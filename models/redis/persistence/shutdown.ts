@@ -66,7 +66,10 @@ export function shutdownCommand(
   return null;
 }
 
-/** What serverCron does about a shutdown; true when the process has ended, or writes its final snapshot. */
+/**
+ * Advances a shutdown from serverCron. Returns true if the process has ended, or is writing its final
+ * snapshot.
+ */
 export function shutdownTick(state: RedisState, host: Host): boolean {
   const shutdown = state.shutdown;
   if (shutdown.phase === 'requested') beginShutdown(state, host);
@@ -76,7 +79,10 @@ export function shutdownTick(state: RedisState, host: Host): boolean {
   return state.exited || state.save !== undefined;
 }
 
-/** R-SHUT-2; while loading nothing is saved and no replica is awaited (R-SHUT-1). */
+/**
+ * Starts a shutdown, which first waits for lagging replicas (R-SHUT-2). A loading server neither waits nor
+ * saves (R-SHUT-1).
+ */
 function beginShutdown(state: RedisState, host: Host): void {
   const { shutdown, config } = state;
   log(state, host, '# User requested shutdown...');
@@ -101,7 +107,7 @@ function replicasCaughtUp(state: RedisState): boolean {
   return state.replicas.every((replica) => replica.ackOffset === state.offset);
 }
 
-/** R-SHUT-3. */
+/** Kills the child, syncs the AOF, saves the RDB if configured, and exits (R-SHUT-3). */
 function finishShutdown(state: RedisState, host: Host): void {
   const { shutdown, persistence, config } = state;
   if (state.child?.kind === 'aof' && persistence.aof === 'wait-rewrite' && !shutdown.force) {
@@ -127,7 +133,7 @@ function exitCleanly(state: RedisState, host: Host): void {
   exit(state, host, 0);
 }
 
-/** R-SHUT-6: not tried again. */
+/** Cancels a shutdown that has failed. Redis does not retry it (R-SHUT-6). */
 function refuseShutdown(state: RedisState, host: Host, reason: string): void {
   log(state, host, `# ${reason}`);
   host.announce('shutdown-refused', reason);

@@ -5,7 +5,7 @@ import { bulkItem } from '../bytes.ts';
 
 export interface Backlog {
   items: StreamItem[];
-  /** Items before this index were dropped; they are cut off now and then. */
+  /** Items before this index have been trimmed. They are removed from the array in batches. */
   head: number;
   /** Bytes retained. */
   histlen: number;

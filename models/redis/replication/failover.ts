@@ -49,7 +49,10 @@ function targetText({ failover: { host, port } }: RedisState): string {
   return host === null ? 'any replica' : `${host}:${port}`;
 }
 
-/** Stored run results of older versions have no such events, and must still be reproduced. */
+/**
+ * Emits an event of FAILOVER, but only on versions with coordinated failovers: the stored run results of
+ * older versions lack these events, and must still be reproduced.
+ */
 function report({ traits }: RedisState, host: Host, event: EventName, message: string): void {
   if (traits.coordinatedFailover) host.announce(event, message);
 }
@@ -101,7 +104,7 @@ function handOver(state: RedisState, host: Host, ip: string, port: number): void
   becomeReplicaOf(state, host, ip, port);
 }
 
-/** R-FO-1, R-FO-2: back to being a master, with the same history. */
+/** Aborts a FAILOVER: ends the pause of writes, and makes the server a master again (R-FO-1, R-FO-2). */
 export function abortFailover(
   state: RedisState,
   host: Host,

@@ -11,7 +11,10 @@ import { beginStep, createTransfer, endStep, isStalled } from './rdbTransfer.ts'
 import { dropReplica, putOnline } from './replicas.ts';
 import { flushBehindRdb } from './streamFlow.ts';
 
-/** A replica must have everything: joins a running fork, starts one, or waits for replicationCron (R-FULL-3). */
+/**
+ * Starts a replica's full resync: it joins a running fork, starts one, or waits for replicationCron
+ * (R-FULL-3).
+ */
 export function requestFullSync(state: RedisState, host: Host, replica: Replica): void {
   const child = state.child;
   if (child !== null) {
@@ -41,7 +44,10 @@ function enterFork(state: RedisState, host: Host, replica: Replica, offset: numb
   host.send(replica.connection, { kind: 'fullresync', replId: state.replId, offset });
 }
 
-/** Whether a fork is due by the rules of replicationCron: the delay counts from the last input of the oldest. */
+/**
+ * Starts the fork for the waiting replicas, if it is due. The diskless delay counts from the last input of
+ * the one that has waited longest.
+ */
 export function startPendingSync(state: RedisState, host: Host): void {
   if (state.child !== null) return;
   const { replDisklessSync, replDisklessSyncDelaySec, replDisklessSyncMaxReplicas } = state.config;
@@ -90,7 +96,9 @@ function beginRdb(state: RedisState, host: Host, replica: Replica, { kind, snaps
   });
 }
 
-/** A newline stands for the bytes of a step, because the content comes with the last byte. */
+/**
+ * Sends a newline in place of the bytes of a transfer step. The model sends the content with the last byte.
+ */
 function signalProgress(host: Host, replica: Replica): void {
   host.send(replica.connection, { kind: 'newline' });
 }
@@ -130,7 +138,10 @@ export function finishChild(state: RedisState, host: Host, child: Child): void {
   startPendingSync(state, host);
 }
 
-/** A child that failed costs the replica its connection (R-FULL-6). */
+/**
+ * Continues a replica's resync after its child has exited. If the child failed, the replica is disconnected
+ * (R-FULL-6).
+ */
 function finishReplica(state: RedisState, host: Host, child: Child, replica: Replica, ok: boolean): void {
   if (!ok) {
     dropReplica(state, host, replica, 'save-failed');

@@ -1,4 +1,4 @@
-/** The replica side's conversation with its master up to the verdict on PSYNC (R-RSM-2 to R-RSM-5, R-RSM-8). */
+/** A replica's handshake with its master, up to the reply to PSYNC (R-RSM-2 to R-RSM-5, R-RSM-8). */
 
 import { type Message, PING, type Reply, type Request } from '../../commands.ts';
 import type { Host } from '../../process.ts';
@@ -18,7 +18,7 @@ const HARMLESS_PING_ERRORS = ['NOAUTH', 'NOPERM', 'ERR operation not permitted']
 /** Errors to PSYNC that mean "try later" (R-RSM-5). */
 const TRANSIENT_PSYNC_ERRORS = ['NOMASTERLINK', 'LOADING'];
 
-/** The TCP connection stands. */
+/** Begins the handshake once the TCP connection is established. */
 export function linkConnected(state: RedisState, host: Host): void {
   const link = state.link;
   link.phase = 'ping-reply';
@@ -30,7 +30,7 @@ export function linkConnected(state: RedisState, host: Host): void {
 export function handleHandshake(state: RedisState, host: Host, message: Message): void {
   const link = state.link;
   link.ioSec = unixSeconds(host);
-  // A sign of life while the verdict is not ready (R-RSM-4).
+  // The master sends newlines as keep-alives until it replies to PSYNC (R-RSM-4).
   if (message.kind === 'newline') return;
   if (link.phase === 'ping-reply') onPingReply(state, host, message as Reply);
   else if (link.phase === 'batch-replies') onBatchReply(state, host, message as Reply);
@@ -51,7 +51,7 @@ function onPingReply(state: RedisState, host: Host, reply: Reply): void {
   }
 }
 
-/** One pipelined batch (R-RSM-2). */
+/** Sends AUTH and the REPLCONF commands in one pipelined batch (R-RSM-2). */
 function sendBatch(state: RedisState, host: Host): void {
   const { link, config } = state;
   const connection = link.connection!;
@@ -75,7 +75,7 @@ function sendBatch(state: RedisState, host: Host): void {
   link.phase = 'batch-replies';
 }
 
-/** Only a refused AUTH matters, whose reply is the first. */
+/** Handles a reply to the batch. Errors are ignored, except that to AUTH, which is the first reply. */
 function onBatchReply(state: RedisState, host: Host, reply: Reply): void {
   const link = state.link;
   const { authAwaited } = link;
@@ -90,13 +90,13 @@ function onBatchReply(state: RedisState, host: Host, reply: Reply): void {
   }
 }
 
-/** Reported once until the link comes up (R-RSM-8). */
+/** Reports a missing masterauth, once until the link comes up (R-RSM-8). */
 function announceAuthMissing(state: RedisState, host: Host, text: string): void {
   if (!state.link.authMissing) host.announce('replica-auth-failed', text);
   state.link.authMissing = true;
 }
 
-/** R-RSM-3. */
+/** Requests the byte after the last one applied, or a full resync if there is no cached master (R-RSM-3). */
 function sendPsync(state: RedisState, host: Host): void {
   const link = state.link;
   link.phase = 'psync-reply';
@@ -116,7 +116,7 @@ function sendPsync(state: RedisState, host: Host): void {
   });
 }
 
-/** R-RSM-5. */
+/** Handles the reply to PSYNC (R-RSM-5). */
 function onVerdict(state: RedisState, host: Host, reply: Reply): void {
   if (reply.kind === 'fullresync') onFullResync(state, host, reply.replId, reply.offset);
   else if (reply.kind === 'continue') onContinue(state, host, reply.replId);
@@ -156,7 +156,7 @@ function onContinue(state: RedisState, host: Host, replId: string): void {
   host.announce('partial-resync', '');
 }
 
-/** CONNECTED. */
+/** Marks the link to the master as connected. */
 export function linkUp(state: RedisState, host: Host): void {
   const link = state.link;
   link.phase = 'connected';
@@ -166,7 +166,10 @@ export function linkUp(state: RedisState, host: Host): void {
   link.authMissing = false;
 }
 
-/** R-RSM-6; a rejected FAILOVER is aborted (R-FO-1); the hot loop of a missing masterauth is slowed down to one attempt a second (R-RSM-8). */
+/**
+ * Handles an error reply to PSYNC: aborts a FAILOVER (R-FO-1), retries later (R-RSM-6), or falls back to
+ * SYNC. Redis retries a missing masterauth in a busy loop, and the model once a second (R-RSM-8).
+ */
 function onPsyncError(state: RedisState, host: Host, text: string): void {
   const link = state.link;
   if (state.failover.phase === 'in-progress') {

@@ -31,7 +31,10 @@ export function createLink(): MasterLink {
   };
 }
 
-/** `connectWithMaster`: a failure to even begin leaves the next attempt to replicationCron; a look-up stops the server (R-RSM-9). */
+/**
+ * `connectWithMaster`. The lookup blocks the server (R-RSM-9). If it fails, replicationCron makes the next
+ * attempt.
+ */
 export function connectToMaster(state: RedisState, host: Host): void {
   const { link, config } = state;
   if (config.replicaof === null) return;
@@ -39,7 +42,7 @@ export function connectToMaster(state: RedisState, host: Host): void {
   const address = host.resolve(config.replicaof.host);
   wasBusy(state, host, askedUs);
   if (address === null) {
-    // As Redis says it, whatever the look-up has met.
+    // Redis logs this text whatever the error of the lookup was.
     log(state, host, '# Unable to connect to MASTER: Invalid argument');
     link.phase = 'connect';
     return;
@@ -55,20 +58,20 @@ function masterAddress({ config }: RedisState): string {
   return `${host}:${port}`;
 }
 
-/** The attempt that is logged: replicationCron's, and REPLICAOF's own (R-RSM-7). */
+/** Logs and starts a connection attempt, for replicationCron and REPLICAOF (R-RSM-7). */
 export function attemptConnection(state: RedisState, host: Host): void {
   log(state, host, `* Connecting to MASTER ${masterAddress(state)}`);
   host.announce('replica-connecting', masterAddress(state));
   connectToMaster(state, host);
 }
 
-/** The attempt in the same call as a transfer that broke or a time-out before the link stood (R-RSM-6, "now"). */
+/** Reconnects at once, after a broken transfer or a timeout before the link was up (R-RSM-6). */
 export function reconnectAfterFailure(state: RedisState, host: Host): void {
   closeLink(state, host);
   attemptConnection(state, host);
 }
 
-/** Gives an attempt up; replicationCron makes the next one (R-RSM-6, "cron"). */
+/** Gives up an attempt, and leaves the next one to replicationCron (R-RSM-6). */
 export function retryLater(state: RedisState, host: Host): void {
   closeLink(state, host);
   state.link.phase = 'connect';
@@ -85,7 +88,7 @@ export function closeLink(state: RedisState, host: Host): void {
   link.lostWhileLoading = false;
 }
 
-/** The stream ends: remembers where (R-CACHE-1, R-CACHE-2). */
+/** Closes the link, and caches the replication ID and offset for a partial resync (R-CACHE-1, R-CACHE-2). */
 export function cacheMaster(state: RedisState, host: Host): void {
   const link = state.link;
   log(state, host, '# Connection with master lost.');
@@ -97,7 +100,7 @@ export function cacheMaster(state: RedisState, host: Host): void {
   link.phase = 'connect';
 }
 
-/** `replicationHandleMasterDisconnection`. */
+/** Handles the loss of a connected link, and reconnects at once (`replicationHandleMasterDisconnection`). */
 export function loseMaster(state: RedisState, host: Host): void {
   cacheMaster(state, host);
   log(state, host, `* Reconnecting to MASTER ${masterAddress(state)}`);
@@ -105,7 +108,7 @@ export function loseMaster(state: RedisState, host: Host): void {
   connectToMaster(state, host);
 }
 
-/** What the kernel says of an attempt. */
+/** The error text for each kind of failed connection attempt. */
 const FAILURES: Readonly<Record<ConnectFailure, string>> = {
   refused: 'Connection refused',
   'timed-out': 'Operation timed out',
@@ -119,7 +122,10 @@ export function linkFailed(state: RedisState, host: Host, why: ConnectFailure): 
   linkClosed(state, host);
 }
 
-/** From the last byte of an RDB to the end of its load, the replica acts on nothing that its master does. */
+/**
+ * True from the last byte of an RDB to the end of its load. Meanwhile the replica defers all input from its
+ * master.
+ */
 export function holdsRdb({ load, link }: RedisState): boolean {
   return load?.kind === 'sync' || link.receivedRdb !== null;
 }
@@ -134,7 +140,8 @@ export function linkClosed(state: RedisState, host: Host): void {
   }
   link.connection = null;
   link.immediateLosses = link.continuedUs === host.nowUs ? (link.immediateLosses ?? 0) + 1 : 0;
-  // Redis retries about 100 times a second (R-OBUF-3). Waiting for replicationCron bounds the number of events.
+  // Redis retries a link that closes right after +CONTINUE about 100 times a second (R-OBUF-3). The model
+  // waits for replicationCron, which bounds the number of events.
   if (link.phase === 'connected' && link.immediateLosses > 1) cacheMaster(state, host);
   else if (link.phase === 'connected') loseMaster(state, host);
   else if (link.phase === 'transfer') reconnectAfterFailure(state, host);

@@ -77,7 +77,7 @@ export function releaseStream(state: RedisState, host: Host, replica: Replica): 
   flushStream(state, host, replica);
 }
 
-/** From now on the replica counts towards min-replicas-to-write (R-FULL-9, R-PSYNC-3). */
+/** Marks a replica as online, so that it counts towards min-replicas-to-write (R-FULL-9, R-PSYNC-3). */
 export function putOnline(state: RedisState, host: Host, replica: Replica): void {
   replica.phase = 'online';
   replica.ackSec = unixSeconds(host);
@@ -119,8 +119,8 @@ export function dropAllReplicas(state: RedisState, host: Host): void {
 }
 
 /**
- * Counts the replicas whose lag is within min-replicas-max-lag. The count is not updated while that option or min-
- * replicas-to-write is 0 (R-MINREP-1, R-MINREP-2).
+ * Counts the replicas whose lag is within min-replicas-max-lag. The count is not updated while that option or
+ * min-replicas-to-write is 0 (R-MINREP-1, R-MINREP-2).
  */
 export function refreshGoodReplicas(state: RedisState, host: Host): void {
   const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
@@ -152,7 +152,9 @@ export function refreshFence(state: RedisState, host: Host): void {
   );
 }
 
-/** After this, no partial resync is possible, with the master or for replicas. */
+/**
+ * Discards the cached master, the replicas and the backlog, so that no partial resync is possible any more.
+ */
 export function forgetHistory(state: RedisState, host: Host): void {
   state.link.cached = null;
   dropAllReplicas(state, host);

@@ -15,7 +15,10 @@ import { dropReplica, enforceOutputLimit, feedStream, refreshGoodReplicas } from
 import { sendAck } from './stream.ts';
 import { throughputTo } from './streamFlow.ts';
 
-/** With a second connection the child writes itself, and a write that times out after some bytes starts anew. As recorded. */
+/**
+ * With a second connection, a stalled transfer lasts about this many times repl-timeout, as recorded: the
+ * child writes to the socket itself, and restarts a write that times out after some bytes.
+ */
 const BLOCKING_WRITE_TIMEOUTS = 3;
 
 export function replicationCron(state: RedisState, host: Host): void {
@@ -33,7 +36,10 @@ export function replicationCron(state: RedisState, host: Host): void {
   state.cron.replicationLoops++;
 }
 
-/** R-TMO-3: phase-locked to the process; an intermediate replica never originates one. */
+/**
+ * Adds a PING to the stream each period, counted from the start of the process (R-TMO-3). A replica only
+ * relays its master's.
+ */
 function pingReplicas(state: RedisState, host: Host): void {
   if (isReplica(state) || state.replicas.length === 0) return;
   if (state.cron.replicationLoops % state.config.replPingReplicaPeriodSec !== 0) return;
@@ -42,7 +48,10 @@ function pingReplicas(state: RedisState, host: Host): void {
   feedStream(state, host, [PING_ITEM]);
 }
 
-/** R-FULL-5. A stalled transfer is silent, so its other replicas time out too. */
+/**
+ * Sends a newline to each replica that waits for an RDB (R-FULL-5). A stalled transfer is silent, so all its
+ * replicas can time out.
+ */
 function sendKeepalives(state: RedisState, host: Host): void {
   for (const replica of state.replicas) {
     if (replica.phase !== 'online' && !isStalled(transferTo(state, replica)))
@@ -50,7 +59,10 @@ function sendKeepalives(state: RedisState, host: Host): void {
   }
 }
 
-/** R-TMO-1, R-OBUF-1. */
+/**
+ * Disconnects the replicas that have timed out (R-TMO-1), or whose output buffer is over its limit
+ * (R-OBUF-1).
+ */
 function dropSilentReplicas(state: RedisState, host: Host): void {
   if (state.replicas.length === 0) return;
   const now = unixSeconds(host);
@@ -70,7 +82,10 @@ function dropSilentReplicas(state: RedisState, host: Host): void {
   }
 }
 
-/** R-FULL-12. A transfer from disk has no such timeout. */
+/**
+ * True if the replica has blocked a diskless transfer for too long (R-FULL-12). A transfer from disk has no
+ * such timeout.
+ */
 function hasBlockedFork(state: RedisState, host: Host, replica: Replica): boolean {
   const transfer = transferTo(state, replica);
   if (replica.phase !== 'wait-end' || transfer === undefined || !isStalled(transfer)) return false;

@@ -8,7 +8,10 @@ import { SOCKET_BUFFER_BYTES } from '../../network/throughput.ts';
 import type { ServerTraits } from '../../serverTraits.ts';
 import type { RedisConfig } from '../config/config.ts';
 
-/** The capability that Redis or Valkey announces. Neither knows the other's. */
+/**
+ * The capability that Redis or Valkey announces for a second connection. Neither product supports the
+ * other's.
+ */
 export type SecondConnection = 'rdb-channel-repl' | 'dual-channel';
 
 /** What a replica has offered, as its master remembers it. */
@@ -31,7 +34,7 @@ const BASIC_CAPABILITIES: Capabilities = {
   capabilities: ['eof', 'psync2'],
 };
 
-/** R-DUAL-1. */
+/** The kind of second connection that a server supports and has enabled, or null (R-DUAL-1). */
 function enabledKind({ traits, config }: Server): SecondConnection | null {
   if (traits.rdbChannel && config.replRdbChannel) return 'rdb-channel-repl';
   return traits.dualChannel && config.dualChannelReplicationEnabled ? 'dual-channel' : null;
@@ -42,7 +45,10 @@ export function secondConnectionOf(replica: Server, master: Server): SecondConne
   return acceptedOffer(master, capabilitiesOf(replica))?.kind ?? null;
 }
 
-/** R-DUAL-3: the replica's own configuration decides, and 0 is no limit. */
+/**
+ * How much of the stream a replica buffers during its resync, by its own configuration. A setting of 0 is no
+ * limit (R-DUAL-3).
+ */
 function streamBufferBytes(config: RedisConfig): number {
   const limitBytes = config.replicaFullSyncBufferLimitBytes || config.outputBufferLimits.replica.hardBytes;
   return limitBytes || Number.POSITIVE_INFINITY;
@@ -59,7 +65,7 @@ export function capabilitiesOf(replica: Server): Capabilities {
   };
 }
 
-/** What the master makes of a replica's REPLCONF capa (R-DUAL-1). */
+/** The second connection that the master accepts from a replica's REPLCONF capa, or null (R-DUAL-1). */
 export function acceptedOffer(master: Server, request: Capabilities): SecondConnectionOffer | null {
   const kind = enabledKind(master);
   if (kind === null || !master.config.replDisklessSync || !request.capabilities.includes(kind)) return null;

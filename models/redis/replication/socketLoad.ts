@@ -16,7 +16,7 @@ export function awaitsRdb({ load }: RedisState): boolean {
   return load !== null && load.endUs === UNKNOWN;
 }
 
-/** The first byte has arrived. A very short load is left until the last. */
+/** Starts the load at the first byte of the RDB. A very short load is instead done at the last byte. */
 export function beginSocketLoad(state: RedisState, host: Host, snapshot: Snapshot): void {
   if (!loadsFromSocket(state) || timeSyncLoad(state, snapshot).lastingUs < NOTICEABLE_US) return;
   loadRdb(state, host, snapshot);
@@ -49,7 +49,10 @@ function failureUs(state: RedisState, host: Host): number {
   return state.link.lostWhileLoading ? host.nowUs : silentUs(state, host, state.config.replTimeoutSec);
 }
 
-/** The read blocks, so without input there is no progress callback, and the replica answers nobody. */
+/**
+ * The next wake-up of a load. A load from the socket blocks in its read, so without input it has no progress
+ * callback, and answers nobody.
+ */
 export function socketLoadDueUs(state: RedisState, host: Host, callbackUs: number): number {
   if (!awaitsRdb(state)) return callbackUs;
   return Math.min(callbackUs < silentUs(state, host, 1) ? callbackUs : UNKNOWN, failureUs(state, host));

@@ -62,7 +62,7 @@ function applyItem(state: RedisState, host: Host, item: StreamItem): void {
   if (!(isSet || WRITES.has(command.kind)) || !mayWrite(state, host)) return;
   if (isSet && !state.areKeysObserved) {
     const { keyspace, config } = state;
-    // Until a key is used again, the keyspace has its keys in the order of their use.
+    // Record a use only once some key is written again. Until then, the order of the map is the order of use.
     const isNoted = config.maxmemoryBytes > 0 && (keyspace.usage.size > 0 || keyspace.map.has(command.key));
     writeText(keyspace, command.key, command.value);
     if (isNoted) noteUse(state, host, command.key);
@@ -72,7 +72,10 @@ function applyItem(state: RedisState, host: Host, item: StreamItem): void {
   appendToAof(state, host, command, item.bytes);
 }
 
-/** False for what changes nothing. */
+/**
+ * Applies any write of the stream or the AOF, outside the fast path for SET. Returns false if it changes
+ * nothing.
+ */
 export function applyRare(state: RedisState, host: Host, command: StreamCommand): boolean {
   const { keyspace, areKeysObserved } = state;
   switch (command.kind) {

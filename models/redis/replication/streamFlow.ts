@@ -1,4 +1,7 @@
-/** Back-pressure: what the connection to a replica does not take waits on the master (R-FLOW-1, R-FLOW-2). */
+/**
+ * Back-pressure: the part of the stream that a replica's connection cannot take waits on the master
+ * (R-FLOW-1, R-FLOW-2).
+ */
 
 import type { StreamItem } from '../../commands.ts';
 import { SOCKET_BUFFER_BYTES } from '../../network/throughput.ts';
@@ -10,9 +13,12 @@ import type { RedisState, Replica } from '../state.ts';
 
 /** Bulk writes come at this interval, and a full connection is tried again after it. */
 export const FLOW_STEP_US = 100_000;
-/** More than a step, so that bulk writes wait only if their rate exceeds that of the link. */
+/**
+ * The token bucket holds the credit of this much time. It exceeds a step, so that bulk writes wait only if
+ * they are faster than the link.
+ */
 const CREDIT_US = 1.25 * FLOW_STEP_US;
-/** So much passes any link at once, like TCP's initial window. */
+/** This many bytes pass any link at once, like TCP's initial window. */
 export const BURST_BYTES = 16_384;
 
 /** The send buffer grows with the congestion window, so it stays small on a slow link. Measured at 1 MB/s. */
@@ -45,7 +51,10 @@ function roomOf(replica: Replica): number {
   return isStreaming(replica) ? Number.POSITIVE_INFINITY : replica.roomBytes;
 }
 
-/** `omem`. Of what waits for a slow link, the kernel holds the first part. */
+/**
+ * The size of a replica's output buffer (`omem`), without the first part of the unsent stream, which the
+ * kernel holds.
+ */
 export function outputBufferBytes(replica: Replica): number {
   if (replica.bufferBytes === 0) return 0;
   const kernelBytes = Math.min(
@@ -105,13 +114,16 @@ export function flushStream(state: RedisState, host: Host, replica: Replica): vo
   else replica.overSoftSec = 0;
 }
 
-/** The RDB has used up the link, and the replica is about to stop reading. */
+/**
+ * Sends the buffered stream after a disk-based RDB. It starts with only the burst credit, since the RDB has
+ * used up the link.
+ */
 export function flushBehindRdb(state: RedisState, host: Host, replica: Replica): void {
   Object.assign(flowOf(replica), { creditBytes: BURST_BYTES, creditedUs: host.nowUs });
   flushStream(state, host, replica);
 }
 
-/** Of two connections on one link, each gets half, and what the other leaves. */
+/** The bandwidth of one of two connections on a link: half of it, or more if the other uses less. */
 export function fairShare(linkBytesPerSecond: number, otherBytesPerSecond: number): number {
   return Math.max(linkBytesPerSecond / 2, linkBytesPerSecond - otherBytesPerSecond);
 }

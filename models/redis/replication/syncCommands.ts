@@ -56,8 +56,8 @@ function acknowledge(state: RedisState, host: Host, replica: Replica, offset: nu
 }
 
 /**
- * PSYNC `offset`, or SYNC as a request for everything, of whomever (R-MREP-2); not of a replica without a link
- * (R-CHAIN-2).
+ * PSYNC, or SYNC as a request for a full resync. Any client may send it (R-MREP-2). A replica without a
+ * master link refuses it (R-CHAIN-2).
  */
 export function psync(
   state: RedisState,
@@ -131,7 +131,7 @@ function createReplica(host: Host, client: Client): Replica {
   };
 }
 
-/** R-PSYNC-3. */
+/** Serves a partial resync from the backlog. The replica is online at once (R-PSYNC-3). */
 function continueReplica(
   state: RedisState,
   host: Host,

@@ -19,7 +19,10 @@ export function flagsOfWords(words: readonly string[]): CommandFlags {
   return spec.hasSubcommands ? { ...spec.flags, stale: true, loading: true } : spec.flags;
 }
 
-/** The error for a command or subcommand that this version has and Redis 7.0 has not; otherwise null. */
+/**
+ * The "not simulated" error for a command or subcommand that this version has, but Redis 7.0 lacks. Otherwise
+ * null.
+ */
 export function refuseNewerCommand(words: readonly string[], traits: ServerTraits): Reply | null {
   const names = [words.slice(0, 1), words.slice(0, 2)].find((each) =>
     hasNewerCommand(traits, each.join('|').toLowerCase()),
@@ -27,7 +30,9 @@ export function refuseNewerCommand(words: readonly string[], traits: ServerTrait
   return names === undefined ? null : notSimulated(names.join(' ').toUpperCase());
 }
 
-/** The error for a command or subcommand that the model has and this version has not; otherwise null. */
+/**
+ * The "unknown" error for a command or subcommand that the model has, but this version lacks. Otherwise null.
+ */
 function refuseLaterCommand(words: readonly string[], name: string, traits: ServerTraits): Reply | null {
   if (!predatesCommand(traits, name)) return null;
   const [command] = name.split('|');

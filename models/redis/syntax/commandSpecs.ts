@@ -11,7 +11,7 @@ export interface CommandSpec {
   readonly flags: CommandFlags;
   /** The flags as COMMAND INFO lists them. */
   readonly flagWords: readonly string[];
-  /** Without `slow`, which holds whatever is not `fast`. */
+  /** The ACL categories, without `slow`, which applies to every command that is not `fast`. */
   readonly categories: readonly string[];
   /** As COMMAND INFO lists them. */
   readonly keyPositions: readonly [first: number, last: number, step: number];
@@ -76,7 +76,10 @@ export function fitsArity({ arity }: CommandSpec, words: readonly string[]): boo
   return arity < 0 ? words.length >= -arity : words.length === arity;
 }
 
-/** Null if the number of keys is wrong, which the command itself will say. */
+/**
+ * The keys that a key specification selects. Null if the number of keys is wrong, which the command itself
+ * reports.
+ */
 function keysBySpec(keySpec: string, words: readonly string[]): string[] | null {
   const [, start = '', form, last, step] = /:(\w+)(#|\/2|\.\.(-?\d)(\+2)?)?$/.exec(keySpec)!;
   const first = Number(start) || words.findIndex((word, at) => at > 0 && word.toUpperCase() === start) + 1;

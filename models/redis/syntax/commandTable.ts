@@ -47,7 +47,7 @@ const ALWAYS_VERSIONED = flags('stale', 'loading', 'versioned');
 const UNKNOWN = flags('unknown');
 
 const TABLE: Readonly<Record<RequestKind, CommandFlags>> = {
-  // Neither with stale data nor while loading (R-ROLE-3).
+  // PING is refused with stale data, and while loading (R-ROLE-3).
   PING: flags('pubsub'),
   AUTH: flags('noAuth', 'stale', 'loading', 'versioned'),
   INFO: ALWAYS_VERSIONED,
@@ -67,7 +67,7 @@ const TABLE: Readonly<Record<RequestKind, CommandFlags>> = {
   MULTI: ALWAYS,
   EXEC: ALWAYS,
   DISCARD: ALWAYS,
-  // Not while loading (R-PROMOTE-2).
+  // REPLICAOF is refused while loading (R-PROMOTE-2).
   REPLICAOF: flags('noAsyncLoading', 'stale', 'versioned'),
   'CONFIG GET': ALWAYS_VERSIONED,
   'CONFIG SET': ALWAYS_VERSIONED,
@@ -93,11 +93,11 @@ const TABLE: Readonly<Record<RequestKind, CommandFlags>> = {
   RENAMED: UNKNOWN,
 };
 
-/** With so many names a Map is found faster than a property. */
+/** With this many names, a lookup in a Map is faster than one in an object. */
 const FLAGS: ReadonlyMap<string, CommandFlags> = new Map(Object.entries(TABLE));
 const { PING, PUBLISH } = TABLE;
 
-/** Read for every command: those that make up most of the traffic are found without a look-up. */
+/** Runs for every command, so the most frequent kinds skip the lookup. */
 export function flagsOfKind(kind: RequestKind): CommandFlags {
   if (kind === 'PING') return PING;
   if (kind === 'PUBLISH') return PUBLISH;

@@ -1,7 +1,7 @@
 /** The commands that Redis and Valkey have added since Redis 7.0. */
 import type { ServerTraits } from '../../serverTraits.ts';
 
-/** The first version of each product that has something; empty: none has. */
+/** The first version of each product that has a feature. Empty if none has it. */
 export interface Since {
   readonly redis: string;
   readonly valkey: string;
@@ -54,7 +54,7 @@ export const MODULE_COMMAND = /^(ft|json|ts|bf|cf|cms|topk|tdigest)\./;
 
 const ranks = new Map<string, number>();
 
-/** Orders versions by their series. Many commands ask, so each text is parsed once. */
+/** A number that orders versions by their series. Cached, because many commands need it. */
 function rankOf(version: string): number {
   let rank = ranks.get(version);
   if (rank === undefined) {
