@@ -22,7 +22,9 @@ export function isNumericAddress(text: string): boolean {
   return text.includes(':') || isIpv4(text);
 }
 
-/** The number of a text under the active policy, or null: names only with `resolve-hostnames yes` (S-HOST-1). */
+/**
+ * Resolves a host to its IP address, or null. Hostnames resolve only with `resolve-hostnames yes` (S-HOST-1).
+ */
 export function resolveText(state: SentinelState, host: Host, text: string): string | null {
   if (isNumericAddress(text)) return text;
   if (!state.resolveHostnames || text === '') return null;
@@ -55,12 +57,12 @@ function equalIgnoringCase(a: string, b: string): boolean {
   return a === b || a.toLowerCase() === b.toLowerCase();
 }
 
-/** S-HOST-4. */
+/** True if the ports are equal, and either the IP addresses or the hostnames (S-HOST-4). */
 export function sameAddress(a: Address, b: Address): boolean {
   return a.port === b.port && (a.ip === b.ip || equalIgnoringCase(a.hostname, b.hostname));
 }
 
-/** "The text names this address" (S-HOST-6). */
+/** True if a hostname or IP address, such as `master_host` of INFO, refers to this address (S-HOST-6). */
 export function namesAddress(state: SentinelState, host: Host, text: string, address: Address): boolean {
   if (text === address.ip && text !== '') return true;
   const ip = resolveText(state, host, text);
@@ -68,7 +70,7 @@ export function namesAddress(state: SentinelState, host: Host, text: string, add
   return equalIgnoringCase(state.resolveHostnames ? address.hostname : address.ip, text);
 }
 
-/** The announced form (S-HOST-7). */
+/** The hostname with `announce-hostnames yes`, and otherwise the IP address (S-HOST-7). */
 export function announced(state: SentinelState, address: Address): string {
   return state.announceHostnames ? address.hostname : address.ip;
 }

@@ -9,7 +9,7 @@ import { type Instance, masterOf, type SentinelState } from './state.ts';
 
 /** Longer payloads are cut (S-EVENT-2). */
 const MAX_PAYLOAD_BYTES = 1023;
-/** No unit of a text takes more bytes in UTF-8. */
+/** The most UTF-8 bytes for one UTF-16 code unit. */
 const MAX_UNIT_BYTES = 3;
 
 function typeText(instance: Instance): string {
@@ -21,7 +21,9 @@ function ownText(state: SentinelState, instance: Instance): string {
   return `${instance.name} ${announced(state, instance.address)} ${instance.address.port}`;
 }
 
-/** `<instance>` of payloads (S-EVENT-2). */
+/**
+ * Describes an instance as event payloads do: `<type> <name> <ip> <port>`, and `@` its master (S-EVENT-2).
+ */
 export function describeInstance(state: SentinelState, instance: Instance): string {
   const text = `${typeText(instance)} ${ownText(state, instance)}`;
   if ((instance.flags & MASTER) !== 0) return text;
@@ -34,7 +36,7 @@ function utf8Bytes(codePoint: number): number {
   return codePoint < 0x1_0000 ? 3 : 4;
 }
 
-/** The whole characters that fit. */
+/** Truncates a payload to `MAX_PAYLOAD_BYTES`, at a character boundary. */
 function cutPayload(message: string): string {
   if (message.length * MAX_UNIT_BYTES <= MAX_PAYLOAD_BYTES) return message;
   let bytes = 0;
@@ -57,7 +59,8 @@ export function announceGlobal(
 ): void {
   if (state.exited) return;
   const payload = cutPayload(message);
-  // What is said for debugging alone repeats itself, and changes nothing that is due.
+  // Debug events repeat often and change no due time, so they bypass `logLine`, which marks due times as
+  // stale.
   if (!EVENTS[event].published) {
     host.announce(event, payload);
     return;
@@ -66,7 +69,10 @@ export function announceGlobal(
   publish(state, host, event, payload);
 }
 
-/** An event about an instance with its whole payload (S-EVENT-1); a WARNING is one for the script (S-SCRIPT-1). */
+/**
+ * Emits an event about an instance with this payload (S-EVENT-1). A warning is also meant for the
+ * notification script (S-SCRIPT-1).
+ */
 export function announceAs(
   state: SentinelState,
   host: Host,

@@ -1,4 +1,4 @@
-/** What arrives on the connections that this Sentinel made. */
+/** Handles the replies and messages on the connections that this Sentinel has opened. */
 import { HELLO_CHANNEL, type Message, type Reply } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { receiveMasterDownReply } from './asking.ts';
@@ -20,7 +20,7 @@ import {
 import { receivePong } from './ping.ts';
 import type { Instance, Link, Outgoing, SentinelState } from './state.ts';
 
-/** As a shell shows a process that SIGABRT has ended. */
+/** The exit status of a process that SIGABRT has ended. */
 const ABORTED = 134;
 
 function dispatch(
@@ -58,13 +58,19 @@ function receiveReply(state: SentinelState, host: Host, outgoing: Outgoing, link
   if (!state.dueStale) refreshDue(state, instance);
 }
 
-/** An assertion of the client library fails: it knows of no subscription that this message belongs to (S-LINK-19). */
+/**
+ * Aborts the process, as a failed assertion of hiredis does for a message without a known subscription
+ * (S-LINK-19).
+ */
 function abort(state: SentinelState, host: Host): void {
   state.exited = true;
   host.exit(ABORTED);
 }
 
-/** AUTH and SETNAME are answered first; whatever follows is a sign of life (S-HELLO-4). */
+/**
+ * Handles input on the Pub/Sub connection. The replies to AUTH and SETNAME come first; all later input counts
+ * as activity (S-HELLO-4).
+ */
 function receiveOnPubsub(
   state: SentinelState,
   host: Host,
@@ -92,7 +98,7 @@ function receiveOnPubsub(
   receiveHello(state, host, message.payload);
 }
 
-/** A message on a connection of this Sentinel's own making. */
+/** Handles a message on a connection that this Sentinel has opened. */
 export function receiveAnswer(state: SentinelState, host: Host, outgoing: Outgoing, message: Message): void {
   const link = state.links[outgoing.linkId]!;
   if (outgoing.pubsub) receiveOnPubsub(state, host, outgoing, link, message);

@@ -8,14 +8,20 @@ import { logLine } from './logLine.ts';
 import { ASKED_MASTER_DOWN, sendCounted } from './outbox.ts';
 import { type Instance, linkOf, type SentinelState } from './state.ts';
 
-/** An old answer is forgotten, a reported vote with it; the reported epoch stays (S-ASK-2, S-ELECT-5). */
+/**
+ * Forgets a peer's down report and vote after five ask periods. The reported epoch stays (S-ASK-2,
+ * S-ELECT-5).
+ */
 function expireAnswer(state: SentinelState, entry: Instance, sinceReplyUs: number): void {
   if (sinceReplyUs <= 5 * state.periods.askMs * 1000) return;
   entry.flags &= ~MASTER_DOWN;
   entry.leader = '';
 }
 
-/** S-ASK-3. */
+/**
+ * The is-master-down-by-addr request. During a failover it has this Sentinel's ID, which asks for a vote
+ * (S-ASK-3).
+ */
 function question(state: SentinelState, master: Instance): Request {
   return {
     kind: 'IS-MASTER-DOWN-BY-ADDR',
@@ -26,7 +32,10 @@ function question(state: SentinelState, master: Instance): Request {
   };
 }
 
-/** S-ASK-1; `forced` ignores the throttle, which runs from the last reply (S-ASK-4). */
+/**
+ * Asks the peers about a master that is down (S-ASK-1). Each is asked once an ask period after its last
+ * reply, or at once if `forced` (S-ASK-4).
+ */
 export function askOtherSentinels(state: SentinelState, host: Host, master: Instance, forced: boolean): void {
   if (state.traits.keepsOldDownReports && (master.flags & S_DOWN) === 0) return;
   for (let i = 0; i < master.sentinelIds.length; i++) {
@@ -41,7 +50,7 @@ export function askOtherSentinels(state: SentinelState, host: Host, master: Inst
   }
 }
 
-/** S-ASK-5; anything but (integer, string, integer) is ignored. */
+/** Records a peer's down report and vote (S-ASK-5). Any reply but (integer, string, integer) is ignored. */
 export function receiveMasterDownReply(
   state: SentinelState,
   host: Host,

@@ -74,7 +74,7 @@ function blankState(
     clients: createTable(),
     subscribers: 0,
     commands: 0,
-    // A stream of its own for each process (S-TIMER-5).
+    // Each process draws its ticks from its own random stream (S-TIMER-5).
     ticks: createTickCursor(host.stream('tick'), host.nowUs),
     clockOffsetUs: wallNow(host) - host.nowUs,
     dueStale: true,
@@ -91,8 +91,8 @@ function blankState(
 }
 
 /**
- * Checks of an address in the order of S-CONF-2; an empty host is a missing word (S-HOST-8), a name may not count
- * (S-HOST-3).
+ * Checks an address in the order of S-CONF-2. An empty host is a missing argument (S-HOST-8), and a hostname
+ * needs `resolve-hostnames` (S-HOST-3).
  */
 function refuseAddress(state: SentinelState, host: Host, hostname: string, port: number): Refusal {
   if (hostname === '') return UNKNOWN_STATEMENT;
@@ -116,7 +116,9 @@ function refuseSettings(given: MonitoredMaster): Refusal {
   return given.masterRebootDownAfterMs < 0 ? 'negative time parameter.' : null;
 }
 
-/** The epoch of its own vote is restored, but not the leader (S-VOTE-6). */
+/**
+ * Loads a master's settings. The epoch of this Sentinel's vote is restored, but not the candidate (S-VOTE-6).
+ */
 function loadSettings(state: SentinelState, master: Instance, given: MonitoredMaster): void {
   const { name, host, port, quorum, knownReplicas, knownSentinels, renamedCommands, ...settings } = given;
   Object.assign(master, settings);
@@ -155,7 +157,7 @@ function loadSentinels(state: SentinelState, host: Host, master: Instance, given
   return null;
 }
 
-/** Second and third pass of S-CONF-1. */
+/** Loads all `monitor` lines first, and then the other lines of each master (S-CONF-1). */
 function loadMasters(state: SentinelState, host: Host, config: SentinelConfig): Refusal {
   for (const given of config.masters) {
     const refusal = loadMonitor(state, host, given);
@@ -172,7 +174,10 @@ function loadMasters(state: SentinelState, host: Host, config: SentinelConfig): 
   return null;
 }
 
-/** S-PERSIST-8: only the file's own permission is tested. */
+/**
+ * Refuses a missing or read-only config file. Only the file's own permission is tested, not its folder's
+ * (S-PERSIST-8).
+ */
 function refuseFile(spec: SentinelSpec): Refusal {
   if (spec.configFile === 'none') return NO_FILE;
   return spec.configFile === 'read-only' ? READ_ONLY_FILE : null;

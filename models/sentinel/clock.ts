@@ -1,7 +1,7 @@
 /** The wall clock as Sentinel's rules use it. */
 import type { Host } from '../process.ts';
 
-/** Wall clock in microseconds: what `mstime()` reads, finer. The rules use 0 for "never". */
+/** The wall clock of `mstime()`, but in microseconds. In the state, a time of 0 means "never". */
 export function wallNow(host: Host): number {
   return host.wallUs;
 }

@@ -1,6 +1,8 @@
 /**
- * Tick folding: the earliest time at which a tick could do anything observable. A rule `now - x > p` is first true
- * one microsecond after `x + p`. Too early is harmless (the tick does nothing); too late would be wrong.
+ * Tick folding: ticks that have nothing to do are skipped. This file computes the due time, the earliest time
+ * at which a tick could do anything observable. A rule `now - x > p` is first true one microsecond after `x +
+ * p`. A due time that is too early is harmless, since the tick does nothing; one that is too late would be a
+ * bug.
  */
 import type { Host } from '../process.ts';
 import {
@@ -19,12 +21,12 @@ import { type Instance, type Link, linkOf, NO_CONNECTION, type SentinelState } f
 import { downReason } from './subjectiveDown.ts';
 import { requestTick } from './ticks.ts';
 
-/** The longest tick interval with room to spare: a smaller `tilt-trigger` can be exceeded by any tick. */
+/** With a smaller `tilt-trigger`, an ordinary tick interval may trigger TILT, so no tick is skipped. */
 const SAFE_TILT_TRIGGER_MS = 200;
 /** The value of `earliestDueUs` when it must be recomputed. */
 const UNKNOWN = -1;
 
-/** S-PERIOD-1 to S-PERIOD-6. */
+/** When the next PING, hello or INFO is due (S-PERIOD-1 to S-PERIOD-6). */
 function periodicDue(state: SentinelState, instance: Instance, link: Link): number {
   if (link.pendingCommands >= MAX_PENDING_COMMANDS * link.refcount) return Number.POSITIVE_INFINITY;
   const pingMs = pingPeriodMs(state, instance);
@@ -40,7 +42,7 @@ function periodicDue(state: SentinelState, instance: Instance, link: Link): numb
   return Math.min(info, due);
 }
 
-/** S-SDOWN-3, S-SDOWN-4. */
+/** When a silent command or Pub/Sub connection is due to be closed (S-SDOWN-3, S-SDOWN-4). */
 function halfOpenDue(state: SentinelState, instance: Instance, link: Link): number {
   let due = Number.POSITIVE_INFINITY;
   const protectedUs = state.periods.minLinkReconnectMs * 1000;
@@ -72,14 +74,16 @@ function downDue(state: SentinelState, instance: Instance, link: Link): number {
   return due;
 }
 
-/** A flag that is set is cleared by replies, never by time alone: due at once, or not at all. */
+/**
+ * When SDOWN is due to change. Only a reply can end it, never time alone, so its end is due at once or never.
+ */
 function subjectiveDue(state: SentinelState, instance: Instance, link: Link): number {
   if ((instance.flags & S_DOWN) === 0) return downDue(state, instance, link);
   const nowUs = state.ticks.lastEndUs + state.clockOffsetUs;
   return downReason(state, instance, link, nowUs) === null ? 0 : Number.POSITIVE_INFINITY;
 }
 
-/** S-ASK-2: what other Sentinels have answered expires while the master itself is handled. */
+/** When the first down report or vote of a peer expires (S-ASK-2). */
 function expiryDue(state: SentinelState, master: Instance): number {
   let due = Number.POSITIVE_INFINITY;
   if (state.traits.keepsOldDownReports) return due;
@@ -111,7 +115,7 @@ export function instanceDue(state: SentinelState, instance: Instance): number {
 export function refreshDue(state: SentinelState, instance: Instance): void {
   const dueUs = instanceDue(state, instance);
   if (dueUs <= state.earliestDueUs) state.earliestDueUs = dueUs;
-  // The next one may be any other.
+  // This instance was the earliest, and any other may be the earliest now.
   else if (instance.dueUs === state.earliestDueUs) state.earliestDueUs = UNKNOWN;
   instance.dueUs = dueUs;
   state.dueTouched = true;
@@ -173,7 +177,7 @@ export function ticksAreLiteral(state: SentinelState): boolean {
   );
 }
 
-/** Ends every stimulus: asks for the tick at which something is due. */
+/** Schedules the next tick at which something is due. Called at the end of every stimulus. */
 export function settle(state: SentinelState, host: Host): void {
   if (state.exited || !(state.dueStale || state.dueTouched)) return;
   state.dueTouched = false;
@@ -181,8 +185,8 @@ export function settle(state: SentinelState, host: Host): void {
 }
 
 /**
- * With several masters every tick is asked for. Most have something to do, and looking for the first that does
- * would scan all masters after each message.
+ * The next due time, on the monotonic clock. With several masters no tick is skipped: most have something to
+ * do, and finding the first would scan all masters after each message.
  */
 function nextDueUs(state: SentinelState): number {
   if (state.masterIds.length > 1 || ticksAreLiteral(state)) return 0;

@@ -9,7 +9,10 @@ import { currentMasterAddress } from './masterAddress.ts';
 import { ASKED_PUBLISH, sendCounted } from './outbox.ts';
 import { type Instance, type Link, linkOf, masterOf, type SentinelState } from './state.ts';
 
-/** Only here `announce-ip` and `announce-port` matter, unchecked (S-HOST-9); without it the address of the socket is announced. */
+/**
+ * The address in this Sentinel's hellos: `announce-ip`, unchecked, or else that of the socket. Nothing else
+ * uses `announce-ip` and `announce-port` (S-HOST-9).
+ */
 const ownIp = (state: SentinelState, host: Host, link: Link) =>
   state.announceIp ?? host.localAddress(link.cc);
 const ownPort = (state: SentinelState) => state.announcePort || defaultAnnouncedPort(state);
@@ -48,7 +51,7 @@ function helloRequest(state: SentinelState, host: Host, master: Instance, link: 
   return master.hello;
 }
 
-/** S-HELLO-2. */
+/** Publishes a hello on the instance's command connection, unless the link is disconnected (S-HELLO-2). */
 export function sendHello(state: SentinelState, host: Host, instance: Instance): void {
   const link = linkOf(state, instance);
   if (link.disconnected) return;
@@ -56,7 +59,10 @@ export function sendHello(state: SentinelState, host: Host, instance: Instance):
   sendCounted(state, host, instance, link, link.cc, request, ASKED_PUBLISH);
 }
 
-/** S-PERIOD-6: an error leaves the time unchanged, so the next tick sends again. */
+/**
+ * Handles the reply to a hello. An error leaves `lastPubUs` unchanged, so the next tick sends again
+ * (S-PERIOD-6).
+ */
 export function receivePublished(host: Host, instance: Instance, reply: Reply): void {
   if (reply.kind !== 'error') instance.lastPubUs = wallNow(host);
 }
@@ -68,7 +74,7 @@ function forceTable(state: SentinelState, ids: readonly number[], byUs: number):
   }
 }
 
-/** Everybody gets a hello about this master at the next tick (S-PERIOD-7). */
+/** Makes the next tick send a hello to the master, its replicas and its Sentinels (S-PERIOD-7). */
 export function forceHello(state: SentinelState, master: Instance): void {
   const byUs = (state.periods.publishMs + 1) * 1000;
   if (master.lastPubUs >= byUs) master.lastPubUs -= byUs;

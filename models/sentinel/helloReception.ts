@@ -56,7 +56,7 @@ function findSender(state: SentinelState, host: Host, master: Instance, hello: H
   return findByAddress(state, host, ids, hello.sentinelIp, hello.sentinelPort, hello.sentinelRunId);
 }
 
-/** S-HELLO-9: flush, then event. */
+/** Adopts a higher epoch from a hello. It is saved before the event is emitted (S-HELLO-9). */
 function followEpoch(state: SentinelState, host: Host, master: Instance, epoch: number): void {
   if (epoch <= state.currentEpoch) return;
   state.currentEpoch = epoch;
@@ -65,8 +65,9 @@ function followEpoch(state: SentinelState, host: Host, master: Instance, epoch: 
 }
 
 /**
- * S-HELLO-10: only a strictly greater configuration epoch counts, also during its own failover (S-HELLO-12). It stays when the
- * address does not resolve and nothing is switched (S-HELLO-13).
+ * Adopts the master address of a hello with a strictly greater configuration epoch (S-HELLO-10), even during
+ * a failover of this Sentinel (S-HELLO-12). The epoch is kept even if the address does not resolve, so that
+ * no switch happens (S-HELLO-13).
  */
 function followConfiguration(
   state: SentinelState,
@@ -87,7 +88,7 @@ function followConfiguration(
   scheduleReconfigScript(state, host, master, 'observer', old, master.address);
 }
 
-/** S-HELLO-6 to S-HELLO-11. */
+/** Processes a peer's hello: learns the peer, its epoch and its master address (S-HELLO-6 to S-HELLO-11). */
 export function processHello(state: SentinelState, host: Host, hello: Hello): void {
   const master = masterByName(state, hello.masterName);
   if (master === null) return;

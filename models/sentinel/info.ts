@@ -23,7 +23,10 @@ function readRunId(state: SentinelState, host: Host, instance: Instance, runId: 
   instance.runId = runId;
 }
 
-/** By name: with `announce-hostnames yes` a node that INFO gives by number is not the one known by its host name. */
+/**
+ * True if the master has an entry for this replica. Entries are matched by name, so with `announce-hostnames
+ * yes` a replica that INFO lists by IP address does not match an entry with its hostname.
+ */
 function isKnownReplica(
   state: SentinelState,
   host: Host,
@@ -53,7 +56,7 @@ function readReplicas(state: SentinelState, host: Host, master: Instance, info: 
   }
 }
 
-/** The lines that only a replica's INFO has; a master's leaves the old values (S-INFO-5). */
+/** Reads the fields that only a replica's INFO has. A master's INFO leaves their old values (S-INFO-5). */
 function readReplicaSide(instance: Instance, replica: ReplicaSideInfo, nowUs: number): void {
   const host = replica.master_host;
   if (instance.slaveMasterHost !== host && instance.slaveMasterHost.toLowerCase() !== host.toLowerCase()) {
@@ -80,8 +83,9 @@ function readHandover(instance: Instance, info: NodeInfo, nowUs: number): void {
 }
 
 /**
- * An INFO reply; anything but a text changes nothing (S-INFO-1). Its lines are those of S-INFO-3; what is missing keeps its
- * value, except the link's time down (S-INFO-2). In TILT nothing follows from the role (S-ROLE-2).
+ * Handles a reply to INFO, and ignores an error (S-INFO-1). It reads the fields of S-INFO-3. A missing field
+ * keeps its value, except the time for which the link is down (S-INFO-2). In TILT mode the role triggers no
+ * action (S-ROLE-2).
  */
 export function receiveInfo(state: SentinelState, host: Host, instance: Instance, reply: Reply): void {
   if (reply.kind !== 'info') return;

@@ -20,7 +20,10 @@ export interface NewInstance {
   readonly master: Instance | null;
 }
 
-/** Tables keep an arbitrary order of names that differs between processes. */
+/**
+ * Inserts an instance by its `place`, which imitates the order of a hash table: arbitrary, and different in
+ * each process.
+ */
 function insert(state: SentinelState, table: number[], instance: Instance): void {
   let index = 0;
   while (index < table.length && state.instances[table[index]!]!.place < instance.place) index++;
@@ -42,7 +45,7 @@ export function findByName(state: SentinelState, table: readonly number[], name:
   return null;
 }
 
-/** Values at creation. */
+/** A new instance with its initial values. */
 function blankInstance(state: SentinelState, given: NewInstance, address: Address, nowUs: number): Instance {
   const id = state.instances.length;
   const { type, master } = given;
@@ -63,7 +66,7 @@ function blankInstance(state: SentinelState, given: NewInstance, address: Addres
     lastMasterDownReplyUs: nowUs,
     sDownSinceUs: 0,
     oDownSinceUs: 0,
-    // S-CONF-3.
+    // S-CONF-3: a replica or Sentinel inherits its master's value.
     downAfterMs: master === null ? state.periods.defaultDownAfterMs : master.downAfterMs,
     masterRebootDownAfterMs: 0,
     masterRebootSinceUs: 0,
@@ -130,7 +133,7 @@ function release(state: SentinelState, host: Host, instance: Instance): void {
   state.dueStale = true;
 }
 
-/** Removes a child or a master, with all its children, from its table. */
+/** Removes an instance from its table. A master takes its replicas and Sentinels with it. */
 export function removeInstance(state: SentinelState, host: Host, instance: Instance): void {
   releaseTable(state, host, instance.replicaIds);
   releaseTable(state, host, instance.sentinelIds);
@@ -148,7 +151,7 @@ export function removeInstance(state: SentinelState, host: Host, instance: Insta
   release(state, host, instance);
 }
 
-/** Empties a child table. */
+/** Releases all instances of a master's table of replicas or Sentinels. */
 export function releaseTable(state: SentinelState, host: Host, table: number[]): void {
   for (const id of table) release(state, host, state.instances[id]!);
   table.length = 0;

@@ -16,7 +16,10 @@ import { type Instance, type Link, linkOf, masterOf, NO_CONNECTION, type Sentine
 const SUBSCRIBE_HELLO: Request = { kind: 'SUBSCRIBE', channels: [HELLO_CHANNEL] };
 const UNRESOLVED = '#Name or service not known';
 
-/** Values at creation: a PING counts as outstanding, so the unreachable becomes S_DOWN. */
+/**
+ * Creates a link. A PING counts as outstanding from the start, so that an instance that is never reached
+ * becomes SDOWN.
+ */
 export function createLink(state: SentinelState, nowUs: number): Link {
   const link: Link = {
     id: state.links.length,
@@ -38,7 +41,7 @@ export function createLink(state: SentinelState, nowUs: number): Link {
   return link;
 }
 
-/** With `tls-replication`, it uses TLS (S-LINK-18). */
+/** Opens one connection of a link, with TLS if `tls-replication` is on (S-LINK-18). */
 function open(
   state: SentinelState,
   host: Host,
@@ -63,7 +66,7 @@ function open(
   return connection;
 }
 
-/** S-LINK-12; null: nothing is sent. */
+/** The AUTH request for an instance, or null without a password (S-LINK-12). */
 function credentials(state: SentinelState, instance: Instance): Request | null {
   let password: string;
   let user: string;
@@ -94,7 +97,10 @@ function introduce(
   sendCounted(state, host, instance, link, connection, request, ASKED_NOTHING);
 }
 
-/** S-LINK-4; its PING starts the clock of silence (S-SDOWN-2). */
+/**
+ * Opens the command connection (S-LINK-4), and sends a PING, from which down-after-milliseconds counts
+ * (S-SDOWN-2).
+ */
 function openCommandConnection(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   const { hostname, ip, port } = instance.address;
   if (state.resolveHostnames && hostname !== ip && !state.traits.keepsResolvedAddresses) {
@@ -111,7 +117,7 @@ function openCommandConnection(state: SentinelState, host: Host, instance: Insta
   sendPing(state, host, instance, link);
 }
 
-/** S-LINK-5, S-HELLO-3. */
+/** Opens the Pub/Sub connection, and subscribes to the hello channel (S-LINK-5, S-HELLO-3). */
 function openPubsubConnection(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   if (instance.address.ip === '') {
     announce(state, host, '-pubsub-link-reconnection', instance, UNRESOLVED);
@@ -125,7 +131,10 @@ function openPubsubConnection(state: SentinelState, host: Host, instance: Instan
   host.send(link.pc, subscribe);
 }
 
-/** Makes missing connections, two or one (S-LINK-1), at most once a ping period a link (S-LINK-3, S-LINK-6). */
+/**
+ * Opens the missing connections of a link: two for a server, one for a Sentinel (S-LINK-1). It tries at most
+ * once a ping period (S-LINK-3, S-LINK-6).
+ */
 export function reconnectInstance(state: SentinelState, host: Host, instance: Instance): void {
   const link = linkOf(state, instance);
   if (!link.disconnected || instance.address.port === 0) return;
@@ -138,7 +147,10 @@ export function reconnectInstance(state: SentinelState, host: Host, instance: In
   if (link.cc !== NO_CONNECTION && (isSentinel || link.pc !== NO_CONNECTION)) link.disconnected = false;
 }
 
-/** A connection failed or was closed by the peer: only its slot becomes empty (S-LINK-8). */
+/**
+ * Handles a connection that failed or that the peer closed. The link's other connection stays open
+ * (S-LINK-8).
+ */
 export function connectionLost(state: SentinelState, connection: ConnectionId): void {
   const outgoing = entryOf(state.outgoing, connection);
   if (outgoing === undefined) return;
@@ -150,14 +162,16 @@ export function connectionLost(state: SentinelState, connection: ConnectionId): 
   state.dueStale = true;
 }
 
-/** What the same tick has queued is lost with the connection, a SLAVEOF too (S-TIMER-11). */
+/**
+ * Closes a connection. The commands that this tick has queued on it are lost, even a SLAVEOF (S-TIMER-11).
+ */
 function close(state: SentinelState, host: Host, connection: ConnectionId): void {
   deleteEntry(state.outgoing, connection);
   host.abandon(connection);
   state.dueStale = true;
 }
 
-/** S-LINK-9. */
+/** Closes the command connection, and forgets its pending commands (S-LINK-9). */
 export function closeCommandConnection(state: SentinelState, host: Host, link: Link): void {
   if (link.cc === NO_CONNECTION) return;
   close(state, host, link.cc);
@@ -166,7 +180,7 @@ export function closeCommandConnection(state: SentinelState, host: Host, link: L
   link.disconnected = true;
 }
 
-/** S-LINK-9. */
+/** Closes the Pub/Sub connection (S-LINK-9). */
 export function closePubsubConnection(state: SentinelState, host: Host, link: Link): void {
   if (link.pc === NO_CONNECTION) return;
   close(state, host, link.pc);

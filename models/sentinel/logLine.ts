@@ -2,7 +2,10 @@ import type { EventName } from '../events.ts';
 import type { Host } from '../process.ts';
 import type { SentinelState } from './state.ts';
 
-/** A line of the log that is no event. Whatever is worth a line may also change what is due. */
+/**
+ * Logs a line without publishing it. It marks the due times as stale, since whatever is logged may have
+ * changed them.
+ */
 export function logLine(
   state: SentinelState,
   host: Host,

@@ -1,4 +1,4 @@
-/** Sending commands to an instance, and remembering what was asked so that replies can be matched (S-LINK-10). */
+/** Sends commands to an instance, and queues what was asked so that replies can be matched (S-LINK-10). */
 
 import type { Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
@@ -6,7 +6,7 @@ import type { ConnectionId, Host } from '../process.ts';
 import { requestWords } from '../requestWords.ts';
 import { type Instance, type Link, masterOf, type Outgoing, type SentinelState } from './state.ts';
 
-/** What a reply will answer; kept in a queue as `instance id * 8 + kind`. */
+/** The kinds of pending request. The queue stores each request as `instance id * 8 + kind`. */
 export const ASKED_NOTHING = 0;
 export const ASKED_PING = 1;
 export const ASKED_INFO = 2;

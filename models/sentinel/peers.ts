@@ -21,7 +21,7 @@ function removeMatching(state: SentinelState, host: Host, master: Instance, runI
   return removed;
 }
 
-/** A new id at a known address: the old one is forgotten by all masters (S-HELLO-7, step 2). */
+/** Handles a new run ID at a known address: all masters forget the former Sentinel there (S-HELLO-7). */
 function forgetFormerOwner(state: SentinelState, host: Host, master: Instance, hello: Hello): void {
   const { sentinelIp, sentinelPort } = hello;
   const former = findByAddress(state, host, master.sentinelIds, sentinelIp, sentinelPort, null);
@@ -36,7 +36,9 @@ function forgetFormerOwner(state: SentinelState, host: Host, master: Instance, h
   for (const id of state.masterIds) removeMatching(state, host, state.instances[id]!, runId);
 }
 
-/** S-HELLO-8. */
+/**
+ * Copies a peer's address to its entries under the other masters, and closes their connections (S-HELLO-8).
+ */
 function propagateAddress(state: SentinelState, host: Host, entry: Instance): void {
   let updated = 0;
   for (const masterId of state.masterIds) {
@@ -55,8 +57,8 @@ function propagateAddress(state: SentinelState, host: Host, entry: Instance): vo
 }
 
 /**
- * A Sentinel that is new, or new at this address (S-HELLO-7); null when it cannot be created, its old entry being gone
- * (S-HELLO-14).
+ * Creates the entry of a Sentinel that is new, or has a new address (S-HELLO-7). Null if that fails, although
+ * its old entry has been removed (S-HELLO-14).
  */
 export function acceptSentinel(
   state: SentinelState,

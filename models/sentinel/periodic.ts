@@ -10,19 +10,25 @@ import { MAX_PENDING_COMMANDS } from './periods.ts';
 import { sendPing } from './ping.ts';
 import { type Instance, linkOf, type SentinelState } from './state.ts';
 
-/** S-PERIOD-2: nothing remembers an INFO in flight. */
+/**
+ * True if the last INFO reply is older than the period. An INFO in flight does not count, so each tick sends
+ * another (S-PERIOD-2).
+ */
 function infoIsDue(state: SentinelState, instance: Instance, nowUs: number): boolean {
   if ((instance.flags & SENTINEL) !== 0) return false;
   if (instance.infoRefreshUs === 0) return true;
   return nowUs - instance.infoRefreshUs > infoPeriodMs(state, instance) * 1000;
 }
 
-/** A paused server would hold the PUBLISH, and every command behind it (S-COORD-6). */
+/**
+ * True if the server may be paused for a handover. It gets no hello then, since it would hold the PUBLISH and
+ * all commands behind it (S-COORD-6).
+ */
 function mayBePaused({ flags, failoverState, handover }: Instance): boolean {
   return handover === 'running' || ((flags & COORDINATED_FAILOVER) !== 0 && failoverState <= WAIT_PROMOTION);
 }
 
-/** S-PERIOD-1: the three, in this order. */
+/** Sends those of INFO, PING and hello that are due, in this order (S-PERIOD-1). */
 export function sendPeriodicCommands(state: SentinelState, host: Host, instance: Instance): void {
   const link = linkOf(state, instance);
   if (link.disconnected || link.pendingCommands >= MAX_PENDING_COMMANDS * link.refcount) return;

@@ -38,11 +38,17 @@ export function defaultPeriods(): Periods {
   };
 }
 
-/** INFO period of replicas that matter right now; not tunable (S-PERIOD-3). */
+/**
+ * The INFO period of a replica without a master link, or during ODOWN or a failover. It is not tunable
+ * (S-PERIOD-3).
+ */
 export const FAST_INFO_MS = 1000;
-/** Commands that may be unanswered on a link, per owner (S-LINK-10). */
+/** The most unanswered commands on a link, for each instance that shares it (S-LINK-10). */
 export const MAX_PENDING_COMMANDS = 100;
-/** So many times down-after the link of a replica may have been down when its master dies (S-SELECT-1). */
+/**
+ * A replica stays eligible if it lost its link at most this many times down-after-milliseconds before the
+ * master's SDOWN (S-SELECT-1).
+ */
 export const FIT_FOR_DOWN_AFTERS = 10;
-/** `rand()` bound of the desynchronisation, ms (S-START-3, S-VOTE-1). */
+/** The exclusive bound of the random delay that desynchronizes failover attempts (S-START-3, S-VOTE-1). */
 export const MAX_DESYNC_MS = 1000;

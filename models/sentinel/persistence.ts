@@ -43,12 +43,18 @@ function knownSentinels(state: SentinelState, master: Instance): KnownSentinel[]
   return known;
 }
 
-/** A value that equals the default in force is not written, so it returns as the built-in default (S-PERSIST-4). */
+/**
+ * The value that a restart reads. One that equals the current default is not written, so it comes back as the
+ * built-in default (S-PERSIST-4).
+ */
 function written(value: number, defaultInForce: number, builtIn: number): number {
   return value === defaultInForce ? builtIn : value;
 }
 
-/** The current master address, so a restarted leader knows whom it promoted (S-PERSIST-7). */
+/**
+ * The lines of one master. They have the current master address, so a restarted leader knows whom it promoted
+ * (S-PERSIST-7).
+ */
 function savedMaster(
   state: SentinelState,
   master: Instance,
@@ -85,7 +91,10 @@ function blankFlush(state: SentinelState): LastFlush {
   return { config: null, aliasLines: aliasLinesByMaster(state), masters: new Map() };
 }
 
-/** What a flush writes (S-PERSIST-4). Only the masters that `last` lacks are read from the state, and added to it. */
+/**
+ * The content of a rewrite (S-PERSIST-4). `last` caches the lines of each master; those that it lacks are
+ * built and added.
+ */
 export function savedConfig(state: SentinelState, last = blankFlush(state)): SentinelConfig {
   const linesOf = (id: number): MonitoredMaster => {
     const master = state.instances[id]!;

@@ -6,7 +6,10 @@ import { MASTER_REBOOT, S_DOWN, SCRIPT_KILL_SENT } from './flags.ts';
 import { ASKED_NOTHING, ASKED_PING, sendCounted } from './outbox.ts';
 import type { Instance, Link, SentinelState } from './state.ts';
 
-/** The clock of the oldest unanswered PING runs from here unless it runs already (S-PING-1). */
+/**
+ * Sends a PING, and records its time as that of the oldest unanswered one, unless there is one already
+ * (S-PING-1).
+ */
 export function sendPing(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   sendCounted(state, host, instance, link, link.cc, PING, ASKED_PING);
   const nowUs = wallNow(host);
@@ -14,7 +17,7 @@ export function sendPing(state: SentinelState, host: Host, instance: Instance, l
   if (link.actPingUs === 0) link.actPingUs = nowUs;
 }
 
-/** One SCRIPT KILL an SDOWN episode (S-PING-5). */
+/** Sends SCRIPT KILL to a busy instance, once for each SDOWN (S-PING-5). */
 function killScript(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   if ((instance.flags & S_DOWN) === 0 || (instance.flags & SCRIPT_KILL_SENT) !== 0) return;
   sendCounted(state, host, instance, link, link.cc, { kind: 'SCRIPT KILL' }, ASKED_NOTHING);

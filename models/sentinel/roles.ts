@@ -25,7 +25,7 @@ import { crashIfArmed } from './simulatedFailure.ts';
 import { finishHandover, sendSlaveOf } from './slaveof.ts';
 import { type Instance, markUnsaved, masterOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
-/** S-ROLE-1, in TILT too. */
+/** Records a change of the reported role, also in TILT mode (S-ROLE-1). */
 export function noteRole(state: SentinelState, host: Host, instance: Instance, role: number): void {
   instance.roleReportedUs = wallNow(host);
   instance.roleReported = role;
@@ -34,13 +34,13 @@ export function noteRole(state: SentinelState, host: Host, instance: Instance, r
   announce(state, host, event, instance, `new reported role is ${role === MASTER ? 'master' : 'slave'}`);
 }
 
-/** S-ROLE-8. */
+/** True if the master is up, reports the master role, and has a recent INFO (S-ROLE-8). */
 function looksSane(state: SentinelState, host: Host, master: Instance): boolean {
   if (master.roleReported !== MASTER || (master.flags & (S_DOWN | O_DOWN)) !== 0) return false;
   return wallNow(host) - master.infoRefreshUs < 2 * state.periods.infoMs * 1000;
 }
 
-/** Counted from the start of the latest down episode (S-ROLE-9). */
+/** True if the instance's latest SDOWN or ODOWN began more than `waitMs` ago, or it had none (S-ROLE-9). */
 function hadNoDownFor(host: Host, instance: Instance, waitMs: number): boolean {
   const sinceUs = Math.max(instance.sDownSinceUs, instance.oDownSinceUs);
   return sinceUs === 0 || wallNow(host) - sinceUs > waitMs * 1000;
@@ -51,7 +51,7 @@ function isExpectedPromotion(instance: Instance, master: Instance): boolean {
   return master.failoverState === WAIT_PROMOTION;
 }
 
-/** The chosen replica is a master: from here on the failover always completes (S-ROLE-4). */
+/** Confirms the promotion of the selected replica. From here on the failover is never aborted (S-ROLE-4). */
 function promotionDetected(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   master.configEpoch = master.failoverEpoch;
   master.failoverState = RECONF_SLAVES;
@@ -69,11 +69,17 @@ function promotionDetected(state: SentinelState, host: Host, replica: Instance, 
   forceHello(state, master);
 }
 
-/** A node that claims to be a master is let be for `waitMs` since then. */
+/**
+ * How long a Sentinel waits before it demotes a replica that reports the master role: `waitMs` from
+ * `sinceUs`.
+ */
 export interface DemotionWait {
   readonly waitMs: number;
   readonly sinceUs: number;
-  /** It was first seen to be a master then (S-ROLE-5), or was last held for down (S-ROLE-9): the later of the two. */
+  /**
+   * What `sinceUs` is: the first report of that role (S-ROLE-5), or the start of the last SDOWN (S-ROLE-9),
+   * whichever is later.
+   */
   readonly reason: 'role' | 'down';
 }
 
@@ -84,7 +90,10 @@ export function demotionWait({ periods }: SentinelState, replica: Instance): Dem
   return { waitMs: 4 * periods.publishMs, sinceUs: Math.max(downUs, roleReportedUs), reason };
 }
 
-/** A node that claims to be a master although another one is fine (S-ROLE-5). */
+/**
+ * Demotes a replica that reports the master role, if the real master is healthy and the wait is over
+ * (S-ROLE-5).
+ */
 function convertToSlave(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   if ((replica.flags & PROMOTED) !== 0 || !looksSane(state, host, master)) return;
   const { waitMs, sinceUs } = demotionWait(state, replica);
@@ -92,7 +101,10 @@ function convertToSlave(state: SentinelState, host: Host, replica: Instance, mas
   if (sendSlaveOf(state, host, replica, master.address)) announce(state, host, '+convert-to-slave', replica);
 }
 
-/** A replica of another master; compared with the record's address, also during a failover (S-ROLE-6). */
+/**
+ * Repoints a replica that follows another server than the master's address, which during a failover is still
+ * the old one (S-ROLE-6).
+ */
 function fixSlaveConfig(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   const follows =
     replica.slaveMasterPort === master.address.port &&
@@ -103,7 +115,7 @@ function fixSlaveConfig(state: SentinelState, host: Host, replica: Instance, mas
   if (sendSlaveOf(state, host, replica, master.address)) announce(state, host, '+fix-slave-config', replica);
 }
 
-/** A former master whose FAILOVER has not ended within failover-timeout (S-COORD-7). */
+/** Repoints a former master whose FAILOVER has not ended within failover-timeout (S-COORD-7). */
 function fixStuckHandover(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   if (replica.handover !== 'running' || !looksSane(state, host, master)) return;
   if (!hadNoDownFor(host, replica, master.failoverTimeoutMs)) return;
@@ -119,7 +131,7 @@ function followsPromoted(state: SentinelState, host: Host, replica: Instance, ma
   );
 }
 
-/** S-ROLE-7: both steps may happen in one INFO. */
+/** Advances a replica from sent to in progress, and on to done. One INFO may show both steps (S-ROLE-7). */
 function reconfigurationProgress(
   state: SentinelState,
   host: Host,
@@ -136,7 +148,7 @@ function reconfigurationProgress(
   }
 }
 
-/** The acting half of INFO handling, at every INFO; nothing for a master entry (S-ROLE-3). */
+/** Acts on the role in each INFO of a replica entry. Does nothing for a master entry (S-ROLE-3). */
 export function actOnRole(state: SentinelState, host: Host, instance: Instance, role: number): void {
   if ((instance.flags & SLAVE) === 0) return;
   const master = masterOf(state, instance);

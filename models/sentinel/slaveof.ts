@@ -19,7 +19,10 @@ export const FAILOVER_ABORT: Request = {
   timeoutMs: 0,
 };
 
-/** False when there is no command connection. The replies are ignored, so a refusal goes unnoticed. */
+/**
+ * Sends the requests in MULTI and EXEC. False without a command connection. The replies are ignored, so a
+ * refusal goes unnoticed.
+ */
 function sendTransaction(
   state: SentinelState,
   host: Host,
@@ -34,7 +37,10 @@ function sendTransaction(
   return true;
 }
 
-/** A server refuses SLAVEOF during a FAILOVER. Valkey 9.0.0 aborts even if none is running (S-COORD-7, S-COORD-8). */
+/**
+ * True if FAILOVER ABORT must precede SLAVEOF, which a server refuses during a FAILOVER. Valkey 9.0.0 sends
+ * it even if none is running (S-COORD-7, S-COORD-8).
+ */
 function abortsHandover({ traits }: SentinelState, { handover }: Instance): boolean {
   return handover === 'running' || (handover === 'none' && traits.alwaysAbortsFailover);
 }
@@ -52,7 +58,10 @@ export function sendSlaveOf(
   return sendTransaction(state, host, instance, [...abort, role, REWRITE, KILL_NORMAL, KILL_PUBSUB]);
 }
 
-/** The pause outlasts FAILOVER's own, so that the held clients are disconnected rather than refused (S-COORD-3). */
+/**
+ * Sends CLIENT PAUSE and FAILOVER. That pause outlasts FAILOVER's own, so that the held clients are
+ * disconnected rather than refused (S-COORD-3).
+ */
 export function sendHandover(
   state: SentinelState,
   host: Host,

@@ -184,7 +184,7 @@ export interface SentinelState {
   readonly spec: SentinelSpec;
   readonly traits: ServerTraits;
   readonly disk: SentinelDisk;
-  /** Null if any line may have changed. */
+  /** The cache of the last rewrite. Null if any line may have changed since. */
   lastFlush: LastFlush | null;
   readonly bootedAtUs: number;
   /** Id of this process, as INFO shows it. */
@@ -227,9 +227,9 @@ export interface SentinelState {
   readonly ticks: TickCursor;
   /** Wall clock minus monotonic clock, as last seen. */
   clockOffsetUs: number;
-  /** Due times of any instance may be out of date. */
+  /** True if the due time of any instance may be out of date. */
   dueStale: boolean;
-  /** Due times are up to date, but at least one has changed. */
+  /** True if a due time has changed since the wake-up was scheduled. */
   dueTouched: boolean;
   /** The earliest due time of all instances. Valid unless `dueStale` or `dueTouched` is set. */
   earliestDueUs: number;

@@ -10,7 +10,9 @@ import { setAddress } from './masterIndex.ts';
 import { flushConfig } from './persistence.ts';
 import { type Address, type Instance, linkOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
-/** The link starts anew, except its last reconnection time (S-SWITCH-3, S-LINK-3). */
+/**
+ * Closes the master's link and resets its times, except that of the last reconnection (S-SWITCH-3, S-LINK-3).
+ */
 function resetLink(state: SentinelState, host: Host, master: Instance): void {
   const link = linkOf(state, master);
   const nowUs = wallNow(host);
@@ -21,7 +23,10 @@ function resetLink(state: SentinelState, host: Host, master: Instance): void {
   link.lastPongUs = nowUs;
 }
 
-/** S-SWITCH-3; what is not named here is kept, the time of the last INFO too (S-PERIOD-4). */
+/**
+ * Resets a master's entry (S-SWITCH-3). Fields that are not set here are kept, including the time of the last
+ * INFO (S-PERIOD-4).
+ */
 export function resetMaster(
   state: SentinelState,
   host: Host,
@@ -45,7 +50,7 @@ export function resetMaster(
   if (options.announce) announce(state, host, '+reset-master', master);
 }
 
-/** Step 2 of S-SWITCH-4: the replicas of the new master. */
+/** The replicas after a switch to `address`: the other replicas, and the old master (S-SWITCH-4). */
 function futureReplicas(state: SentinelState, master: Instance, address: Address): Address[] {
   const addresses: Address[] = [];
   for (const id of master.replicaIds) {
@@ -56,7 +61,10 @@ function futureReplicas(state: SentinelState, master: Instance, address: Address
   return addresses;
 }
 
-/** S-SWITCH-4; the replicas start blank (S-SWITCH-5); false and no change when the new address does not resolve. */
+/**
+ * Switches a master to another address (S-SWITCH-4), with new entries for its replicas (S-SWITCH-5). Returns
+ * false, and changes nothing, if the address does not resolve.
+ */
 export function resetAndChangeAddress(
   state: SentinelState,
   host: Host,

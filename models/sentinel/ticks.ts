@@ -1,6 +1,6 @@
 /**
- * The times of the coming ticks (S-TIMER-1 to S-TIMER-3). They are drawn ahead, so that looking for the first tick
- * past a due time costs no draw twice and literal and folded ticking see the same times.
+ * The times of the coming ticks (S-TIMER-1 to S-TIMER-3). They are drawn ahead, so that the first tick after
+ * a due time can be looked up, and so that the times are the same whether or not idle ticks are skipped.
  */
 import type { Host } from '../process.ts';
 import { drawBelow, type RandomStream } from '../random.ts';
@@ -9,7 +9,10 @@ import type { SentinelState, TickCursor } from './state.ts';
 /** `floor(1000 / hz)` ms for hz 10 to 19 (S-TIMER-2), in microseconds. */
 const INTERVALS_US = [100_000, 90_000, 83_000, 76_000, 71_000, 66_000, 62_000, 58_000, 55_000, 52_000];
 const FIRST_TICK_US = 1000;
-/** Ticks known ahead, about 1.1 s: a little more than from PING to PING. A power of two; a later due time only causes an idle tick. */
+/**
+ * The number of ticks that are drawn ahead: about 1.1 s, a little more than a PING period. Must be a power of
+ * two. A due time beyond them only causes an idle tick.
+ */
 const AHEAD = 16;
 const MASK = AHEAD - 1;
 

@@ -1,10 +1,13 @@
-/** TILT: after a clock jump or a freeze this Sentinel only watches (S-TILT-*). */
+/** TILT mode: after a clock jump or a pause, a Sentinel keeps monitoring but takes no action (S-TILT-*). */
 import type { Host } from '../process.ts';
 import { announceGlobal } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import type { SentinelState } from './state.ts';
 
-/** At the start of each tick; a new anomaly restarts the period (S-TILT-1, S-TILT-2). */
+/**
+ * Enters TILT mode if the clock has jumped back, or too much time has passed since the last tick. That also
+ * restarts its period (S-TILT-1, S-TILT-2).
+ */
 export function checkTilt(state: SentinelState, host: Host): void {
   const nowUs = wallNow(host);
   const deltaUs = nowUs - state.previousTimeUs;
@@ -16,8 +19,8 @@ export function checkTilt(state: SentinelState, host: Host): void {
 }
 
 /**
- * The gate before the acting half (S-TILT-4): true while TILT lasts; leaves it when the time is over (S-TILT-3), without
- * rebasing anything (S-TILT-6). Whatever it does not guard continues in TILT (S-TILT-5).
+ * True while TILT mode lasts, so that the caller must not act (S-TILT-4); all else continues (S-TILT-5). Ends
+ * TILT mode when its period is over (S-TILT-3), without adjusting any timer (S-TILT-6).
  */
 export function tiltHolds(state: SentinelState, host: Host): boolean {
   if (!state.tilt) return false;

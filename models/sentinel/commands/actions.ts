@@ -32,12 +32,15 @@ const SIMULATED_FAILURES: Readonly<Record<string, number>> = {
   'crash-after-promotion': CRASH_AFTER_PROMOTION,
 };
 
-/** S-PERSIST-2: the effect remains in both cases. */
+/**
+ * Saves the config file, and replies with an error if that fails. The command's effect stays either way
+ * (S-PERSIST-2).
+ */
 export function flushAndReply(state: SentinelState, host: Host): Reply {
   return flushConfig(state, host) ? OK : NOT_SAVED;
 }
 
-/** S-FORCE-1, S-COORD-1. */
+/** SENTINEL FAILOVER: forced, without votes (S-FORCE-1), or on Valkey COORDINATED (S-COORD-1). */
 export function failover(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const [name, option] = words as readonly [string, string?];
   const { coordinatedFailover } = state.traits;
@@ -68,7 +71,7 @@ export function failover(state: SentinelState, host: Host, words: readonly strin
   return OK;
 }
 
-/** No flush (S-SWITCH-6). */
+/** SENTINEL RESET. It does not rewrite the config file (S-SWITCH-6). */
 export function reset(state: SentinelState, host: Host, words: readonly string[]): Reply {
   let count = 0;
   for (const id of state.masterIds) {
@@ -80,7 +83,7 @@ export function reset(state: SentinelState, host: Host, words: readonly string[]
   return integer(count);
 }
 
-/** S-CMD-5. */
+/** SENTINEL MONITOR (S-CMD-5). */
 export function monitor(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const [name, hostname, portText, quorumText] = words as readonly [string, string, string, string];
   const quorum = parseInteger(quorumText);
@@ -99,7 +102,7 @@ export function monitor(state: SentinelState, host: Host, words: readonly string
   return reply;
 }
 
-/** Whatever was under way for this master ends with its record (S-SWITCH-7). */
+/** SENTINEL REMOVE. It deletes all state of the master, including a running failover (S-SWITCH-7). */
 export function remove(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const master = masterByName(state, words[0]!);
   if (master === null) return NO_SUCH_MASTER;
@@ -108,7 +111,7 @@ export function remove(state: SentinelState, host: Host, words: readonly string[
   return flushAndReply(state, host);
 }
 
-/** S-SIM-1: what was armed before is cleared first. */
+/** SENTINEL SIMULATE-FAILURE. It first clears the failures that were armed before (S-SIM-1). */
 export function simulateFailure(state: SentinelState, _host: Host, words: readonly string[]): Reply {
   state.simFailureFlags = 0;
   for (const word of words) {

@@ -16,7 +16,7 @@ interface ConfigOption {
   readonly get: (state: SentinelState) => string;
   /** False: the value is invalid. */
   readonly set: (state: SentinelState, value: string) => boolean;
-  /** Connections to other Sentinels are made anew. */
+  /** True if a change closes the connections to other Sentinels. */
   readonly reconnects: boolean;
 }
 
@@ -89,7 +89,10 @@ function configGet(state: SentinelState, pattern: string): Reply {
   return { ...textMap(words), addressesIn: 'fields' };
 }
 
-/** The connections of every sentinel entry (S-LINK-11). */
+/**
+ * Closes the connections to all other Sentinels, so that they are opened with the new credentials
+ * (S-LINK-11).
+ */
 function dropSentinelConnections(state: SentinelState, host: Host): void {
   for (const masterId of state.masterIds) {
     for (const id of state.instances[masterId]!.sentinelIds) {
@@ -98,7 +101,7 @@ function dropSentinelConnections(state: SentinelState, host: Host): void {
   }
 }
 
-/** S-CMD-CONFIG-2. */
+/** SENTINEL CONFIG SET (S-CMD-CONFIG-2). */
 function configSet(state: SentinelState, host: Host, name: string, value: string): Reply {
   const option = lookUp(OPTIONS, name.toLowerCase());
   if (option === undefined) return errorReply(`ERR Invalid argument '${name}' to SENTINEL CONFIG SET`);
@@ -110,7 +113,7 @@ function configSet(state: SentinelState, host: Host, name: string, value: string
   return reply;
 }
 
-/** Words after CONFIG. */
+/** SENTINEL CONFIG. `words` follow CONFIG. */
 export function config(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const verb = words[0]!.toLowerCase();
   if (verb === 'get' && words.length === 2) return configGet(state, words[1]!);

@@ -1,4 +1,4 @@
-/** Answering other Sentinels: is this master down, and may I lead? (S-ASK-6) */
+/** Answers is-master-down-by-addr: whether the master is down, and this Sentinel's vote (S-ASK-6). */
 import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { array, bulk, integer, NOT_INTEGER } from '../../replies.ts';
@@ -9,7 +9,7 @@ import type { Instance, SentinelState } from '../state.ts';
 import { vote } from '../voting.ts';
 import { parseInteger } from './replies.ts';
 
-/** By address, whatever the name (S-ASK-7, S-HOST-5). */
+/** Finds a master by its address. The request has no master name (S-ASK-7, S-HOST-5). */
 function findMaster(state: SentinelState, host: Host, ip: string, port: number): Instance | null {
   const address = createAddress(state, host, ip, port, true);
   return address === null ? null : masterAt(state, address);

@@ -16,7 +16,7 @@ import {
 import { type Instance, linkOf, type SentinelState } from '../state.ts';
 import { flagWords } from '../views.ts';
 
-/** Names and values in turn. Built anew for each reply, as durations run on: clients ask often while they wait for a master. */
+/** Alternating names and values. Built for each reply, because the durations keep changing. */
 type Fields = (string | number)[];
 
 function addDown(fields: Fields, instance: Instance, nowUs: number): void {

@@ -38,7 +38,10 @@ export function getMasterAddrByName(state: SentinelState, _host: Host, words: re
   return texts([announced(state, address), String(address.port)]);
 }
 
-/** The age tests the master's time also for replicas (S-CMD-4). */
+/**
+ * One entry of INFO-CACHE. As in Redis, the age is 0 if the master has no INFO yet, even for a replica
+ * (S-CMD-4).
+ */
 function cacheLine(record: Instance, instance: Instance, nowUs: number): Reply {
   const ageMs = record.infoRefreshUs === 0 ? 0 : wholeMs(nowUs - instance.infoRefreshUs);
   return array([
@@ -47,7 +50,7 @@ function cacheLine(record: Instance, instance: Instance, nowUs: number): Reply {
   ]);
 }
 
-/** S-CMD-4; unknown names are skipped. */
+/** SENTINEL INFO-CACHE (S-CMD-4). Unknown names are skipped. */
 export function infoCache(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const nowUs = wallNow(host);
   const items: Reply[] = [];
@@ -60,7 +63,10 @@ export function infoCache(state: SentinelState, host: Host, words: readonly stri
   return array(items);
 }
 
-/** S-CMD-CKQ-1: connection state and age of hellos do not count. */
+/**
+ * SENTINEL CKQUORUM. Every peer that is not SDOWN counts, whatever its connection and its last hello
+ * (S-CMD-CKQ-1).
+ */
 export function ckquorum(state: SentinelState, _host: Host, words: readonly string[]): Reply {
   const record = masterByName(state, words[0]!);
   if (record === null) return NO_SUCH_MASTER;

@@ -27,10 +27,10 @@ const NOT_AUTHENTICATED = errorReply('NOAUTH Authentication required.');
 const ONE = integer(1);
 const ONLY_HELLO = errorReply('ERR Only HELLO messages are accepted by Sentinel instances.');
 
-/** Replies that the command itself has sent, or whose client has disconnected. */
+/** Returned by a command that has sent its replies itself, or whose client has disconnected. */
 const NO_REPLY = null;
 
-/** A peer has connected. */
+/** Registers a client that has connected. */
 export function acceptClient(state: SentinelState, host: Host, connection: ConnectionId): Client {
   const client: Client = {
     connection,
@@ -60,7 +60,7 @@ function publish(state: SentinelState, host: Host, channel: string, payload: Pay
   return ONE;
 }
 
-/** S-CMD-ROLE. */
+/** ROLE: `sentinel` and the names of the masters (S-CMD-ROLE). */
 function role(state: SentinelState): Reply {
   const names = state.masterIds.map((id) => bulk(state.instances[id]!.name));
   return array([bulk('sentinel'), array(names)]);

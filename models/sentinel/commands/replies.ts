@@ -2,7 +2,7 @@
 import { errorReply, type Reply } from '../../commands.ts';
 
 export const NO_SUCH_MASTER: Reply = errorReply('ERR No such master with that name');
-/** S-PERSIST-2. */
+/** The reply of a command after which the config file could not be saved (S-PERSIST-2). */
 export const NOT_SAVED: Reply = errorReply('ERR Failed to save config file. Check server logs.');
 
 /** Null unless the text is an integer in its shortest form, which is the only form that Redis accepts. */

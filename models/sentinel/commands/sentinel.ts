@@ -23,7 +23,7 @@ interface Subcommand {
   readonly run: (state: SentinelState, host: Host, words: readonly string[]) => Reply;
 }
 
-/** S-CMD-7. */
+/** The reply to SENTINEL HELP, abridged (S-CMD-7). */
 const HELP = [
   'SENTINEL <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
   'HELP',
@@ -55,7 +55,9 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   slaves: { query: true, least: 1, most: 1, run: replicas },
 };
 
-/** Clients that look for the master ask again and again, in small letters or in capitals. */
+/**
+ * The subcommands in lower and upper case, so that the frequent queries of clients need no case conversion.
+ */
 const BY_NAME: ReadonlyMap<string, Subcommand> = new Map(
   Object.entries(SUBCOMMANDS).flatMap(([name, subcommand]) => [
     [name, subcommand],
@@ -67,7 +69,10 @@ function arityFits(subcommand: Subcommand, words: number): boolean {
   return words >= subcommand.least && words <= subcommand.most;
 }
 
-/** `words` follow SENTINEL. What a subcommand changes may change what is due, and any line of the file. */
+/**
+ * Runs a subcommand; `words` follow SENTINEL. Any but a query invalidates the due times and the cached config
+ * file.
+ */
 export function sentinelCommand(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const [given, ...rest] = words;
   if (given === undefined) return wrongArity('sentinel');

@@ -50,7 +50,7 @@ function script(assign: (master: Instance, path: string) => void): Apply {
   };
 }
 
-/** Credentials take effect by new connections to master and replicas (S-LINK-11). */
+/** An option for credentials. They take effect by reconnecting to the master and its replicas (S-LINK-11). */
 function credential(assign: (master: Instance, text: string) => void): Apply {
   return (state, host, master, { value }) => {
     assign(master, value);
@@ -114,7 +114,7 @@ function shown(option: string, setting: Setting, hasSecond: boolean): string {
   return hasSecond ? `${setting.option} ${value} ${setting.second}` : `${setting.option} ${value}`;
 }
 
-/** Earlier options stay, and are saved without a reply (S-CMD-SET-1). */
+/** Returns the error of an option, after saving the options before it, which stay in effect (S-CMD-SET-1). */
 function failAfter(state: SentinelState, host: Host, changes: number, error: Reply): Reply {
   if (changes > 0) flushConfig(state, host);
   return error;

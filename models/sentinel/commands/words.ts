@@ -41,7 +41,10 @@ const ACL: Subcommands<Endpoint> = {
   ...unsimulated('cat', 'deluser', 'dryrun', 'genpass', 'getuser', 'help', 'load', 'log', 'save', 'setuser'),
 };
 
-/** The table of a server lacks SENTINEL itself, whose subcommands are not described. */
+/**
+ * The commands of a Sentinel, for COMMAND. A server's table lacks SENTINEL, which is added without its
+ * subcommands.
+ */
 function sentinelSpecs(): CommandSpec[] {
   const all = commandSpecs();
   const shared = [...all.values()].filter(({ name }) =>
