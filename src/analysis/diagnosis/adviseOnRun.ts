@@ -54,8 +54,8 @@ export function bestFixOf(
  */
 export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>>): string[] {
   const { harm, defects, fixes = [] } = cause;
-  const isTold = defects.every((each) => each.choice !== undefined && each.cause === undefined);
-  const best = isTold ? bestFixOf({ harm, fixes }, 'lasting') : undefined;
+  const areNamedByReasons = defects.every((each) => each.choice !== undefined && each.cause === undefined);
+  const best = areNamedByReasons ? bestFixOf({ harm, fixes }, 'lasting') : undefined;
   if (best?.options.length || best?.client) return [];
   return [defectsFixText(cause)].filter(Boolean);
 }

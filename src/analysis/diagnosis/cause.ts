@@ -12,7 +12,7 @@ import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
 import { type Harm, harmsOf, mainConditionOf } from './harms.ts';
 import type { Replay } from './replay.ts';
-import { type Trigger, triggerOf } from './trigger.ts';
+import { findTrigger, type Trigger } from './trigger.ts';
 import { undoneFailoverOf } from './undoneFailover.ts';
 
 export interface RunCause extends FoundDefects {
@@ -37,12 +37,12 @@ export interface CauseInput extends DefectSources {
 /** The harms to report beside the gravest: a loss or else a replication problem, and a spoilt failover. */
 function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[] {
   if (harm === undefined) return [];
-  const tellsOfReplica =
+  const coversReplicas =
     harm.figure === 'unsyncedReplicas' ||
     (harm.figure === 'downtimeMs' &&
       conditionNamed(mainConditionOf(run)).settings?.includes('min-replicas-to-write'));
   const isNew = ({ figure }: Harm): boolean =>
-    !tellsOfReplica && (figure === 'unsyncedReplicas' || figure === 'fullResyncs');
+    !coversReplicas && (figure === 'unsyncedReplicas' || figure === 'fullResyncs');
   const loss = others.find(
     ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm.figure),
   );
@@ -54,8 +54,8 @@ function furtherHarmsOf([harm, ...others]: readonly Harm[], run: Replay): Harm[]
 function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
-  const reasons = [earlier ?? [], harmReasonOf(harm.figure, run) ?? []].flat();
-  const trigger = harm.figure === 'failedSteps' ? undefined : triggerOf(harm.figure, run);
+  const reasons = [earlier, harmReasonOf(harm.figure, run)].filter((each) => each !== undefined);
+  const trigger = harm.figure === 'failedSteps' ? undefined : findTrigger(harm.figure, run);
   return { harm, trigger, reasons, defects: [] };
 }
 
@@ -63,7 +63,7 @@ function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
  * Explains a further harm: the defects that the Cause does not have yet, then the reason. Suspects are
  * replayed only for a replica that stays out of sync.
  */
-function alsoOf(
+function explainFurtherHarm(
   harm: Harm,
   { defects, reasons }: RunCause,
   run: Replay,
@@ -71,8 +71,8 @@ function alsoOf(
 ): RunCause['also'] {
   const reason = harmReasonOf(harm.figure, run);
   if (reason === undefined) return undefined;
-  const isTold = reasons.some(({ subject }) => subject !== undefined && subject === reason.subject);
-  if (harm.figure === 'spoiltFailover' && isTold) return undefined;
+  const isAlreadyStated = reasons.some(({ subject }) => subject !== undefined && subject === reason.subject);
+  if (harm.figure === 'spoiltFailover' && isAlreadyStated) return undefined;
   const isLoss = LOSS_FIGURES.includes(harm.figure);
   const needsFix = harm.needsFix && harm.figure === 'unsyncedReplicas';
   const found = isLoss || needsFix ? findDefects(run, { ...harm, needsFix }, sources) : NO_DEFECTS;
@@ -84,12 +84,12 @@ function alsoOf(
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
-  const isTold = ({ choice, atMs }: Defect): boolean => {
+  const isAlreadyStated = ({ choice, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
     return choice !== undefined && reasons.some(({ setting }) => setting === choice);
   };
-  return defects.map((each) => (isTold(each) ? { ...each, cause: undefined } : each));
+  return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
 }
 
 export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
@@ -106,7 +106,7 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
   }
   const found = findDefects(run, harm, sources);
   const further = furtherHarmsOf(harms, run).flatMap(
-    (each) => alsoOf(each, { ...observed, ...found }, run, sources) ?? [],
+    (each) => explainFurtherHarm(each, { ...observed, ...found }, run, sources) ?? [],
   );
   const notable = further.filter(({ isMinor }) => !isMinor);
   const also =
@@ -122,11 +122,11 @@ export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {
 /** The times of the events that the Cause names. */
 export function eventsOfCause({ trigger, reasons, defects }: RunCause): number[] {
   return [
-    ...defects.map(({ atMs }) => atMs ?? []),
-    trigger?.atMs ?? [],
-    trigger?.commandAtMs ?? [],
-    ...reasons.map(({ eventsAtMs }) => eventsAtMs),
-  ].flat();
+    ...defects.map(({ atMs }) => atMs),
+    trigger?.atMs,
+    trigger?.commandAtMs,
+    ...reasons.flatMap(({ eventsAtMs }) => eventsAtMs),
+  ].filter((atMs) => atMs !== undefined);
 }
 
 const FIGURE_BY_OUTCOME: Partial<Record<BadOutcome, FigureName>> = {

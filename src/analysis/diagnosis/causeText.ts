@@ -8,8 +8,8 @@ import type { Reason } from './harmReasons.ts';
 /** The trigger and the reasons as text, without the defects. */
 export function reasonsText({ trigger, reasons }: RunCause): string {
   const start = reasons[0]?.masterFaultAtMs === trigger?.atMs ? undefined : trigger?.text;
-  const told = reasons.filter(({ isSelfEvident }) => !isSelfEvident || start === undefined);
-  return joinSentences([start, ...told.map(({ text }) => text)]);
+  const shownReasons = reasons.filter(({ isSelfEvident }) => !isSelfEvident || start === undefined);
+  return joinSentences([start, ...shownReasons.map(({ text }) => text)]);
 }
 
 /**

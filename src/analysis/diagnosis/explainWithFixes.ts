@@ -52,7 +52,7 @@ const CLIENT_DELAY_MS = 5000;
 /**
  * The finding that best describes the figure `aim`. `ranked` has the most important first, which breaks ties.
  */
-function ownerOf(
+function findingAbout(
   { aim, client }: Pick<TriedFix, 'aim' | 'client'>,
   ranked: readonly Finding[],
   { document }: Replay,
@@ -115,12 +115,13 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
 /** Attaches the Cause and each fix to the finding that describes its harm. */
 function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
   const { harm, version, fixes } = advice;
-  const told = findings.flatMap(({ toChange, lasting }) => [...toChange, lasting?.fix.slice(0, -1)]);
+  const existingFixes = findings.flatMap(({ toChange, lasting }) => [...toChange, lasting?.fix.slice(0, -1)]);
   const ranked = rankFindings(findings, durationMs);
-  const explained = harm && ownerOf({ aim: harm.figure }, ranked, original);
+  const explained = harm && findingAbout({ aim: harm.figure }, ranked, original);
   return findings.map((finding) => {
-    const own = finding === explained ? defectFixesOf(advice).filter((each) => !told.includes(each)) : [];
-    const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === finding).map(triedFixText);
+    const own =
+      finding === explained ? defectFixesOf(advice).filter((each) => !existingFixes.includes(each)) : [];
+    const tried = fixes.filter((fix) => findingAbout(fix, ranked, original) === finding).map(triedFixText);
     // The fix of a defect stays first.
     const toChange = finding.kind === 'cause' ? [finding.toChange, tried] : [own, tried, finding.toChange];
     const text = finding === explained ? joinSentences([causeText(advice), version]) : '';

@@ -123,7 +123,7 @@ function falseFailoverReason(run: Replay): Reason | undefined {
 }
 
 /** True if the outage is mainly what has followed a failover, and not the failover itself. */
-function isAftermath(run: Replay): boolean {
+function isOutageAfterFailover(run: Replay): boolean {
   const breakdown = run.breakdown();
   return breakdown !== null && !conditionNamed(mainPartOf(breakdown).condition).isRoutine;
 }
@@ -139,7 +139,7 @@ export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
   const isTouched = run.document.actions.some(
     ({ t, args }) => t <= failover.tryAt && args.flat().includes(failover.from),
   );
-  return !isTouched || (followsPause(failover, run) && isAftermath(run))
+  return !isTouched || (followsPause(failover, run) && isOutageAfterFailover(run))
     ? falseFailoverReason(run)
     : undefined;
 }

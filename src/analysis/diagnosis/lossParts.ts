@@ -77,26 +77,30 @@ function unreplicatedText({ by, reason }: LostWrite, successor: string): string 
 }
 
 /** The setting with which the master would have refused the last write, and a clause that says why it did not. */
-function refusingSettingOf(loss: Loss, mostReplicas: number): [SourcedSetting, string?] | undefined {
+function refusingSettingOf(
+  loss: Loss,
+  mostReplicas: number,
+): { setting: SourcedSetting; why?: string } | undefined {
   const [write] = loss.writes as [LostWrite];
   const minimum = serverSettingOf(loss.cluster, write.by, 'min-replicas-to-write');
   const lag = serverSettingOf(loss.cluster, write.by, 'min-replicas-max-lag');
   const goodWithin = (lagSec: number): number => goodReplicaCount(loss.cluster, write.by, lagSec);
   const [minimumText, lagText] = [sourcedSettingText(minimum), sourcedSettingText(lag)];
   if (goodWithin(1) < Number(minimum.value)) {
-    if (lag.value === '0') return [lag, `${lagText} turns min-replicas-to-write off`];
-    return [lag, `a silent replica counts for up to ${lagText}`];
+    if (lag.value === '0') return { setting: lag, why: `${lagText} turns min-replicas-to-write off` };
+    return { setting: lag, why: `a silent replica counts for up to ${lagText}` };
   }
   const good = goodWithin(Number(lag.value));
   if (lag.value === '0' || good >= mostReplicas) return undefined;
-  if (good === 0) return [minimum];
+  if (good === 0) return { setting: minimum };
   const holders = holdersOf(write);
   const kept =
     holders.length === good
       ? `${formatList(holders)} had them`
       : `it still counted ${pluralize(good, 'replica')}`;
-  if (minimum.value === '0') return [minimum, `${kept}, so ${minimumText} would have to be ${good + 1}`];
-  return [minimum, `${kept}, which meets ${minimumText}`];
+  if (minimum.value === '0')
+    return { setting: minimum, why: `${kept}, so ${minimumText} would have to be ${good + 1}` };
+  return { setting: minimum, why: `${kept}, which meets ${minimumText}` };
 }
 
 /** True unless the server, which was down at that time, was promoted after its start. */
@@ -140,7 +144,7 @@ function unreplicatedTexts(loss: Loss, { node, gap }: WriteTrace): PartTexts {
       setting,
     };
   }
-  const [setting, why] = refusingSettingOf(loss, mostReplicas) ?? [];
+  const { setting, why } = refusingSettingOf(loss, mostReplicas) ?? {};
   if (why !== undefined) return { text, reason: `${lost}: ${why}`, setting };
   if (setting !== undefined) return { text, reason: `with ${sourcedSettingText(setting)}, ${lost}`, setting };
   const spanMs = writes.at(-1)!.t - write.t;

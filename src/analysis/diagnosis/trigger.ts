@@ -152,7 +152,7 @@ function entriesAlike(entry: TimelineEntry, timeline: readonly TimelineEntry[]):
  * The trigger of the harm `figure`. Undefined if the harm occurs without any action, or `MAX_REPLAYS` replays
  * do not find one.
  */
-export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined {
+export function findTrigger(figure: FigureName, run: Replay): Trigger | undefined {
   const { latestMs, earliestMs = Infinity, occursIn } = onsetOf(figure, run);
   const { actions, seed } = run.document;
   const { timeline } = run.withActualDuration.scenario;

@@ -22,7 +22,7 @@ function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[
   return [
     {
       text: `${node} is promoted, and ${after} made a replica of ${master === node ? 'itself' : master}`,
-      eventsAtMs: [promotion!.t, crash?.t ?? [], demotion.t].flat(),
+      eventsAtMs: [promotion!.t, crash?.t, demotion.t].filter((atMs) => atMs !== undefined),
     },
   ];
 }

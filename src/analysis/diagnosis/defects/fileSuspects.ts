@@ -62,7 +62,7 @@ const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => ea
 const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
 
-const singly = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
+const oneSetEach = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
 
 export class FileSuspects {
   readonly revision: Revision;
@@ -85,7 +85,7 @@ export class FileSuspects {
       .filter((each) => !this.#isOwnTopology || (each.severity === 'error' && !losesData(each)));
   });
 
-  readonly #plain = lazy((): Remedy[] => {
+  readonly #plainRemedies = lazy((): Remedy[] => {
     const { revision } = this;
     return this.#isOwnTopology
       ? []
@@ -121,7 +121,7 @@ export class FileSuspects {
     const reverts = edits.filter((each) => each.reverts !== undefined);
     const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
     const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
-    const remedies = this.#plain().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
+    const remedies = this.#plainRemedies().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
     // Prefer a remedy to edits: it needs no file to be written or read again. But it cannot add the nodes
     // that an edit depends on.
     const isCovered = (edit: RepairCandidate): boolean =>
@@ -177,7 +177,7 @@ export class FileSuspects {
     const { revision } = this;
     const { context } = revision;
     const deployment = this.#deployment;
-    const plain = this.#ofRemedies(this.#plain());
+    const plain = this.#ofRemedies(this.#plainRemedies());
     // On pods, a remedy without repairs is tried separately, since it can also break the pods' first start.
     const hasPods = podsOf(deployment).size > 0;
     const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
@@ -186,7 +186,7 @@ export class FileSuspects {
       ...plain.filter((each) => !isSeparate(each)),
     ];
     const tradeOffs = this.#ofFindings().filter((each) => isTradeOff(each) && !this.#errors().includes(each));
-    yield* this.#withErrors([this.#errors(), harmless, ...singly(tradeOffs)]);
+    yield* this.#withErrors([this.#errors(), harmless, ...oneSetEach(tradeOffs)]);
     if (tradeOffs.length > 0) yield* this.#withErrors([[...harmless, ...tradeOffs]]);
     const others = [
       ...proxyPartsOf(deployment).filter(({ ideal }) => ideal === undefined),
@@ -194,7 +194,7 @@ export class FileSuspects {
       ...(context.draft.chart === undefined ? [] : unreadyNamesOf(context)),
       ...revision.read(() => outlierRemediesOf(context)),
     ];
-    yield* this.#withErrors(singly([...plain.filter(isSeparate), ...this.#ofRemedies(others)]));
+    yield* this.#withErrors(oneSetEach([...plain.filter(isSeparate), ...this.#ofRemedies(others)]));
     if (plain.some(isSeparate)) yield* this.#withErrors([[...harmless, ...plain.filter(isSeparate)]]);
   }
 
@@ -210,7 +210,7 @@ export class FileSuspects {
       ...networkPartsOf(deployment),
       ...orderedStartOf(deployment),
     ];
-    return this.#withErrors([suspectsOf(limitPartsOf(deployment)), ...singly(suspectsOf(separate))]);
+    return this.#withErrors([suspectsOf(limitPartsOf(deployment)), ...oneSetEach(suspectsOf(separate))]);
   }
 
   /** Sets that each revert one choice of the user: a setting, or the scripts of some nodes. */
@@ -218,7 +218,7 @@ export class FileSuspects {
     const { revision } = this;
     if (this.#isOwnTopology) return;
     const remedies = revision.read(() => revertRemediesOf(revision.context, this.#deployment));
-    yield* this.#withErrors(singly(remedies.slice(0, MAX_REVERTS).map((each) => this.ofRemedy(each))));
+    yield* this.#withErrors(oneSetEach(remedies.slice(0, MAX_REVERTS).map((each) => this.ofRemedy(each))));
   }
 }
 

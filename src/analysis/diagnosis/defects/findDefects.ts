@@ -108,7 +108,7 @@ function* idealSetsOf(
 }
 
 /** The sets of suspects to replay, the likeliest first. */
-function* setsOf(
+function* suspectSetsOf(
   run: Replay,
   harm: Harm,
   suspects: FileSuspects,
@@ -186,7 +186,7 @@ function replayedDefectsOf(
     const evidence = trials.cures(prepared) && trials.confirm(prepared);
     if (evidence) return { defects: [defect], evidence };
   }
-  return firstCureOf(run, trials, suspects, setsOf(run, harm, suspects, fitting));
+  return firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, fitting));
 }
 
 export function findDefects(

@@ -45,22 +45,24 @@ const LOGIN_COMMAND = 'the command that changes a password or a user';
  * The name and fix of an action that could have been avoided, unlike a crash. Without a fix, the advice is to
  * leave the action out.
  */
-function mistakeOf(entry: TimelineEntry): readonly [name: string, fix?: string] | undefined {
+function avoidableActionOf(entry: TimelineEntry): { name: string; fix?: string } | undefined {
   const { verb } = entry;
-  if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
-  if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, 'Repair the network'];
+  if (verb.do === 'disk')
+    return { name: 'the full disk', fix: 'Free or enlarge the disk, and alert on its use' };
+  if (verb.do === 'network')
+    return { name: `the change of the ${timelineEntryText(entry)}`, fix: 'Repair the network' };
   if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
-    return [
-      verb.words[0]!,
-      'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL (not simulated)',
-    ];
+    return {
+      name: verb.words[0]!,
+      fix: 'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL (not simulated)',
+    };
   const command = settingCommandOf(entry);
   if (command === 'logins')
-    return [
-      LOGIN_COMMAND,
-      'Keep the old login, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
-    ];
-  return command === '' ? undefined : [command];
+    return {
+      name: LOGIN_COMMAND,
+      fix: 'Keep the old login, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+    };
+  return command === '' ? undefined : { name: command };
 }
 
 /**
@@ -88,17 +90,18 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Timel
 }
 
 /** Limits the sets that are tried for one kind of action. Each set costs a replay. */
-const MAX_TIMES = 4;
+const MAX_ACTION_TIMES = 4;
 
 /**
  * Sets of avoidable actions to leave out, for each kind of action: those of one time, the latest first; then
  * those of the first two times, three times and so on, since a later action may be the repair; then all.
  */
-function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<TimelineEntry[]> {
-  for (const entries of groupBy(timeline.filter(mistakeOf), (each) => mistakeOf(each)![0]).values()) {
+function* avoidableActionSetsOf(timeline: readonly TimelineEntry[]): Generator<TimelineEntry[]> {
+  const byName = groupBy(timeline.filter(avoidableActionOf), (each) => avoidableActionOf(each)!.name);
+  for (const entries of byName.values()) {
     const byTime = [...groupBy(entries, ({ atUs }) => atUs).values()];
-    if (byTime.length > 1) yield* byTime.toReversed().slice(0, MAX_TIMES);
-    for (let count = 2; count < Math.min(byTime.length, MAX_TIMES); count++)
+    if (byTime.length > 1) yield* byTime.toReversed().slice(0, MAX_ACTION_TIMES);
+    for (let count = 2; count < Math.min(byTime.length, MAX_ACTION_TIMES); count++)
       yield byTime.slice(0, count).flat();
     yield entries;
   }
@@ -110,8 +113,8 @@ function* mistakenSetsOf(timeline: readonly TimelineEntry[]): Generator<Timeline
  */
 function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   const { scenario } = prepared;
-  for (const entries of mistakenSetsOf(scenario.timeline)) {
-    const [name, fix] = mistakeOf(entries[0]!)!;
+  for (const entries of avoidableActionSetsOf(scenario.timeline)) {
+    const { name, fix } = avoidableActionOf(entries[0]!)!;
     const atMs = toMs(entries[0]!.atUs);
     const times = formatList([...new Set(entries.map(({ atUs }) => formatRoughTime(toMs(atUs))))]);
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));

@@ -78,9 +78,8 @@ function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boo
 
 const LAYOUT_SETTINGS: readonly string[] = ['replicas', 'sentinels', 'hosts', 'sites'];
 
-const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] => [
-  ...new Set(FIGURE_NAMES.concat(alsoAims ?? [], aim)),
-];
+const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] =>
+  [...new Set([...FIGURE_NAMES, alsoAims, aim])].filter((name) => name !== undefined);
 
 function costOf({ tradeOff, moves = [] }: Fix): string | undefined {
   if (tradeOff !== undefined) return `Trade-off: ${tradeOff}`;
@@ -191,7 +190,7 @@ export class FixSearch {
   /**
    * Describes the first variant of the incident in which a change of settings does not help, or does harm.
    */
-  #limitOf({ fix, run, after, aim }: Trial): Pick<Trial, 'limit' | 'stopsWrites'> {
+  #findLimit({ fix, run, after, aim }: Trial): Pick<Trial, 'limit' | 'stopsWrites'> {
     for (const { condition, isOtherFault, apply, unfixed } of fix.change ? this.#variants : []) {
       const prepared = apply(run.prepared);
       if (exceededLimitOf(prepared.scenario) !== null) continue;
@@ -218,7 +217,7 @@ export class FixSearch {
   }
 
   #withLimit(trial: Trial): Trial {
-    const limited = { ...trial, ...this.#limitOf(trial) };
+    const limited = { ...trial, ...this.#findLimit(trial) };
     if (limited.stopsWrites || endDifferenceOf(this.#original, trial.run) !== 'weaker') return limited;
     return {
       ...limited,

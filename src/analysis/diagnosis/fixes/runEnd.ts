@@ -14,24 +14,24 @@ const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) 
 const failsOverInPartition = (original: Replay, fixed: Replay): boolean =>
   isStillDown(original) && !isStillDown(fixed) && fixed.hasCutOffMaster();
 
-/**
- * Three flags for ends that are worse than any figure: writes still down, an extra master, a lost data set.
- */
-function badStatesOf(run: Replay, allowsExtraMaster = false): boolean[] {
+/** A state at the end of a run that is worse than any figure. */
+type BadState = 'writes-down' | 'extra-master' | 'lost-dataset';
+
+function badStatesOf(run: Replay, allowsExtraMaster = false): BadState[] {
   const { document, prepared, datasetKeys } = run;
   const { deployment } = prepared.scenario;
-  return [
-    isStillDown(run),
-    !allowsExtraMaster && hasExtraMaster(document, deployment),
-    lostDatasetText(document, deployment, datasetKeys) !== null,
-  ];
+  const states: BadState[] = [];
+  if (isStillDown(run)) states.push('writes-down');
+  if (!allowsExtraMaster && hasExtraMaster(document, deployment)) states.push('extra-master');
+  if (lostDatasetText(document, deployment, datasetKeys) !== null) states.push('lost-dataset');
+  return states;
 }
 
 /** True if `fixed` ends in one of the bad states, and `original` does not end in that state. */
 export function endsWorse(original: Replay, fixed: Replay): boolean {
   const before = badStatesOf(original);
   const after = badStatesOf(fixed, failsOverInPartition(original, fixed));
-  return after.some((isBad, index) => isBad && !before[index]);
+  return after.some((state) => !before.includes(state));
 }
 
 /**
@@ -41,7 +41,7 @@ export function endsWorse(original: Replay, fixed: Replay): boolean {
 export function hasWorstEnd(run: Replay): boolean {
   const { lostWrites, downtimeMs } = figuresOf(run);
   const isLossUnknown = lostWrites === null && downtimeMs !== null;
-  return run.nextCrash()?.trial === null || isLossUnknown || badStatesOf(run).includes(true);
+  return run.nextCrash()?.trial === null || isLossUnknown || badStatesOf(run).length > 0;
 }
 
 /**

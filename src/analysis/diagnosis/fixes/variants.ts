@@ -33,7 +33,7 @@ const isRepair = ({ verb }: TimelineEntry): boolean =>
   ['start', 'resume', 'rejoin', 'heal'].includes(verb.do);
 
 /** Resizes each duration and each wait for a repair. Other waits only grow, so that faults do not begin to overlap. */
-function resized(prepared: PreparedRun, resize: (us: number) => number): PreparedRun {
+function withResizedDurations(prepared: PreparedRun, resize: (us: number) => number): PreparedRun {
   let shiftUs = 0;
   const timeline = prepared.scenario.timeline.map((entry, index, all) => {
     const { atUs, verb } = entry;
@@ -48,9 +48,12 @@ function resized(prepared: PreparedRun, resize: (us: number) => number): Prepare
 const LENGTHS: readonly Variant[] = [
   {
     condition: 'with a shorter fault (1 s)',
-    apply: (each) => resized(each, (us) => Math.min(us, SECOND_US)),
+    apply: (each) => withResizedDurations(each, (us) => Math.min(us, SECOND_US)),
   },
-  { condition: 'with a fault three times as long', apply: (each) => resized(each, (us) => 3 * us) },
+  {
+    condition: 'with a fault three times as long',
+    apply: (each) => withResizedDurations(each, (us) => 3 * us),
+  },
 ];
 
 const replicasOf = ({ redis }: Deployment) => redis.filter(({ config }) => config.replicaof !== null);
