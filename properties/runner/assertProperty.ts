@@ -185,6 +185,12 @@ function reportOnDrawnValue(
   return [escapeLine(`The smallest run that was found fails with: ${failure.violation}`), text];
 }
 
+/** An error whose message has what the predicate threw, if anything, and then these lines. */
+function failureError(thrown: unknown, lines: readonly unknown[]): Error {
+  const parts = thrown === undefined || thrown === null ? lines : [thrown, ...lines];
+  return new Error(parts.flat().join('\n'), { cause: thrown });
+}
+
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
   checkOptions('assertProperty', options, OPTIONS);
   const reached = zeroSituationCounts();
@@ -233,10 +239,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     const shrinkingReport = (): string[] =>
       saved.length > 0 ? [NOT_REPEATED] : reportOnDrawnValue(property, details, options.out);
     const reports = [...(options.endOnFailure ? [] : shrinkingReport()), ...saved];
-    throw new Error(
-      [details.errorInstance ?? [], causes, fc.defaultReportMessage(details), reports].flat().join('\n'),
-      { cause: details.errorInstance },
-    );
+    throw failureError(details.errorInstance, [...causes, fc.defaultReportMessage(details), ...reports]);
   }
   const missing = missingEvidence();
   if (missing.length > 0)
@@ -317,10 +320,7 @@ function assertOnDrawnRuns(
   const sample = sampleText(details);
   if (details.failed) {
     const run = details.counterexample?.[0];
-    if (!run || !violated)
-      throw new Error([details.errorInstance ?? [], fc.defaultReportMessage(details)].flat().join('\n'), {
-        cause: details.errorInstance,
-      });
+    if (!run || !violated) throw failureError(details.errorInstance, [fc.defaultReportMessage(details)]);
     const { name } = violated.property;
     const draws =
       options.endOnFailure || catalogue.includes(violated.property)

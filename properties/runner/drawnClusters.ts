@@ -143,7 +143,7 @@ function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => Defin
 }
 
 /** Lets `fc.record` take an arbitrary of fast-check 5, whose `shrink` returns a plain iterator. */
-function ownArbitrary(arbitrary: FastCheckArbitrary<unknown>): fc.Arbitrary<unknown> {
+function asVersion4Arbitrary(arbitrary: FastCheckArbitrary<unknown>): fc.Arbitrary<unknown> {
   return Object.assign(Object.create(fc.Arbitrary.prototype), {
     generate: arbitrary.generate.bind(arbitrary),
     canShrinkWithoutContext: arbitrary.canShrinkWithoutContext.bind(arbitrary),
@@ -168,7 +168,7 @@ export function drawnClusters(target?: ClusterTarget): DrawnClusters {
       plainCases.chain((drawn) => {
         const added = Object.entries<FastCheckArbitrary<unknown>>(more?.(drawn) ?? {});
         return fc
-          .record(Object.fromEntries(added.map(([name, each]) => [name, ownArbitrary(each)])))
+          .record(Object.fromEntries(added.map(([name, each]) => [name, asVersion4Arbitrary(each)])))
           .map((values) => ({ ...drawn, ...(values as More), ...own }));
       }),
     start: (drawn, workload) => startCase(clusterOf(drawn, workload), drawn),

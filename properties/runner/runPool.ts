@@ -18,7 +18,7 @@ export const SEARCHED_RUNS = 150;
 const MAX_POOLED_RUNS = 5000;
 
 /** An arbitrary of random generators. fast-check has no other way to create a generator from a seed. */
-class Generators extends fc.Arbitrary<fc.Random> {
+class GeneratorArbitrary extends fc.Arbitrary<fc.Random> {
   generate = (random: fc.Random): fc.Value<fc.Random> => new fc.Value(random, undefined);
   canShrinkWithoutContext = (_: unknown): _ is fc.Random => false;
   shrink = (): fc.Stream<fc.Value<fc.Random>> => fc.Stream.nil();
@@ -63,7 +63,10 @@ export class RunPool {
   /** A run that exercises the property. The search is the same for every seed and number of runs. */
   witnessOf(property: Property): PooledRun | undefined {
     while (!this.#witnesses.has(property) && this.#searched < SEARCHED_RUNS) {
-      const [random] = fc.sample(new Generators(), { seed: bitsOf(this.#searched++, 'witness'), numRuns: 1 });
+      const [random] = fc.sample(new GeneratorArbitrary(), {
+        seed: bitsOf(this.#searched++, 'witness'),
+        numRuns: 1,
+      });
       const run = this.#draw(
         random!,
         this.#properties.filter((each) => !this.#witnesses.has(each)),

@@ -86,15 +86,15 @@ export const convergence = defineProperty({
   check: (scope) => checkConvergence(scope, PHASE_PRECONDITIONS),
 });
 
-const WITHOUT_FAULTS = [connectedMajority, roomForWrites, commandsUndone];
+const MINIMAL_PRECONDITIONS = [connectedMajority, roomForWrites, commandsUndone];
 
 export const convergenceAlways = defineProperty({
   ...SHARED_FIELDS,
   name: 'convergence-always',
   statement: 'The cluster converges even after operator commands, full disks or overlapping failovers.',
-  preconditions: WITHOUT_FAULTS,
+  preconditions: MINIMAL_PRECONDITIONS,
   rules: ['S-FORCE-4', 'S-SWITCH-8', 'S-HELLO-10'],
   holds: false,
   counterexample: 'convergence-always',
-  check: (scope) => checkConvergence(scope, WITHOUT_FAULTS),
+  check: (scope) => checkConvergence(scope, MINIMAL_PRECONDITIONS),
 });

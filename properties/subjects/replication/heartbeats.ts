@@ -52,7 +52,7 @@ function assertActed(
 }
 
 /** The latest time at which a timeout is noticed: Redis compares whole seconds, once a second. */
-const latestMs = (seconds: number): number => 1000 * (seconds + 1) + CRON_MS;
+const timeoutNoticedMs = (seconds: number): number => 1000 * (seconds + 1) + CRON_MS;
 
 function checkReplica(scope: PropertyScope, server: ServerRecord): void {
   const sentMs = lastMessageTimes(scope, server, 'sent', ['REPLCONF', 'newline']);
@@ -92,7 +92,13 @@ function checkReplica(scope: PropertyScope, server: ServerRecord): void {
     if (phase === 'connected') assertActed(scope, server, lastSentMs, CRON_MS, 'send an ACK');
     const silentFromMs = Math.max(readMs(connection), sinceMs);
     if (sameClock.sinceMs(server) < silentFromMs - 1000)
-      assertActed(scope, server, silentFromMs, latestMs(config.replTimeoutSec), 'give up its silent master');
+      assertActed(
+        scope,
+        server,
+        silentFromMs,
+        timeoutNoticedMs(config.replTimeoutSec),
+        'give up its silent master',
+      );
     if (load?.kind !== 'sync' || !isOpen(server.process.ends[connection] ?? null)) return;
     // A loading server runs only in its progress callbacks, and a load from the socket has none without input.
     if (awaitsRdb(state) && server.nowMs - readMs(connection) > 1000) withoutInputMs = server.nowMs;
@@ -145,13 +151,19 @@ function checkMaster(scope: PropertyScope, server: ServerRecord): void {
       const silentFromMs = Math.max(readMs(connection), sinceMs);
       if (sameClock.sinceMs(server) >= silentFromMs - 1000) continue;
       if (phase === 'online')
-        assertActed(scope, server, silentFromMs, latestMs(config.replTimeoutSec), 'give up a silent replica');
+        assertActed(
+          scope,
+          server,
+          silentFromMs,
+          timeoutNoticedMs(config.replTimeoutSec),
+          'give up a silent replica',
+        );
       if (child === null && (phase === 'wait-start' || phase === 'wait-end'))
         assertActed(
           scope,
           server,
           Math.max(sinceMs, idleSinceMs),
-          latestMs(config.replDisklessSyncDelaySec),
+          timeoutNoticedMs(config.replDisklessSyncDelaySec),
           'serve a waiting replica',
         );
     }
