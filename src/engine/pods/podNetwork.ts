@@ -16,11 +16,11 @@ const ADDRESS_COUNT = 128 * 250;
 export class PodNetwork {
   readonly dns: ClusterDns;
   readonly #serviceByIp = new Map<string, ServicePlan>();
-  readonly #nobody: number;
+  readonly #machineOfUnownedAddress: number;
   readonly #blocked: PodNetworkPlan['blocked'];
 
   constructor(plan: PodNetworkPlan) {
-    this.#nobody = plan.isOldAddressSilent ? DROPPED : NO_NEIGHBOUR;
+    this.#machineOfUnownedAddress = plan.isOldAddressSilent ? DROPPED : NO_NEIGHBOUR;
     this.#blocked = plan.blocked;
     this.dns = new ClusterDns(plan);
     for (const service of plan.services) {
@@ -50,7 +50,7 @@ export class PodNetwork {
     const service = this.#serviceByIp.get(address);
     if (service === undefined) {
       const owner = network.released.has(address) ? undefined : network.owners.get(address);
-      return { machine: owner ?? this.#nobody, port };
+      return { machine: owner ?? this.#machineOfUnownedAddress, port };
     }
     const targetPort = targetPortOf(service, port);
     if (targetPort === undefined) return { machine: DROPPED, port };
