@@ -8,7 +8,7 @@ import { tellCopied } from './copyOnWrite.ts';
 import { takeSnapshot } from './keyspace.ts';
 import { childPid, log, logChild } from './log.ts';
 import { memoryBytes } from './memory/keyMemory.ts';
-import { dropGathered, installRewrite, waitForRewrite } from './persistence/aof.ts';
+import { dropBufferedWrites, installRewrite, waitForRewrite } from './persistence/aof.ts';
 import { fitsOnDisk } from './persistence/diskAccount.ts';
 import type { Child } from './persistence/persistenceState.ts';
 import { createTransfer } from './replication/rdbTransfer.ts';
@@ -98,7 +98,7 @@ export function reapChild(state: RedisState, host: Host, child: Child): boolean 
     logChild(state, host, '* DB saved on disk');
     if (host.isLogRead) tellCopied(state, host, child);
     log(state, host, '* Background saving terminated with success');
-    saved(state, host, child.snapshot, child.repl, child.dirtyAtFork);
+    recordSave(state, host, child.snapshot, child.repl, child.dirtyAtFork);
     state.counts.saves++;
   }
   return true;
@@ -114,7 +114,7 @@ function childFailed(state: RedisState, host: Host, child: Child): void {
       persistence.rewriteNotBeforeUs = host.nowUs + REWRITE_PAUSE_US;
     if (persistence.aof === 'wait-rewrite') {
       persistence.rewriteScheduled = true;
-      dropGathered(state);
+      dropBufferedWrites(state);
     }
   }
   const isAof = child.kind === 'aof';
@@ -124,7 +124,7 @@ function childFailed(state: RedisState, host: Host, child: Child): void {
 }
 
 /** Completes a save: the snapshot replaces `dump.rdb`. */
-export function saved(
+export function recordSave(
   state: RedisState,
   host: Host,
   snapshot: Snapshot,

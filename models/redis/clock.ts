@@ -5,7 +5,7 @@ import type { RedisState } from './state.ts';
 
 export const SECOND_US = 1_000_000;
 /** A load or save that takes less than this is modelled as a stall, without a loading or saving state. */
-export const NOTICEABLE_US = 10_000;
+export const SHORT_STALL_US = 10_000;
 
 /** `server.unixtime`. */
 export function unixSeconds(host: Host): number {
@@ -25,11 +25,11 @@ export function stall(state: RedisState, host: Host, durationUs: number): void {
   if (durationUs <= 0) return;
   const sinceUs = host.nowUs;
   host.stall(durationUs);
-  wasBusy(state, host, sinceUs);
+  accountForStall(state, host, sinceUs);
 }
 
 /** Accounts for a stall since `sinceUs`: counts the ticks before it, and delays the next tick until now. */
-export function wasBusy(state: RedisState, host: Host, sinceUs: number): void {
+export function accountForStall(state: RedisState, host: Host, sinceUs: number): void {
   if (host.nowUs === sinceUs) return;
   passTicks(state, sinceUs);
   delayTick(state, host.nowUs);

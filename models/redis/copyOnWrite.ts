@@ -25,13 +25,15 @@ const WRITTEN_KEY_SHARE = 0.8;
 /** The fractions of a save's progress at which the copied memory is evaluated to find its peak. */
 const PROGRESS_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1];
 
-/** The share of pages left untouched after `often` random writes per page: e^-often, computed with deterministic arithmetic. */
-function untouched(often: number): number {
-  return 1 / (1 + often * (1 + (often / 2) * (1 + (often / 3) * (1 + often / 4))));
+/** The share of pages that random writes leave untouched: e^-writesPerPage, in deterministic arithmetic. */
+function untouchedShare(writesPerPage: number): number {
+  return (
+    1 / (1 + writesPerPage * (1 + (writesPerPage / 2) * (1 + (writesPerPage / 3) * (1 + writesPerPage / 4))))
+  );
 }
 
 const copiedOf = (bytes: number, touchedBytes: number): number =>
-  bytes <= 0 ? 0 : bytes * (1 - untouched(touchedBytes / bytes));
+  bytes <= 0 ? 0 : bytes * (1 - untouchedShare(touchedBytes / bytes));
 
 /** How far the pages of an allocation reach beyond it, on average. */
 function overhangBytes(bytes: number): number {

@@ -45,7 +45,7 @@ export function serverCron(state: RedisState, host: Host): void {
   if (everySecond) closeIdleClients(state, host);
   if (everySecond && state.outputBuffers.size > 0) checkOutputBuffers(state, host);
   if (hasExpiries(state.keyspace)) dropExpired(state, host);
-  attendChild(state, host);
+  reapOrStartChild(state, host);
   retryAofWrite(state, host);
   expirePause(state, host);
   if (everySecond || state.failover.phase !== 'none') replicationCron(state, host);
@@ -57,7 +57,7 @@ export function serverCron(state: RedisState, host: Host): void {
 }
 
 /** Reaps the child, or starts the one that is due. */
-function attendChild(state: RedisState, host: Host): void {
+function reapOrStartChild(state: RedisState, host: Host): void {
   const { child, persistence } = state;
   if (child !== null) {
     if (host.nowUs >= childDeadlineUs(state, host)) finishChild(state, host, child);

@@ -8,7 +8,7 @@ import type { Host } from '../process.ts';
 import { requestByName } from '../renaming.ts';
 import { closeClient } from './clients.ts';
 import { serveReadyKeys } from './commands/readyKeys.ts';
-import { noteSlow, SLOW_US } from './commands/slowlog.ts';
+import { addToSlowlog, SLOW_US } from './commands/slowlog.ts';
 import { inMulti } from './commands/transaction.ts';
 import { resetTransaction } from './commands/transactionState.ts';
 import { dropExpired } from './data/activeExpiry.ts';
@@ -49,7 +49,7 @@ export function handleRequest(state: RedisState, host: Host, client: Client, sen
       ? execute(state, host, client, request, false)
       : inMulti(state, host, client, request);
   if (state.readyKeys.size > 0) serveReadyKeys(state, host);
-  if (host.nowUs - sinceUs >= SLOW_US) noteSlow(state, host, client, request, sinceUs);
+  if (host.nowUs - sinceUs >= SLOW_US) addToSlowlog(state, host, client, request, sinceUs);
   if (reply !== null) answer(state, host, client, replyIn(protocol, reply));
   if (client.leaving) closeClient(state, host, client);
   if (client.blocked === 'no') client.writeOffset = state.offset;

@@ -131,7 +131,7 @@ export function execute(
   }
 }
 
-type Served =
+type ClientCommandKind =
   | 'PING'
   | 'PUBLISH'
   | 'SET'
@@ -161,7 +161,7 @@ function administer(
   state: RedisState,
   host: Host,
   client: Client,
-  request: Exclude<Request, { kind: Served }>,
+  request: Exclude<Request, { kind: ClientCommandKind }>,
 ): Reply | null {
   switch (request.kind) {
     case 'REPLICAOF':

@@ -7,13 +7,13 @@ import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { savedRdbFormat } from '../serverTraits.ts';
 import { beginInitialRewrite } from './child.ts';
-import { delayTick, fsync, NOTICEABLE_US, passTicks, stall, unixSeconds } from './clock.ts';
+import { delayTick, fsync, passTicks, SHORT_STALL_US, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';
 import { clearKeyspace, keyspaceSize, loadSnapshot, snapshotSize } from './keyspace.ts';
 import { log } from './log.ts';
 import { stopAof } from './persistence/aof.ts';
 import { fitsOnDisk } from './persistence/diskAccount.ts';
-import { ticksMadeUpFor, timeSyncLoad } from './persistence/loadTiming.ts';
+import { blockedTickCount, timeSyncLoad } from './persistence/loadTiming.ts';
 import type { Load, LoadTiming } from './persistence/persistenceState.ts';
 import { createBacklog } from './replication/backlog.ts';
 import { linkUp } from './replication/handshake.ts';
@@ -32,8 +32,8 @@ export function beginLoad(
   timing: LoadTiming,
 ): boolean {
   const { lastingUs } = timing;
-  if (lastingUs < NOTICEABLE_US) {
-    makeUpForTicks(state, timing, host.wallUs);
+  if (lastingUs < SHORT_STALL_US) {
+    countBlockedTicks(state, timing, host.wallUs);
     stall(state, host, lastingUs);
     return true;
   }
@@ -52,8 +52,8 @@ export function beginLoad(
   return false;
 }
 
-function makeUpForTicks(state: RedisState, timing: LoadTiming, startWallUs: number): void {
-  state.cron.loops += ticksMadeUpFor(timing, startWallUs, Math.floor(state.cron.periodUs / 1000));
+function countBlockedTicks(state: RedisState, timing: LoadTiming, startWallUs: number): void {
+  state.cron.loops += blockedTickCount(timing, startWallUs, Math.floor(state.cron.periodUs / 1000));
 }
 
 /** Postpones a load by the time for which the process was paused. */
@@ -66,7 +66,7 @@ export function delayLoad(load: Load, byUs: number): void {
 export function leaveLoad(state: RedisState, host: Host, load: Load): void {
   state.load = null;
   state.roomBytes = -1;
-  makeUpForTicks(state, load.timing, host.wallUs - load.timing.lastingUs);
+  countBlockedTicks(state, load.timing, host.wallUs - load.timing.lastingUs);
   delayTick(state, host.nowUs);
   state.rescheduleNeeded = true;
   host.announce('loaded', '');
@@ -76,7 +76,7 @@ export function leaveLoad(state: RedisState, host: Host, load: Load): void {
  * True if the replica can store the RDB. If its disk is full, it gives up the transfer and reconnects at once
  * (R-FULL-8).
  */
-export function keepsRdb(state: RedisState, host: Host, receivedBytes: number): boolean {
+export function storesRdbOrReconnects(state: RedisState, host: Host, receivedBytes: number): boolean {
   if (loadsFromSocket(state) || fitsOnDisk(state, host, receivedBytes)) return true;
   log(
     state,
@@ -183,11 +183,11 @@ export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot
   // R-ACK-2: a diskless resync is acknowledged at once.
   if (link.eofMarked) sendAck(state, host, state.offset);
   if (state.config.appendonly) beginInitialRewrite(state, host);
-  readOn(state, host);
+  readDeferredInput(state, host);
 }
 
 /** Applies the stream that arrived during the load, and handles a loss of the link in that time. */
-function readOn(state: RedisState, host: Host): void {
+function readDeferredInput(state: RedisState, host: Host): void {
   const link = state.link;
   const unread = link.unread;
   const lost = link.lostWhileLoading;

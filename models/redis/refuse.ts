@@ -47,7 +47,7 @@ export function refuse(
   const refusal = writes ? refuseWrite(state) : kind === 'PING' ? writeDenial(state) : null;
   if (refusal !== null) return refusal;
   if (isInSubscribedMode(client) && !flags.pubsub) return notWhileSubscribed(request);
-  if (!flags.stale && staleNow(state)) return MASTERDOWN;
+  if (!flags.stale && refusesStaleData(state)) return MASTERDOWN;
   if (state.load === null || flags.loading) return null;
   return state.load.oldData === 'served' && !flags.noAsyncLoading ? null : LOADING;
 }
@@ -65,7 +65,7 @@ export function refuseWrite(state: RedisState): Reply | null {
   const denial = writeDenial(state);
   if (denial !== null) return denial;
   if (isReplica(state)) return state.config.replicaReadOnly ? READONLY : null;
-  return fencedNow(state) ? NOREPLICAS : null;
+  return lacksGoodReplicas(state) ? NOREPLICAS : null;
 }
 
 /** Why a server refuses writes, by the first word of its reply, with what decides it. */
@@ -112,13 +112,13 @@ export function writeDenial(state: RedisState): Reply | null {
  * True if min-replicas-to-write refuses a write (R-MINREP-3). The check precedes the write (R-MINREP-5), and uses the
  * last count of good replicas and this server's own options (R-MINREP-9).
  */
-function fencedNow(state: RedisState): boolean {
+function lacksGoodReplicas(state: RedisState): boolean {
   const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
   return minReplicasToWrite > 0 && minReplicasMaxLagSec > 0 && state.goodReplicas < minReplicasToWrite;
 }
 
 /** True for a replica that has lost its master and must not serve stale data (R-ROLE-4). */
-export function staleNow(state: RedisState): boolean {
+export function refusesStaleData(state: RedisState): boolean {
   return !state.config.replicaServeStaleData && isReplica(state) && state.link.phase !== 'connected';
 }
 

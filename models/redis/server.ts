@@ -17,11 +17,11 @@ import { handleRequest, servePending } from './dispatch.ts';
 import {
   delayLoad,
   finishSyncLoad,
-  keepsRdb,
   leaveLoad,
   onRdbReceived,
   rejectRdb,
   sendNewline,
+  storesRdbOrReconnects,
 } from './load.ts';
 import { enforceMemoryLimit } from './memory/memoryLimit.ts';
 import { releaseHeld } from './pause.ts';
@@ -31,7 +31,7 @@ import { completeFinalSave, onSignal, shutdownTick } from './persistence/shutdow
 import { progressFailover } from './replication/failover.ts';
 import { continueDiskTransfers, continueSocketTransfer } from './replication/fullSync.ts';
 import { handleHandshake, linkConnected } from './replication/handshake.ts';
-import { holdsRdb, linkClosed, linkFailed } from './replication/link.ts';
+import { hasUnloadedRdb, linkClosed, linkFailed } from './replication/link.ts';
 import {
   abortSocketLoad,
   awaitsRdb,
@@ -69,7 +69,7 @@ function receive(state: RedisState, host: Host, connection: ConnectionId, messag
 function receiveFromMaster(state: RedisState, host: Host, message: Message): void {
   const link = state.link;
   if (awaitsRdb(state)) receiveWhileLoading(state, host, message);
-  else if (holdsRdb(state)) link.unread.push(message);
+  else if (hasUnloadedRdb(state)) link.unread.push(message);
   else if (link.phase === 'connected') handleStream(state, host, message);
   else if (link.phase === 'transfer') receiveTransfer(state, host, message);
   else handleHandshake(state, host, message);
@@ -80,7 +80,7 @@ function receiveTransfer(state: RedisState, host: Host, message: Message): void 
   if (message.kind === 'stream') state.link.unread.push(message);
   else state.link.ioSec = unixSeconds(host);
   if (message.kind !== 'rdb-begin' && message.kind !== 'rdb-end') return;
-  if (!keepsRdb(state, host, message.kind === 'rdb-end' ? message.snapshot.rdbBytes : 0)) return;
+  if (!storesRdbOrReconnects(state, host, message.kind === 'rdb-end' ? message.snapshot.rdbBytes : 0)) return;
   if (message.kind === 'rdb-begin') {
     state.link.eofMarked = message.eofMarked;
     if (message.snapshot && canLoadRdb(state.traits.rdb, message.format))

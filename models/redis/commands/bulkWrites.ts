@@ -5,7 +5,7 @@ import { applyBulk } from '../keyspace.ts';
 import { makeRoom } from '../memory/memory.ts';
 import { writesPaused } from '../pause.ts';
 import { propagateWrite } from '../propagate.ts';
-import { staleNow, whyWritesRefused } from '../refuse.ts';
+import { refusesStaleData, whyWritesRefused } from '../refuse.ts';
 import { endPass } from '../server.ts';
 import type { RedisState } from '../state.ts';
 
@@ -19,7 +19,7 @@ export function writeInBulk(state: RedisState, host: Host, bytes: number): boole
   if (state.load !== null || state.save !== undefined || writesPaused(state)) return false;
   if (state.config.maxmemoryBytes > 0) makeRoom(state, host, OVERWRITE);
   else state.isFull = false;
-  const isAccepted = whyWritesRefused(state) === null && !staleNow(state);
+  const isAccepted = whyWritesRefused(state) === null && !refusesStaleData(state);
   if (isAccepted) {
     applyBulk(state.keyspace, bytes);
     propagateWrite(state, host, { kind: 'BULK', bytes });

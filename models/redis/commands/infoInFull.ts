@@ -9,7 +9,7 @@ import { CPU_SECTION, clientsSection, infoText, serverSection, statsSection } fr
 import type { Host } from '../../process.ts';
 import { copiedBytes } from '../copyOnWrite.ts';
 import { databaseOf } from '../data/keyNames.ts';
-import { memoryAccountOf, RESIDENT_BESIDE_BYTES, usedMemory } from '../memory/memoryAccount.ts';
+import { memoryAccountOf, RSS_OVERHEAD_BYTES, usedMemory } from '../memory/memoryAccount.ts';
 import type { RedisState } from '../state.ts';
 import { buildInfo } from './info.ts';
 import { replicationLines } from './infoText.ts';
@@ -54,7 +54,7 @@ function memory(state: RedisState): string {
   const account = memoryAccountOf(state);
   const { backlog, buffers } = account;
   const used = usedMemory(account);
-  const resident = used + RESIDENT_BESIDE_BYTES;
+  const resident = used + RSS_OVERHEAD_BYTES;
   const overhead = STARTUP_BYTES + backlog + buffers;
   const dataset = used - overhead;
   return `used_memory:${used}
@@ -92,11 +92,11 @@ maxmemory_policy:${config.maxmemoryPolicy}
 allocator_frag_ratio:1.00
 allocator_frag_bytes:0
 allocator_rss_ratio:${(resident / used).toFixed(2)}
-allocator_rss_bytes:${RESIDENT_BESIDE_BYTES}
+allocator_rss_bytes:${RSS_OVERHEAD_BYTES}
 rss_overhead_ratio:1.00
 rss_overhead_bytes:0
 mem_fragmentation_ratio:${(resident / used).toFixed(2)}
-mem_fragmentation_bytes:${RESIDENT_BESIDE_BYTES}
+mem_fragmentation_bytes:${RSS_OVERHEAD_BYTES}
 mem_not_counted_for_evict:${buffers}
 mem_replication_backlog:${backlog}
 mem_total_replication_buffers:${backlog + buffers}

@@ -8,7 +8,7 @@ import { commandOf } from '../../renaming.ts';
 import { bulk } from '../../replies.ts';
 import { DATA_COMMANDS } from '../data/commands.ts';
 import { atomically } from '../propagate.ts';
-import { OOM, refuseWrite, staleNow } from '../refuse.ts';
+import { OOM, refusesStaleData, refuseWrite } from '../refuse.ts';
 import type { Client, RedisState } from '../state.ts';
 import { refuseNewerCommand, refuseWordsByLimits } from '../syntax/commandChecks.ts';
 import { type CommandSpec, fitsArity, specOf } from '../syntax/commandSpecs.ts';
@@ -67,7 +67,7 @@ function refuseCall(
     return refuseNewerCommand(words, state.traits) ?? UNKNOWN_COMMAND;
   if (!fitsArity(spec, words)) return nameNewerOption(state.traits, words, WRONG_ARITY);
   if (spec.flagWords.includes('noscript')) return NOT_ALLOWED;
-  if (!spec.flags.stale && staleNow(state)) return STALE;
+  if (!spec.flags.stale && refusesStaleData(state)) return STALE;
   return refuseByUser(client, words);
 }
 

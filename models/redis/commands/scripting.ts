@@ -11,7 +11,7 @@ import { array, bulk, integer, NOT_INTEGER } from '../../replies.ts';
 import type { ScriptContext, ScriptEngine } from '../../scriptEngine.ts';
 import { redisVersionOf } from '../../serverTraits.ts';
 import { integerIn } from '../data/numbers.ts';
-import { MASTERDOWN, OOM, refuseWrite, staleNow } from '../refuse.ts';
+import { MASTERDOWN, OOM, refusesStaleData, refuseWrite } from '../refuse.ts';
 import type { CachedScript, Client, RedisState } from '../state.ts';
 import { refuseWordsByLimits } from '../syntax/commandChecks.ts';
 import { specOf } from '../syntax/commandSpecs.ts';
@@ -59,7 +59,7 @@ function refuseScript(state: RedisState, { flags }: CachedScript, isReadOnlyComm
     if (isReadOnlyCommand)
       return errorReply('ERR Can not execute a script with write flag using *_ro command.');
   }
-  return staleNow(state) && !flags?.includes('allow-stale') ? MASTERDOWN : null;
+  return refusesStaleData(state) && !flags?.includes('allow-stale') ? MASTERDOWN : null;
 }
 
 function mayCall({ limits }: Client, words: readonly string[]): Reply {

@@ -13,7 +13,7 @@ import type { Client, RedisState } from '../state.ts';
  */
 export const SLOW_US = 10_000;
 
-export function noteSlow(
+export function addToSlowlog(
   state: RedisState,
   host: Host,
   client: Client,

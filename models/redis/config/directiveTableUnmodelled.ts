@@ -140,7 +140,7 @@ const MEMORY: readonly Directive[] = [
   plain('stream-node-max-entries', integer(0, LONG_MAX), '100'),
 ];
 
-const INSIGHT: readonly Directive[] = [
+const MONITORING: readonly Directive[] = [
   plain('slowlog-log-slower-than', integer(-1, LONG_MAX), '10000'),
   plain('latency-monitor-threshold', integer(0, LONG_MAX), '0'),
   plain('latency-tracking', BOOLEAN, 'yes'),
@@ -198,7 +198,7 @@ export const UNMODELLED: readonly Directive[] = [
   ...NETWORK,
   ...PERSISTENCE,
   ...MEMORY,
-  ...INSIGHT,
+  ...MONITORING,
   ...CLUSTER,
   ...TLS,
 ].filter(({ name }) => MODELLED.every((each) => each.name !== name));

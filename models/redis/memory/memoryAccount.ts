@@ -22,7 +22,7 @@ export interface MemoryAccount {
 }
 
 /** The resident memory beyond `used_memory`, of an empty Redis 7.0.15. */
-export const RESIDENT_BESIDE_BYTES = 6_046_400;
+export const RSS_OVERHEAD_BYTES = 6_046_400;
 const KILLED_STATUS = 137;
 
 /** `used_memory`. */
@@ -32,7 +32,7 @@ export function usedMemory({ data, backlog, buffers = 0, secondCopy = 0 }: Memor
 
 /** What the kernel charges to the container, and cannot reclaim. */
 export function chargedMemory(account: MemoryAccount): number {
-  return usedMemory(account) + RESIDENT_BESIDE_BYTES + (account.copyOnWrite ?? 0) + (account.files ?? 0);
+  return usedMemory(account) + RSS_OVERHEAD_BYTES + (account.copyOnWrite ?? 0) + (account.files ?? 0);
 }
 
 /**

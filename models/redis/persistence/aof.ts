@@ -108,11 +108,11 @@ export function waitForRewrite(state: RedisState): void {
 
 function dropRewrite(state: RedisState): void {
   if (state.child?.kind === 'aof') state.child = null;
-  dropGathered(state);
+  dropBufferedWrites(state);
 }
 
 /** Discards the writes that were buffered for a rewrite that has failed or was cancelled. */
-export function dropGathered({ persistence }: RedisState): void {
+export function dropBufferedWrites({ persistence }: RedisState): void {
   persistence.aofPending = [];
   persistence.aofPendingWallUs = [];
   persistence.aofUnwritten = [];

@@ -2,8 +2,8 @@
 
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
-import { replicationInfo, saved } from '../child.ts';
-import { durationUs, fsync, NOTICEABLE_US, stall } from '../clock.ts';
+import { recordSave, replicationInfo } from '../child.ts';
+import { durationUs, fsync, SHORT_STALL_US, stall } from '../clock.ts';
 import { rdbBytes, takeSnapshot } from '../keyspace.ts';
 import { log } from '../log.ts';
 import type { Client, RedisState } from '../state.ts';
@@ -15,7 +15,7 @@ const SAVE_FAILED = errorReply('ERR');
 /** Returns true if the save is over at once. Otherwise it is completed by `stallEnded`. */
 export function beginSave(state: RedisState, host: Host, client: ConnectionId | null): boolean {
   const lastingUs = stallForSave(state, host);
-  if (lastingUs < NOTICEABLE_US || state.batch !== null || host.awaitStallEnd === undefined) return true;
+  if (lastingUs < SHORT_STALL_US || state.batch !== null || host.awaitStallEnd === undefined) return true;
   state.save = { endUs: host.nowUs, client };
   host.awaitStallEnd();
   return false;
@@ -44,7 +44,7 @@ export function completeSave(state: RedisState, host: Host): boolean {
   }
   fsync(state, host);
   log(state, host, '* DB saved on disk');
-  saved(state, host, snapshot, replicationInfo(state), state.persistence.dirty);
+  recordSave(state, host, snapshot, replicationInfo(state), state.persistence.dirty);
   return true;
 }
 

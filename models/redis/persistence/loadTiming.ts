@@ -92,7 +92,7 @@ function multipleAfter(originUs: number, periodUs: number, timeUs: number, first
  * The number of ticks that whileBlockedCron counts up to a load's last callback. They run nothing, but shift
  * the phase of the once-a-second jobs after the load. `startWallUs` is when the load began.
  */
-export function ticksMadeUpFor(timing: LoadTiming, startWallUs: number, tickMs: number): number {
+export function blockedTickCount(timing: LoadTiming, startWallUs: number, tickMs: number): number {
   const { lastingUs, rdbUs, rdbCallbackUs, tailCallbackUs } = timing;
   let lastUs = rdbCallbackUs === NEVER ? -1 : Math.floor(rdbUs / rdbCallbackUs) * rdbCallbackUs;
   if (tailCallbackUs !== NEVER)

@@ -34,7 +34,7 @@ export function handleHandshake(state: RedisState, host: Host, message: Message)
   if (message.kind === 'newline') return;
   if (link.phase === 'ping-reply') onPingReply(state, host, message as Reply);
   else if (link.phase === 'batch-replies') onBatchReply(state, host, message as Reply);
-  else if (link.phase === 'psync-reply') onVerdict(state, host, message as Reply);
+  else if (link.phase === 'psync-reply') onPsyncReply(state, host, message as Reply);
 }
 
 function startsWithAny(text: string, prefixes: readonly string[]): boolean {
@@ -117,7 +117,7 @@ function sendPsync(state: RedisState, host: Host): void {
 }
 
 /** Handles the reply to PSYNC (R-RSM-5). */
-function onVerdict(state: RedisState, host: Host, reply: Reply): void {
+function onPsyncReply(state: RedisState, host: Host, reply: Reply): void {
   if (reply.kind === 'fullresync') onFullResync(state, host, reply.replId, reply.offset);
   else if (reply.kind === 'continue') onContinue(state, host, reply.replId);
   else if (reply.kind === 'error') onPsyncError(state, host, reply.text);

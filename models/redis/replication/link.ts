@@ -2,7 +2,7 @@
 
 import type { ConnectFailure, Host } from '../../process.ts';
 import { outgoingTransportOf } from '../../tls.ts';
-import { unixSeconds, wasBusy } from '../clock.ts';
+import { accountForStall, unixSeconds } from '../clock.ts';
 import { log } from '../log.ts';
 import { isReplica, type MasterLink, type RedisState } from '../state.ts';
 
@@ -40,7 +40,7 @@ export function connectToMaster(state: RedisState, host: Host): void {
   if (config.replicaof === null) return;
   const askedUs = host.nowUs;
   const address = host.resolve(config.replicaof.host);
-  wasBusy(state, host, askedUs);
+  accountForStall(state, host, askedUs);
   if (address === null) {
     // Redis logs this text whatever the error of the lookup was.
     log(state, host, '# Unable to connect to MASTER: Invalid argument');
@@ -126,14 +126,14 @@ export function linkFailed(state: RedisState, host: Host, why: ConnectFailure): 
  * True from the last byte of an RDB to the end of its load. Meanwhile the replica defers all input from its
  * master.
  */
-export function holdsRdb({ load, link }: RedisState): boolean {
+export function hasUnloadedRdb({ load, link }: RedisState): boolean {
   return load?.kind === 'sync' || link.receivedRdb !== null;
 }
 
 /** The connection was ended by the other side or by the network. */
 export function linkClosed(state: RedisState, host: Host): void {
   const link = state.link;
-  if (holdsRdb(state)) {
+  if (hasUnloadedRdb(state)) {
     link.lostWhileLoading = true;
     state.rescheduleNeeded = true;
     return;
@@ -151,7 +151,7 @@ export function linkClosed(state: RedisState, host: Host): void {
 /** The silent-peer tests of replicationCron, in its order (R-CLK-4, R-TMO-1). */
 export function checkLinkTimeouts(state: RedisState, host: Host): void {
   const { link, config } = state;
-  if (!isReplica(state) || holdsRdb(state)) return;
+  if (!isReplica(state) || hasUnloadedRdb(state)) return;
   const limitSec = config.replTimeoutSec;
   const idleSec = unixSeconds(host) - link.ioSec;
   if (link.phase === 'connected') {

@@ -2,7 +2,7 @@
 
 import type { Message, Snapshot } from '../../commands.ts';
 import type { Host } from '../../process.ts';
-import { NOTICEABLE_US, SECOND_US, unixSeconds } from '../clock.ts';
+import { SECOND_US, SHORT_STALL_US, unixSeconds } from '../clock.ts';
 import { leaveLoad, loadRdb, loadsFromSocket } from '../load.ts';
 import { log } from '../log.ts';
 import { timeSyncLoad } from '../persistence/loadTiming.ts';
@@ -18,7 +18,7 @@ export function awaitsRdb({ load }: RedisState): boolean {
 
 /** Starts the load at the first byte of the RDB. A very short load is instead done at the last byte. */
 export function beginSocketLoad(state: RedisState, host: Host, snapshot: Snapshot): void {
-  if (!loadsFromSocket(state) || timeSyncLoad(state, snapshot).lastingUs < NOTICEABLE_US) return;
+  if (!loadsFromSocket(state) || timeSyncLoad(state, snapshot).lastingUs < SHORT_STALL_US) return;
   loadRdb(state, host, snapshot);
   const load = state.load!;
   host.limitReading?.(state.link.connection!, (snapshot.rdbBytes * SECOND_US) / load.timing.lastingUs);

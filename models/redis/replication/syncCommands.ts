@@ -87,8 +87,8 @@ export function psync(
   if (replId !== '?') {
     state.syncPartialErr++;
     const text = refusalText(state, verdict, replicaName(replica), replId, offset);
-    const isWhole = verdict === 'outside-backlog';
-    log(state, host, `* ${isWhole ? '' : 'Partial resynchronization not accepted: '}${text}`);
+    const isCompleteLine = verdict === 'outside-backlog';
+    log(state, host, `* ${isCompleteLine ? '' : 'Partial resynchronization not accepted: '}${text}`);
     host.announce('partial-resync-refused', text);
   } else {
     log(state, host, `* Full resync requested by replica ${replicaName(replica)}`);

@@ -147,5 +147,6 @@ export function refusalOfLaterOption(
   );
   if (rows.length === 0) return null;
   const args = words.slice(name.split('|').length).map((each) => each.toUpperCase());
-  return rows.find(([, , has]) => has(args))?.[3] ?? null;
+  for (const [, , has, refusal] of rows) if (has(args)) return refusal;
+  return null;
 }
