@@ -25,7 +25,7 @@ export function isNumericAddress(text: string): boolean {
 /**
  * Resolves a host to its IP address, or null. Hostnames resolve only with `resolve-hostnames yes` (S-HOST-1).
  */
-export function resolveText(state: SentinelState, host: Host, text: string): string | null {
+export function resolveHost(state: SentinelState, host: Host, text: string): string | null {
   if (isNumericAddress(text)) return text;
   if (!state.resolveHostnames || text === '') return null;
   const askedUs = host.nowUs;
@@ -47,7 +47,7 @@ export function createAddress(
   acceptUnresolved: boolean,
 ): Address | null {
   if (!isValidPort(port)) return null;
-  const ip = resolveText(state, host, hostname);
+  const ip = resolveHost(state, host, hostname);
   if (ip !== null) return { hostname, ip, port };
   if (!state.exited) host.announce('resolve-failed', hostname);
   return state.resolveHostnames && acceptUnresolved ? { hostname, ip: '', port } : null;
@@ -63,9 +63,9 @@ export function sameAddress(a: Address, b: Address): boolean {
 }
 
 /** True if a hostname or IP address, such as `master_host` of INFO, refers to this address (S-HOST-6). */
-export function namesAddress(state: SentinelState, host: Host, text: string, address: Address): boolean {
+export function refersToAddress(state: SentinelState, host: Host, text: string, address: Address): boolean {
   if (text === address.ip && text !== '') return true;
-  const ip = resolveText(state, host, text);
+  const ip = resolveHost(state, host, text);
   if (ip !== null) return ip === address.ip;
   return equalIgnoringCase(state.resolveHostnames ? address.hostname : address.ip, text);
 }

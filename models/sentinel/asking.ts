@@ -22,7 +22,7 @@ function expireAnswer(state: SentinelState, entry: Instance, sinceReplyUs: numbe
  * The is-master-down-by-addr request. During a failover it has this Sentinel's ID, which asks for a vote
  * (S-ASK-3).
  */
-function question(state: SentinelState, master: Instance): Request {
+function masterDownRequest(state: SentinelState, master: Instance): Request {
   return {
     kind: 'IS-MASTER-DOWN-BY-ADDR',
     ip: announced(state, master.address),
@@ -46,7 +46,7 @@ export function askOtherSentinels(state: SentinelState, host: Host, master: Inst
     const link = linkOf(state, entry);
     if (link.disconnected) continue;
     if (!forced && sinceReplyUs < state.periods.askMs * 1000) continue;
-    sendCounted(state, host, entry, link, link.cc, question(state, master), ASKED_MASTER_DOWN);
+    sendCounted(state, host, entry, link, link.cc, masterDownRequest(state, master), ASKED_MASTER_DOWN);
   }
 }
 

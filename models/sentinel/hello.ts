@@ -31,7 +31,7 @@ function buildHello(state: SentinelState, host: Host, master: Instance, link: Li
   };
 }
 
-function isTrue(state: SentinelState, host: Host, master: Instance, link: Link, hello: Hello): boolean {
+function isUpToDate(state: SentinelState, host: Host, master: Instance, link: Link, hello: Hello): boolean {
   const address = currentMasterAddress(state, master);
   return (
     hello.currentEpoch === state.currentEpoch &&
@@ -46,7 +46,7 @@ function isTrue(state: SentinelState, host: Host, master: Instance, link: Link, 
 /** The PUBLISH of the hello about this master; made again only when something in it has changed. */
 function helloRequest(state: SentinelState, host: Host, master: Instance, link: Link): Request {
   const last = master.hello;
-  if (last !== null && isTrue(state, host, master, link, last.payload as Hello)) return last;
+  if (last !== null && isUpToDate(state, host, master, link, last.payload as Hello)) return last;
   master.hello = { kind: 'PUBLISH', channel: HELLO_CHANNEL, payload: buildHello(state, host, master, link) };
   return master.hello;
 }
@@ -67,7 +67,7 @@ export function receivePublished(host: Host, instance: Instance, reply: Reply): 
   if (reply.kind !== 'error') instance.lastPubUs = wallNow(host);
 }
 
-function forceTable(state: SentinelState, ids: readonly number[], byUs: number): void {
+function backdateHellos(state: SentinelState, ids: readonly number[], byUs: number): void {
   for (const id of ids) {
     const instance = state.instances[id]!;
     if (instance.lastPubUs >= byUs) instance.lastPubUs -= byUs;
@@ -78,7 +78,7 @@ function forceTable(state: SentinelState, ids: readonly number[], byUs: number):
 export function forceHello(state: SentinelState, master: Instance): void {
   const byUs = (state.periods.publishMs + 1) * 1000;
   if (master.lastPubUs >= byUs) master.lastPubUs -= byUs;
-  forceTable(state, master.sentinelIds, byUs);
-  forceTable(state, master.replicaIds, byUs);
+  backdateHellos(state, master.sentinelIds, byUs);
+  backdateHellos(state, master.replicaIds, byUs);
   state.dueStale = true;
 }

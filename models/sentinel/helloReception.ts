@@ -1,7 +1,7 @@
 /** Hello messages of others (S-HELLO-4 to S-HELLO-11). */
 import type { Hello, Payload } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { announced, namesAddress } from './address.ts';
+import { announced, refersToAddress } from './address.ts';
 import { announce, announceAs } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import { findByAddress } from './instances.ts';
@@ -80,7 +80,7 @@ function followConfiguration(
   master.configEpoch = hello.masterConfigEpoch;
   markUnsaved(state, master);
   const old = master.address;
-  if (hello.masterPort === old.port && namesAddress(state, host, hello.masterIp, old)) return;
+  if (hello.masterPort === old.port && refersToAddress(state, host, hello.masterIp, old)) return;
   announce(state, host, '+config-update-from', sender);
   const change = `${announced(state, old)} ${old.port} ${hello.masterIp} ${hello.masterPort}`;
   announceAs(state, host, '+switch-master', master, `${master.name} ${change}`);

@@ -47,7 +47,7 @@ function knownSentinels(state: SentinelState, master: Instance): KnownSentinel[]
  * The value that a restart reads. One that equals the current default is not written, so it comes back as the
  * built-in default (S-PERSIST-4).
  */
-function written(value: number, defaultInForce: number, builtIn: number): number {
+function valueAfterRestart(value: number, defaultInForce: number, builtIn: number): number {
   return value === defaultInForce ? builtIn : value;
 }
 
@@ -67,8 +67,8 @@ function savedMaster(
     host: announced(state, address),
     port: address.port,
     quorum: master.quorum,
-    downAfterMs: written(master.downAfterMs, defaultDownAfterMs, DEFAULT_DOWN_AFTER_MS),
-    failoverTimeoutMs: written(
+    downAfterMs: valueAfterRestart(master.downAfterMs, defaultDownAfterMs, DEFAULT_DOWN_AFTER_MS),
+    failoverTimeoutMs: valueAfterRestart(
       master.failoverTimeoutMs,
       defaultFailoverTimeoutMs,
       DEFAULT_FAILOVER_TIMEOUT_MS,

@@ -1,6 +1,6 @@
 /** What follows from the role that INFO reports (S-ROLE-*). */
 import type { Host } from '../process.ts';
-import { namesAddress } from './address.ts';
+import { refersToAddress } from './address.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import {
@@ -108,7 +108,7 @@ function convertToSlave(state: SentinelState, host: Host, replica: Instance, mas
 function fixSlaveConfig(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   const follows =
     replica.slaveMasterPort === master.address.port &&
-    namesAddress(state, host, replica.slaveMasterHost, master.address);
+    refersToAddress(state, host, replica.slaveMasterHost, master.address);
   if (follows || !looksSane(state, host, master)) return;
   if (!hadNoDownFor(host, replica, master.failoverTimeoutMs)) return;
   if (wallNow(host) - replica.slaveConfChangeUs <= master.failoverTimeoutMs * 1000) return;
@@ -127,7 +127,7 @@ function followsPromoted(state: SentinelState, host: Host, replica: Instance, ma
   if (master.promotedSlaveId === NO_INSTANCE || replica.slaveMasterHost === '') return false;
   const { address } = state.instances[master.promotedSlaveId]!;
   return (
-    replica.slaveMasterPort === address.port && namesAddress(state, host, replica.slaveMasterHost, address)
+    replica.slaveMasterPort === address.port && refersToAddress(state, host, replica.slaveMasterHost, address)
   );
 }
 

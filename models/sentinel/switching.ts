@@ -51,7 +51,7 @@ export function resetMaster(
 }
 
 /** The replicas after a switch to `address`: the other replicas, and the old master (S-SWITCH-4). */
-function futureReplicas(state: SentinelState, master: Instance, address: Address): Address[] {
+function replicasAfterSwitch(state: SentinelState, master: Instance, address: Address): Address[] {
   const addresses: Address[] = [];
   for (const id of master.replicaIds) {
     const replica = state.instances[id]!;
@@ -74,7 +74,7 @@ export function resetAndChangeAddress(
 ): boolean {
   const address = createAddress(state, host, hostname, port, false);
   if (address === null) return false;
-  const replicas = futureReplicas(state, master, address);
+  const replicas = replicasAfterSwitch(state, master, address);
   resetMaster(state, host, master, { keepSentinels: true, announce: false });
   setAddress(state, master, address);
   master.oDownSinceUs = 0;

@@ -5,7 +5,7 @@ import { matchesGlob } from '../../glob.ts';
 import { lookUp } from '../../lookUp.ts';
 import type { Host } from '../../process.ts';
 import { integer, texts, wrongArity } from '../../replies.ts';
-import { isValidPort, resolveText } from '../address.ts';
+import { isValidPort, resolveHost } from '../address.ts';
 import { announce } from '../announcing.ts';
 import { askOtherSentinels } from '../asking.ts';
 import { wallNow } from '../clock.ts';
@@ -91,7 +91,7 @@ export function monitor(state: SentinelState, host: Host, words: readonly string
   if (quorum === null) return errorReply('ERR Invalid quorum');
   if (port === null) return errorReply('ERR Invalid port');
   if (quorum <= 0) return errorReply('ERR Quorum must be 1 or greater.');
-  if (resolveText(state, host, hostname) === null) {
+  if (resolveHost(state, host, hostname) === null) {
     return errorReply('ERR Invalid IP address or hostname specified');
   }
   if (!isValidPort(port)) return errorReply('ERR Invalid port number.');

@@ -10,7 +10,7 @@ import type { Client, SentinelState } from '../state.ts';
 
 type ClientKill = Extract<Request, { kind: 'CLIENT KILL' }>;
 
-function isMeant(client: Client, request: ClientKill): boolean {
+function matchesType(client: Client, request: ClientKill): boolean {
   if (request.type === 'all') return true;
   return request.type === (isSubscriber(client) ? 'pubsub' : 'normal');
 }
@@ -18,7 +18,7 @@ function isMeant(client: Client, request: ClientKill): boolean {
 /** Closes the clients of a type; the reply still reaches a caller that closes itself. */
 export function clientKill(state: SentinelState, host: Host, caller: Client, request: ClientKill): Reply {
   const leaving = entriesOf(state.clients).filter(
-    (client) => isMeant(client, request) && !(request.skipMe && client === caller),
+    (client) => matchesType(client, request) && !(request.skipMe && client === caller),
   );
   const reply = integer(leaving.length);
   for (const client of leaving) {
