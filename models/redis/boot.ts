@@ -18,7 +18,7 @@ import { createAof, setRewriteMark } from './persistence/aof.ts';
 import { timeLoad } from './persistence/loadTiming.ts';
 import { createBacklog } from './replication/backlog.ts';
 import { createLink } from './replication/link.ts';
-import { applyRare } from './replication/stream.ts';
+import { applyWrite } from './replication/stream.ts';
 import type { RedisDisk, RedisSpec } from './spec.ts';
 import { isReplica, NO_REPLID, type RedisState } from './state.ts';
 
@@ -111,7 +111,7 @@ export function finishBootLoad(state: RedisState, host: Host): void {
   if (state.config.appendonly) {
     const aof = state.disk.aof!;
     loadSnapshot(state.keyspace, aof.base);
-    for (const command of aof.commands) applyRare(state, host, command);
+    for (const command of aof.commands) applyWrite(state, host, command);
     state.persistence.aof = 'on';
     setRewriteMark(state);
   } else if (state.disk.rdb !== null) {

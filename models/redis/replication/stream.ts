@@ -66,7 +66,7 @@ function applyItem(state: RedisState, host: Host, item: StreamItem): void {
     const isNoted = config.maxmemoryBytes > 0 && (keyspace.usage.size > 0 || keyspace.map.has(command.key));
     writeText(keyspace, command.key, command.value);
     if (isNoted) noteUse(state, host, command.key);
-  } else if (!applyRare(state, host, command)) return;
+  } else if (!applyWrite(state, host, command)) return;
   if (command.kind === 'FLUSHALL') saveAfterFlush(state, host);
   countDirty(state, command);
   appendToAof(state, host, command, item.bytes);
@@ -76,7 +76,7 @@ function applyItem(state: RedisState, host: Host, item: StreamItem): void {
  * Applies any write of the stream or the AOF, outside the fast path for SET. Returns false if it changes
  * nothing.
  */
-export function applyRare(state: RedisState, host: Host, command: StreamCommand): boolean {
+export function applyWrite(state: RedisState, host: Host, command: StreamCommand): boolean {
   const { keyspace, areKeysObserved } = state;
   switch (command.kind) {
     case 'SET':

@@ -199,7 +199,7 @@ const boot = mutantsOf('redis/boot.ts', [
   },
   {
     id: 'restart-does-not-replay-the-aof',
-    find: 'for (const command of aof.commands) applyRare(state, host, command);',
+    find: 'for (const command of aof.commands) applyWrite(state, host, command);',
     replace: '',
     rule: 'R-AOF-2',
     wrong: 'a restart loads the base of the AOF without its commands',
