@@ -82,7 +82,7 @@ function credentials(state: SentinelState, instance: Instance): Request | null {
 }
 
 /** AUTH and CLIENT SETNAME (S-LINK-12, S-LINK-13). */
-function introduce(
+function sendAuthAndName(
   state: SentinelState,
   host: Host,
   instance: Instance,
@@ -113,7 +113,7 @@ function openCommandConnection(state: SentinelState, host: Host, instance: Insta
   link.cc = open(state, host, instance, link, false);
   link.pendingCommands = 0;
   link.ccConnUs = wallNow(host);
-  introduce(state, host, instance, link, link.cc, 'cmd');
+  sendAuthAndName(state, host, instance, link, link.cc, 'cmd');
   sendPing(state, host, instance, link);
 }
 
@@ -125,7 +125,7 @@ function openPubsubConnection(state: SentinelState, host: Host, instance: Instan
   }
   link.pc = open(state, host, instance, link, true);
   link.pcConnUs = wallNow(host);
-  introduce(state, host, instance, link, link.pc, 'pubsub');
+  sendAuthAndName(state, host, instance, link, link.pc, 'pubsub');
   const subscribe = mapCommand(state, instance, SUBSCRIBE_HELLO);
   entryOf(state.outgoing, link.pc)!.subscribed = subscribe === SUBSCRIBE_HELLO;
   host.send(link.pc, subscribe);

@@ -139,8 +139,8 @@ const links = mutantsOf('sentinel/links.ts', [
   },
   {
     id: 'reconnection-without-ping',
-    find: "introduce(state, host, instance, link, link.cc, 'cmd');\n  sendPing(state, host, instance, link);",
-    replace: "introduce(state, host, instance, link, link.cc, 'cmd');",
+    find: "sendAuthAndName(state, host, instance, link, link.cc, 'cmd');\n  sendPing(state, host, instance, link);",
+    replace: "sendAuthAndName(state, host, instance, link, link.cc, 'cmd');",
     rule: 'S-LINK-4',
     wrong: 'a new command connection carries no PING',
   },
