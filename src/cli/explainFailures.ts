@@ -31,9 +31,9 @@ async function adviceOnRun(
   outcome?: BadOutcome,
 ): Promise<Partial<KnownFailure>> {
   const { replay } = await import('../analysis/diagnosis/replay.ts');
-  const { causeOf, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
+  const { diagnoseCause, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
   const missed = [outcome ? figureOfOutcome(outcome) : 'spoiltFailover'] as const;
-  return causeTexts(await interruptibly(() => causeOf(replay(prepared, seed), { missed })));
+  return causeTexts(await interruptibly(() => diagnoseCause(replay(prepared, seed), { missed })));
 }
 
 async function adviceOn(

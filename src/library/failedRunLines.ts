@@ -1,6 +1,6 @@
 /** What happened in the run of a failed property, and why. */
 
-import { causeOf } from '../analysis/diagnosis/cause.ts';
+import { diagnoseCause } from '../analysis/diagnosis/cause.ts';
 import { causeText } from '../analysis/diagnosis/causeText.ts';
 import { harmsOf } from '../analysis/diagnosis/harms.ts';
 import { harmText } from '../analysis/diagnosis/harmText.ts';
@@ -70,8 +70,8 @@ function describeRun(
   const run = replayAfter(setUp, simulation, prepared);
   const { deployment } = prepared.scenario;
   const lastStep = isOfMoment ? lastStepOf(run, setUp) : undefined;
-  const ofLastStep = lastStep && causeOf(lastStep);
-  const cause = ofLastStep?.harm ? ofLastStep : causeOf(run);
+  const ofLastStep = lastStep && diagnoseCause(lastStep);
+  const cause = ofLastStep?.harm ? ofLastStep : diagnoseCause(run);
   const isEarlier = ofLastStep !== undefined && cause !== ofLastStep;
   const also = isEarlier ? undefined : cause.also;
   const [harm] = harmsOf(run);

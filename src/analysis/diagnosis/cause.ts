@@ -92,7 +92,8 @@ function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCau
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
 }
 
-export function causeOf(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
+/** Finds the Cause of a run. This is expensive: it simulates the run again, with and without its suspects. */
+export function diagnoseCause(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
   const harms = harmsOf(run, missed);
   const [harm] = harms;
   const observed = observedCauseOf(harm, run);

@@ -17,7 +17,7 @@ import type { PodRestart } from '../pods/podRestarts.ts';
 import { figureOfExpectation } from '../search/checkAdvice.ts';
 import { independentFailuresOfRun } from '../verdict/unknownValues.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
-import { causeOf, type RunCause } from './cause.ts';
+import { diagnoseCause, type RunCause } from './cause.ts';
 import { cureOf, defectsFixText } from './defects/defect.ts';
 import type { Reload } from './fixes/fix.ts';
 import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
@@ -86,7 +86,7 @@ export function diagnoseRun(
     runs.some((run) => run.hasLostData) ? master : [],
   );
   const cause = lazy(() =>
-    causeOf(original(), { emptiedMasters, missed: missedFiguresOf(prepared, document) }),
+    diagnoseCause(original(), { emptiedMasters, missed: missedFiguresOf(prepared, document) }),
   );
   return {
     noFailover: noFailoverReasonsOf(original()).map(({ lasting, ...reason }) => ({

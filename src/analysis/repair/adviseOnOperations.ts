@@ -10,7 +10,7 @@ import {
 } from '../../experiment/runner/operationRuns.ts';
 import { memoize } from '../../util/memoize.ts';
 import type { RunCause } from '../diagnosis/cause.ts';
-import { causeOf, figureOfOutcome } from '../diagnosis/cause.ts';
+import { diagnoseCause, figureOfOutcome } from '../diagnosis/cause.ts';
 import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Suspect } from '../diagnosis/defects/fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from '../diagnosis/defects/fileSuspects.ts';
@@ -69,7 +69,7 @@ function findSurvivingSet(
 /** At least one operation must have failed. */
 export function causeOfOperations(operations: OperationResults, revision: Revision): RunCause {
   const { run, outcome } = failedOperationsOf(operations)[0]!.failure!;
-  return causeOf(replay(run.prepared, run.seed), { missed: [figureOfOutcome(outcome)], revision });
+  return diagnoseCause(replay(run.prepared, run.seed), { missed: [figureOfOutcome(outcome)], revision });
 }
 
 /** At least one operation must have failed. */

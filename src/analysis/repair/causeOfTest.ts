@@ -6,7 +6,7 @@ import { interruptibly } from '../../util/interruptibly.ts';
 import { lazy } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { RunCause } from '../diagnosis/cause.ts';
-import { causeOf } from '../diagnosis/cause.ts';
+import { diagnoseCause } from '../diagnosis/cause.ts';
 import { causeText } from '../diagnosis/causeText.ts';
 import { cureOf, type Defect, defectOfFinding } from '../diagnosis/defects/defect.ts';
 import { decidingVersionOf, findDefects } from '../diagnosis/defects/findDefects.ts';
@@ -60,7 +60,7 @@ export function causeOfTest({ summary }: RecordedSearch, revision: Revision): Te
   const { prepared, seed } = worst.counterexample!;
   const run = replay(prepared, seed);
   const missed = [figureOfCheck(worst.check) ?? []].flat();
-  const cause = causeOf(run, { missed, ...(revision.prepared() && { revision }) });
+  const cause = diagnoseCause(run, { missed, ...(revision.prepared() && { revision }) });
   return { run, cause: cause.harm?.needsFix || cause.defects.length > 0 ? cause : UNKNOWN };
 }
 

@@ -3,7 +3,7 @@
  */
 
 import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeOf } from '../../analysis/diagnosis/cause.ts';
+import { diagnoseCause } from '../../analysis/diagnosis/cause.ts';
 import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { replay } from '../../analysis/diagnosis/replay.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
@@ -170,7 +170,7 @@ function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOption
   const injections = [failureInjectionOf(failure, base.deployment)];
   for (let seed = options.seed; seed < options.seed + options.runs; seed++) {
     if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
-    const cause = causeOf(
+    const cause = diagnoseCause(
       replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed),
     );
     const text = causeText(cause);

@@ -1,7 +1,7 @@
 /** What the state of a run shows, without a search for fixes. */
 
 import { expect, test } from 'vitest';
-import { causeOf } from '../../../src/analysis/diagnosis/cause.ts';
+import { diagnoseCause } from '../../../src/analysis/diagnosis/cause.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { figureOfExpectation } from '../../../src/analysis/search/checkAdvice.ts';
 import { diagnose } from '../../support/diagnosis.ts';
@@ -10,7 +10,7 @@ test.each([
   ['crash redis-1 at 9s', 'downtimeMs'],
   ['partition redis-1 at 9s for 30s', 'lostWrites'],
 ])('the Cause of "%s" is about %s, and passes over an earlier harmless fault', (fault, figure) => {
-  const cause = causeOf(diagnose(['pause sentinel-2 for 100ms', fault]).original());
+  const cause = diagnoseCause(diagnose(['pause sentinel-2 for 100ms', fault]).original());
   expect(cause).toMatchObject({ harm: { figure }, trigger: { atMs: 9000 } });
 });
 
@@ -31,7 +31,7 @@ test.each([
   [[{ kind: 'failover', happens: false }], 'falseFailovers'],
 ])('if writes stop for long after a failover, to miss %j is about %s', (missed, figure) => {
   const run = diagnose(['pause redis-1 for 20s'], 'min-replicas-to-write=2').original();
-  expect(causeOf(run, { missed: missed.map(figureOfExpectation) })).toMatchObject({
+  expect(diagnoseCause(run, { missed: missed.map(figureOfExpectation) })).toMatchObject({
     harm: { figure },
     reasons: [{ setting: expect.any(String) }],
   });

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
-import { causeOf } from '../../../analysis/diagnosis/cause.ts';
+import { diagnoseCause } from '../../../analysis/diagnosis/cause.ts';
 import { causeText } from '../../../analysis/diagnosis/causeText.ts';
 import { defectsFixText, defectsText } from '../../../analysis/diagnosis/defects/defect.ts';
 import { harmOfMissed } from '../../../analysis/diagnosis/harms.ts';
@@ -115,7 +115,7 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   if (missed === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
   const { prepared, seed, index } = finding.counterexample;
   const run = replay(prepared, seed);
-  const cause = causeOf(run, { missed: [missed] });
+  const cause = diagnoseCause(run, { missed: [missed] });
   const lines = sides.changedLines.flatMap(({ at }) => at);
   const isEdited = cause.defects.some(({ at }) => at && lines.some((each) => isSamePlace(each, at)));
   const own = { fixes: [{ text: defectsFixText(cause) }] };

@@ -1,6 +1,6 @@
 /** What the rollout of a change means for the gate, in words. */
 
-import { causeOf } from '../../../../analysis/diagnosis/cause.ts';
+import { diagnoseCause } from '../../../../analysis/diagnosis/cause.ts';
 import { causeText } from '../../../../analysis/diagnosis/causeText.ts';
 import { replay } from '../../../../analysis/diagnosis/replay.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
@@ -140,7 +140,9 @@ function effectNotesOf(
 function adviceOf({ causes, fix, failed, isSlow, run }: SimulatedRollout): CauseAndFix {
   if (causes.length === 0 && (failed?.isDueToChange ?? isSlow))
     return {
-      cause: causeText(causeOf(replay(run.prepared, run.seed), { missed: failed ? [] : ['downtimeMs'] })),
+      cause: causeText(
+        diagnoseCause(replay(run.prepared, run.seed), { missed: failed ? [] : ['downtimeMs'] }),
+      ),
     };
   const texts = [
     ...causes.map(({ text }) => text),
