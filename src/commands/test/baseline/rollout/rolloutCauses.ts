@@ -36,7 +36,7 @@ import {
 } from './operatorSteps.ts';
 import type { RolloutPlan } from './rolloutPlan.ts';
 
-export interface Remedy {
+export interface RolloutRemedy {
   /** Whole sentences. */
   readonly text: string;
   readonly before?: OperatorStep;
@@ -49,7 +49,7 @@ export interface RolloutCause {
   readonly code: keyof typeof DIAGNOSES;
   /** A sentence. */
   readonly text: string;
-  readonly remedy?: Remedy;
+  readonly remedy?: RolloutRemedy;
 }
 
 export interface RolloutEnd {
@@ -61,7 +61,7 @@ export interface RolloutEnd {
   readonly outcome: BadOutcome | undefined;
 }
 
-type Diagnosis = { readonly text: string; readonly remedy?: Remedy } | false;
+type RolloutDiagnosis = { readonly text: string; readonly remedy?: RolloutRemedy } | false;
 type Versions = Pick<RolloutPlan, 'old' | 'next'>;
 
 const namesText = (nodes: readonly { readonly name: string }[]): string =>
@@ -73,7 +73,7 @@ const watchedBy = (cluster: Cluster): { readonly name: string; readonly master: 
     state.masterIds.map((id) => ({ name, master: state.instances[id]! })),
   );
 
-export function newAof({ old, next }: Versions): Diagnosis {
+export function newAof({ old, next }: Versions): RolloutDiagnosis {
   const hasAof = (name: string): boolean =>
     (next.redis.find((each) => each.name === name) ?? next.redis[0]!).config.appendonly;
   const servers = old.redis.flatMap(({ name, config }) => (!config.appendonly && hasAof(name) ? name : []));
@@ -88,7 +88,7 @@ export function newAof({ old, next }: Versions): Diagnosis {
   );
 }
 
-export function downgrade({ old, next }: Versions): Diagnosis {
+export function downgrade({ old, next }: Versions): RolloutDiagnosis {
   const formats = old.redis.map((node) => savedRdbFormat(serverTraitsOf(node)));
   return (
     next.redis.some((node) => formats.some((format) => !canLoadRdb(serverTraitsOf(node).rdb, format))) && {
@@ -97,7 +97,7 @@ export function downgrade({ old, next }: Versions): Diagnosis {
   );
 }
 
-function newStorage({ plan: { old, replacements }, outcome }: RolloutEnd): Diagnosis {
+function newStorage({ plan: { old, replacements }, outcome }: RolloutEnd): RolloutDiagnosis {
   const servers = old.redis.filter(({ name }) => replacements[name]?.losesData);
   return (
     outcome === 'data-lost' &&
@@ -111,7 +111,7 @@ function newStorage({ plan: { old, replacements }, outcome }: RolloutEnd): Diagn
   );
 }
 
-function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: RolloutEnd): Diagnosis {
+function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: RolloutEnd): RolloutDiagnosis {
   const loginOf = (version: Deployment, name: string): Credentials =>
     operatorCredentials(nodeIn(version, name)!);
   const changed = [...runningRedis(cluster), ...runningSentinels(cluster)].filter(
@@ -155,7 +155,7 @@ function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: Rollo
 const MONITOR_AGAIN =
   "run SENTINEL REMOVE on all Sentinels, and then SENTINEL MONITOR with the master's present name and address, and SENTINEL SET for its settings. Writes stop until then.";
 
-function unknownMasterName({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis {
+function unknownMasterName({ plan: { old, next }, cluster }: RolloutEnd): RolloutDiagnosis {
   const names = masterGroupsOf(next).map(({ name }) => name);
   const stale = watchedBy(cluster).filter(({ master }) => !names.includes(master.name));
   return (
@@ -166,7 +166,7 @@ function unknownMasterName({ plan: { old, next }, cluster }: RolloutEnd): Diagno
   );
 }
 
-function staleAddresses({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis {
+function staleAddresses({ plan: { old, next }, cluster }: RolloutEnd): RolloutDiagnosis {
   const [before, after] = [chosenAddressesOf(old), chosenAddressesOf(next)];
   const moved = next.redis.filter(({ name }) => before.get(name) !== after.get(name));
   const stale = runningSentinels(cluster).filter(({ state }) =>
@@ -189,7 +189,7 @@ function staleAddresses({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis
   );
 }
 
-function monitoredReplica({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis {
+function monitoredReplica({ plan: { old, next }, cluster }: RolloutEnd): RolloutDiagnosis {
   const isNew = (name: string): boolean => masterGroupsOf(old).every((each) => each.name !== name);
   const group = masterGroupsOf(next).find(
     ({ name, master }) =>
@@ -205,7 +205,7 @@ function monitoredReplica({ plan: { old, next }, cluster }: RolloutEnd): Diagnos
   );
 }
 
-function staleQuorum({ plan: { next }, cluster, outcome }: RolloutEnd): Diagnosis {
+function staleQuorum({ plan: { next }, cluster, outcome }: RolloutEnd): RolloutDiagnosis {
   const wanted = next.sentinels.flatMap(({ name, config }) =>
     config.masters.map((master) => ({ name, master })),
   );
@@ -224,7 +224,7 @@ function staleQuorum({ plan: { next }, cluster, outcome }: RolloutEnd): Diagnosi
   );
 }
 
-function staleVoters({ plan: { next }, cluster, outcome }: RolloutEnd): Diagnosis {
+function staleVoters({ plan: { next }, cluster, outcome }: RolloutEnd): RolloutDiagnosis {
   const count = next.sentinels.filter(({ name }) => isPresent(cluster, name)).length;
   const known = Math.max(...watchedBy(cluster).map(({ master }) => master.sentinelIds.length + 1));
   return (
@@ -239,7 +239,7 @@ function staleVoters({ plan: { next }, cluster, outcome }: RolloutEnd): Diagnosi
   );
 }
 
-function strayReplica({ plan: { next, replacements }, cluster }: RolloutEnd): Diagnosis {
+function strayReplica({ plan: { next, replacements }, cluster }: RolloutEnd): RolloutDiagnosis {
   const strays = next.redis.filter(({ name }) => {
     const [view] = nodeViewsOf(cluster, name);
     return (
@@ -262,8 +262,8 @@ function strayReplica({ plan: { next, replacements }, cluster }: RolloutEnd): Di
 
 /** In the order of their steps. */
 const DIAGNOSES = {
-  newAof: ({ plan, outcome }: RolloutEnd): Diagnosis => outcome === 'data-lost' && newAof(plan),
-  downgrade: ({ plan }: RolloutEnd): Diagnosis => downgrade(plan),
+  newAof: ({ plan, outcome }: RolloutEnd): RolloutDiagnosis => outcome === 'data-lost' && newAof(plan),
+  downgrade: ({ plan }: RolloutEnd): RolloutDiagnosis => downgrade(plan),
   newStorage,
   newPassword,
   unknownMasterName,

@@ -24,7 +24,7 @@ import {
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { savedConfigOf } from '../../../../simulation/run/nodeFiles.ts';
 import { firstOfEach } from '../../../../util/sorted.ts';
-import { type Remedy, type RolloutCause, rolloutCausesOf } from './rolloutCauses.ts';
+import { type RolloutCause, type RolloutRemedy, rolloutCausesOf } from './rolloutCauses.ts';
 import type { RolloutPlan } from './rolloutPlan.ts';
 
 /** The worst run: a failure, preferably one that the change itself causes, or else the longest write downtime. */
@@ -41,7 +41,7 @@ export interface SimulatedRollout {
   readonly unapplied: ReadonlyMap<string, readonly string[]>;
   readonly causes: readonly RolloutCause[];
   /** Steps with which every run came back, and the longest write downtime then. */
-  readonly fix: { readonly remedies: readonly Remedy[]; readonly downtimeMs: number } | null;
+  readonly fix: { readonly remedies: readonly RolloutRemedy[]; readonly downtimeMs: number } | null;
   readonly scriptAssumptions: readonly string[];
 }
 
@@ -80,7 +80,7 @@ function runPlan(
   plan: RolloutPlan,
   { seed, failovers }: RolloutOptions,
   cases: readonly OperationCase[],
-  remedies: readonly Remedy[] = [],
+  remedies: readonly RolloutRemedy[] = [],
 ): OperationResults & { readonly tries: readonly Try[] } {
   const { allow: _, ...old } = plan.old;
   const deployment = { ...old, ...(plan.next.allow && { allow: plan.next.allow }) };
@@ -163,7 +163,7 @@ function sharedDowntimeOf(slowest: Try, controls: ReturnType<typeof controlRunsO
 /** One cause can hide another, so the steps grow until every run is good, or no new cause shows. */
 function findFix(
   causes: readonly RolloutCause[],
-  runWith: (remedies: readonly Remedy[]) => readonly Try[],
+  runWith: (remedies: readonly RolloutRemedy[]) => readonly Try[],
   isBad: (run: Try) => boolean,
 ): Pick<SimulatedRollout, 'causes' | 'fix'> {
   const remedies = causes.flatMap(({ remedy }) => remedy ?? []);
@@ -201,7 +201,7 @@ export function simulateRollout(
   if (worst === undefined) return null;
   const slowMs = Math.max(MIN_SLOW_MS, SLOW_FACTOR * toleratedOutageMs(plan.old));
   const isBad = (run: Try): boolean => (failed ? downtimeOf(run) === Infinity : downtimeOf(run) > slowMs);
-  const runWith = (remedies: readonly Remedy[]): readonly Try[] =>
+  const runWith = (remedies: readonly RolloutRemedy[]): readonly Try[] =>
     runPlan(baseline, plan, options, cases, remedies).tries;
   const mayBeShared = !failed && isBad(worst) && worst.causes.length === 0;
   return {
