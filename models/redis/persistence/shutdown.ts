@@ -24,6 +24,11 @@ export function savesOnSigterm({ shutdownOnSigterm, save }: RedisConfig): boolea
   return saveOptionOf(shutdownOnSigterm) ?? save.length > 0;
 }
 
+function shutdownOptionsOf(config: RedisConfig, signal: Signal): readonly string[] {
+  if (signal === 'TERM') return config.shutdownOnSigterm;
+  return config.unmodelled['shutdown-on-sigint']?.split(' ') ?? [];
+}
+
 /** SIGTERM and SIGINT set a flag for the next serverCron; a second SIGINT ends the process at once. */
 export function onSignal(state: RedisState, host: Host, signal: Signal): void {
   const shutdown = state.shutdown;
@@ -34,7 +39,7 @@ export function onSignal(state: RedisState, host: Host, signal: Signal): void {
   host.log(
     `${PID}:signal-handler (${unixSec(unixSeconds(host))}) Received SIG${signal} scheduling shutdown...`,
   );
-  const words = state.config.shutdownOnSigterm;
+  const words = shutdownOptionsOf(state.config, signal);
   shutdown.phase = 'requested';
   shutdown.save = saveOptionOf(words);
   shutdown.now = words.includes('now');

@@ -43,6 +43,17 @@ describe('how a shutdown begins', () => {
   });
 
   test.each([
+    ['shutdown-on-sigterm nosave', true],
+    ['shutdown-on-sigint nosave', false],
+  ])('1 master, SIGINT with %s: final save %s (R-SHUT-1)', (line, saved) => {
+    const lab = new RedisLab({ r1: ['save 3600 1', line] });
+    lab.ask('r1', 'SET a 1');
+    lab.signal('r1', 'INT').run(1);
+    expect(lab.isRunning('r1')).toBe(false);
+    expect(lab.diskOf('r1').rdb !== null).toBe(saved);
+  });
+
+  test.each([
     ['now', 'shutdown-timeout 5', 0, true],
     ['force', 'shutdown-timeout 0', 0, true],
     ['nosave force', 'shutdown-timeout 2', 2, true],
