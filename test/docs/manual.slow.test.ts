@@ -90,8 +90,8 @@ const snippets = [...readFileSync('docs/reference/api.md', 'utf8').matchAll(/```
 
 test.each([
   [0, /^redis-[23] 1$/],
-  [1, /^[A-Z].*\.$/m],
-  [2, /^redis-replica-[12] [56]\d\d\d/],
+  [1, /^redis-replica-[12] [56]\d\d\d/],
+  [2, /^[A-Z].*\.$/m],
   [3, /^redis-replica-[12]$/m],
 ])('snippet %i of docs/reference/api.md runs as written', async (index, output) => {
   const project = await installedProject();
