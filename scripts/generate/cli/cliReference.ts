@@ -14,7 +14,7 @@ const INTRODUCTION = `# Command-line reference
 
 <!-- Generated from the command definitions by \`npx tsx scripts/generate/cli.ts\`. Do not edit. -->
 
-\`sentinelsim --help\` lists the commands, and \`sentinelsim COMMAND --help\` the options of one. \`sentinelsim --version\` prints the version.
+\`sentinelsim --help\` lists the commands, and \`sentinelsim COMMAND --help\` the options of one, with examples. \`sentinelsim --version\` prints the version.
 Reports go to stdout; warnings and progress go to stderr. Output is plain text when piped, unless \`FORCE_COLOR\` is set.`;
 
 const EXIT_STATUSES = [
@@ -43,8 +43,8 @@ function optionRow(command: Command, option: Option): string[] {
   return [code(option.flags), command.createHelp().optionDescription(option)];
 }
 
-/** The examples and exit statuses that `--help` prints after the options. */
-function helpEpilogue(command: Command): string {
+/** The paragraphs that `--help` prints after the options, without the examples. */
+function helpParagraphs(command: Command): string[] {
   let text = '';
   command.configureOutput({
     writeOut: (part) => {
@@ -52,7 +52,21 @@ function helpEpilogue(command: Command): string {
     },
   });
   command.outputHelp();
-  return text.slice(command.helpInformation().length).trim();
+  const epilogue = text.slice(command.helpInformation().length).trim();
+  return epilogue.split('\n\n').filter((each) => each !== '' && !each.startsWith('Examples:'));
+}
+
+const textBlock = (paragraphs: readonly string[]) =>
+  paragraphs.length === 0 ? '' : `\`\`\`text\n${paragraphs.join('\n\n')}\n\`\`\``;
+
+/** The lists that the help of several commands repeats, by their first words. */
+const SHARED_LISTS = ['Built-in targets', 'Settings for', 'Faults for', 'Thresholds for'];
+
+const isSharedList = (paragraph: string) => SHARED_LISTS.some((start) => paragraph.startsWith(start));
+
+/** The lists in the help of `test`, which has the most thresholds. */
+function sharedLists(commands: readonly Command[]): string[] {
+  return helpParagraphs(commands.find((command) => command.name() === 'test')!).filter(isSharedList);
 }
 
 function commandSection(command: Command, isShared: (row: readonly string[]) => boolean): string[] {
@@ -62,7 +76,6 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
     code(argument.name()),
     command.createHelp().argumentDescription(argument),
   ]);
-  const epilogue = helpEpilogue(command);
   return [
     `## ${command.name()}`,
     `${command.description()}.`,
@@ -72,7 +85,7 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
       [...argumentRows, ...options.map(({ row }) => row).filter((row) => !isShared(row))],
     ),
     shared.length === 0 ? '' : `[Shared options](#shared-options): ${formatList(shared)}.`,
-    epilogue === '' ? '' : `\`\`\`text\n${epilogue}\n\`\`\``,
+    textBlock(helpParagraphs(command).filter((each) => !isSharedList(each))),
   ];
 }
 
@@ -94,15 +107,15 @@ export function cliReference(): string {
   const sharedRows = shared.map(({ row, names }) => [...row, names.join(', ')]);
   const sections = [
     INTRODUCTION,
-    table(
-      ['Command', 'Purpose'],
-      commands.map((command) => [`[${command.name()}](#${command.name()})`, command.description()]),
-    ),
+    `The commands are ${formatList(commands.map((command) => `[${command.name()}](#${command.name()})`))}.`,
+    '[Getting started](../getting-started.md#which-command-to-use) says which of them answers which question.',
     '## Exit status',
     table(['Status', 'Meaning'], EXIT_STATUSES),
     '## Shared options',
     table(['Option', 'Meaning', 'Commands'], sharedRows),
     '`--file`, `--set` and `--hosts` apply to a deployment. A scenario sets them under its `deployment` key ([Scenario files](scenarios.md)).',
+    '## Targets, settings, faults and thresholds',
+    textBlock(sharedLists(commands)),
     ...commands.flatMap((command) => commandSection(command, isShared)),
   ];
   return `${sections.filter((section) => section !== '').join('\n\n')}\n`;
