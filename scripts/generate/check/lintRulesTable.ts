@@ -20,12 +20,12 @@ function escapeCell(text: string): string {
 
 function tableText(): string {
   const rows = LINT_RULES.map((rule) => {
-    const { id, severity, when, costs, source } = rule;
-    return [`\`${id}\``, severity, when, costs, defaultFixOf(rule), source].map(escapeCell).join('|');
+    const { id, severity, when, costs } = rule;
+    return [`\`${id}\``, severity, when, costs, defaultFixOf(rule)].map(escapeCell).join('|');
   });
   return [
-    '|Rule|Severity|Applies when|Cost|Fix|Source|',
-    '|---|---|---|---|---|---|',
+    '|Rule|Severity|Applies when|Cost|Fix|',
+    '|---|---|---|---|---|',
     ...rows.map((row) => `|${row}|`),
   ].join('\n');
 }
