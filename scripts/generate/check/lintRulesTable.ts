@@ -4,7 +4,7 @@
  */
 
 import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
-import { defaultFixOf, NOT_SIMULATED_REASONS } from '../../../src/input/lint/rule.ts';
+import { NOT_SIMULATED_REASONS } from '../../../src/input/lint/rule.ts';
 
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';
@@ -21,13 +21,11 @@ function escapeCell(text: string): string {
 function tableText(): string {
   const rows = LINT_RULES.map((rule) => {
     const { id, severity, when, costs } = rule;
-    return [`\`${id}\``, severity, when, costs, defaultFixOf(rule)].map(escapeCell).join('|');
+    return [`\`${id}\``, severity, when, costs].map(escapeCell).join('|');
   });
-  return [
-    '|Rule|Severity|Applies when|Cost|Fix|',
-    '|---|---|---|---|---|',
-    ...rows.map((row) => `|${row}|`),
-  ].join('\n');
+  return ['|Rule|Severity|Applies when|Cost|', '|---|---|---|---|', ...rows.map((row) => `|${row}|`)].join(
+    '\n',
+  );
 }
 
 /**

@@ -14,7 +14,7 @@ const INTRODUCTION = `# Command-line reference
 
 <!-- Generated from the command definitions by \`npx tsx scripts/generate/cli.ts\`. Do not edit. -->
 
-\`sentinelsim --help\` lists the commands, and \`sentinelsim COMMAND --help\` the options of one, with examples. \`sentinelsim --version\` prints the version.
+\`sentinelsim --help\` lists the commands, and \`sentinelsim COMMAND --help\` describes one, with examples. \`sentinelsim --version\` prints the version.
 Reports go to stdout; warnings and progress go to stderr. Output is plain text when piped, unless \`FORCE_COLOR\` is set.`;
 
 const EXIT_STATUSES = [
@@ -43,7 +43,7 @@ function optionRow(command: Command, option: Option): string[] {
   return [code(option.flags), command.createHelp().optionDescription(option)];
 }
 
-/** The paragraphs that `--help` prints after the options, without the examples. */
+/** The paragraphs that `--help` prints after the options. */
 function helpParagraphs(command: Command): string[] {
   let text = '';
   command.configureOutput({
@@ -52,21 +52,19 @@ function helpParagraphs(command: Command): string[] {
     },
   });
   command.outputHelp();
-  const epilogue = text.slice(command.helpInformation().length).trim();
-  return epilogue.split('\n\n').filter((each) => each !== '' && !each.startsWith('Examples:'));
+  return text.slice(command.helpInformation().length).trim().split('\n\n');
 }
 
-const textBlock = (paragraphs: readonly string[]) =>
-  paragraphs.length === 0 ? '' : `\`\`\`text\n${paragraphs.join('\n\n')}\n\`\`\``;
+const textBlock = (text: string) => `\`\`\`text\n${text}\n\`\`\``;
 
 /** The lists that the help of several commands repeats, by their first words. */
 const SHARED_LISTS = ['Built-in targets', 'Settings for', 'Faults for', 'Thresholds for'];
 
-const isSharedList = (paragraph: string) => SHARED_LISTS.some((start) => paragraph.startsWith(start));
-
-/** The lists in the help of `test`, which has the most thresholds. */
-function sharedLists(commands: readonly Command[]): string[] {
-  return helpParagraphs(commands.find((command) => command.name() === 'test')!).filter(isSharedList);
+/** Takes them from the help of `test`, which has the most thresholds. */
+function sharedLists(commands: readonly Command[]): string {
+  return helpParagraphs(commands.find((command) => command.name() === 'test')!)
+    .filter((paragraph) => SHARED_LISTS.some((start) => paragraph.startsWith(start)))
+    .join('\n\n');
 }
 
 function commandSection(command: Command, isShared: (row: readonly string[]) => boolean): string[] {
@@ -79,13 +77,13 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
   return [
     `## ${command.name()}`,
     `${command.description()}.`,
-    `\`\`\`text\nsentinelsim ${command.name()} ${command.usage()}\n\`\`\``,
+    textBlock(`sentinelsim ${command.name()} ${command.usage()}`),
     table(
       ['Argument or option', 'Meaning'],
       [...argumentRows, ...options.map(({ row }) => row).filter((row) => !isShared(row))],
     ),
     shared.length === 0 ? '' : `[Shared options](#shared-options): ${formatList(shared)}.`,
-    textBlock(helpParagraphs(command).filter((each) => !isSharedList(each))),
+    ...helpParagraphs(command).filter((paragraph) => paragraph.startsWith('Exit status')),
   ];
 }
 
@@ -104,7 +102,7 @@ export function cliReference(): string {
     repeated.every((other) => other.row === row || other.row[0] !== row[0]),
   );
   const isShared = (row: readonly string[]) => shared.includes(uses.get(row.join())!);
-  const sharedRows = shared.map(({ row, names }) => [...row, names.join(', ')]);
+  const sharedRows = shared.map(({ row }) => row);
   const sections = [
     INTRODUCTION,
     `The commands are ${formatList(commands.map((command) => `[${command.name()}](#${command.name()})`))}.`,
@@ -112,7 +110,7 @@ export function cliReference(): string {
     '## Exit status',
     table(['Status', 'Meaning'], EXIT_STATUSES),
     '## Shared options',
-    table(['Option', 'Meaning', 'Commands'], sharedRows),
+    table(['Option', 'Meaning'], sharedRows),
     '`--file`, `--set` and `--hosts` apply to a deployment. A scenario sets them under its `deployment` key ([Scenario files](scenarios.md)).',
     '## Targets, settings, faults and thresholds',
     textBlock(sharedLists(commands)),

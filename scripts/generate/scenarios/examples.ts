@@ -9,7 +9,7 @@ import {
   THRESHOLDS,
   type ThresholdName,
 } from '../../../src/domain/scenario/thresholdTable.ts';
-import { WORKLOAD_SETTINGS } from '../../../src/domain/scenario/workloadSettings.ts';
+import type { WORKLOAD_SETTINGS } from '../../../src/domain/scenario/workloadSettings.ts';
 import type { ExtensionKey } from '../../../src/input/compose/sentinelsimExtension.ts';
 
 export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> = {
@@ -71,7 +71,9 @@ export const ROLE_MEANINGS: Readonly<Record<Role | '@others', string>> = {
   '@others': 'Only as one of two groups: the servers and Sentinels that are not in the other.',
 };
 
-export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: string, meaning: string]>> = {
+export const EXTENSION_KEYS: Readonly<
+  Record<Exclude<ExtensionKey, keyof typeof WORKLOAD_SETTINGS>, readonly [type: string, meaning: string]>
+> = {
   run: [
     'mapping',
     'Services, each with the command that replaces its entrypoint and command. `off` marks a service that is not Redis.',
@@ -79,16 +81,6 @@ export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: strin
   hosts: ['mapping', '[Hosts](../inputs.md#hosts), each with its nodes.'],
   sites: ['mapping', 'Data centres or availability zones, each with its hosts or nodes.'],
   siteLatency: ['duration', 'The one-way delay between sites.'],
-  data: ['size', WORKLOAD_SETTINGS.data.meaning],
-  valueSize: ['size', WORKLOAD_SETTINGS.valueSize.meaning],
-  keyMemory: ['size', WORKLOAD_SETTINGS.keyMemory.meaning],
-  keysExpire: ['yes, no or percentage', WORKLOAD_SETTINGS.keysExpire.meaning],
-  load: ['rate', WORKLOAD_SETTINGS.load.meaning],
-  wait: ['integer', WORKLOAD_SETTINGS.wait.meaning],
-  bandwidth: ['rate', WORKLOAD_SETTINGS.bandwidth.meaning],
-  compression: ['number', WORKLOAD_SETTINGS.compression.meaning],
-  savingSpeed: ['rate', WORKLOAD_SETTINGS.savingSpeed.meaning],
-  loadingSpeed: ['rate', WORKLOAD_SETTINGS.loadingSpeed.meaning],
   boxes: ['mapping', 'Hosts and sites in one mapping. An entry that contains another one is a site.'],
   clientOptions: [
     'mapping',

@@ -1,5 +1,6 @@
 /** Builds the tables of docs/reference/scenarios.md from the JSON schema of scenario files. */
 
+import { WORKLOAD_SETTINGS } from '../../../src/domain/scenario/workloadSettings.ts';
 import { ACTION_EXAMPLES, EXPECTATION_EXAMPLES, EXTENSION_KEYS, ROLE_MEANINGS } from './examples.ts';
 import { scenarioJsonSchema } from './jsonSchema.ts';
 
@@ -89,19 +90,57 @@ const KEY_TABLES = [
   'clients',
 ];
 
+/** Keys that sentinelsim writes into saved runs. The page names them, and leaves their description to the schema. */
+const SAVED_KEYS: Readonly<Record<string, readonly string[]>> = {
+  '': ['nextTopology', 'replacements', 'property', 'violationAt'],
+  topology: ['containerSetup', 'kubernetes', 'isRandom', 'boxes'],
+  'topology.containers': ['addedModules', 'ephemeralLimit', 'lifecycle', 'neverStarts', 'told'],
+  'topology.wiring': ['publishedTls', 'gateway', 'dynamicAddresses'],
+};
+
+const isWorkloadKey = (key: string) => Object.hasOwn(WORKLOAD_SETTINGS, key);
+
+const WORKLOAD_MEANING = 'See [Data and load](load.md).';
+
+/** The key, and all keys below it that have no table of their own. */
+function keysBelow(key: string, schema: Schema): string[] {
+  if (key === 'nextTopology') return [key];
+  const nested = mappingsOf(schema).flatMap(({ properties = {} }) => Object.entries(properties));
+  return [key, ...nested.flatMap((entry) => keysBelow(...entry))];
+}
+
 function keyTable(path: string): string {
   const { properties = {}, required = [] } = schemaAt(path === '' ? [] : path.split('.'));
-  const rows = Object.entries(properties).map(([key, value]) => {
-    const hasOwnTable = key === 'nextTopology' || KEY_TABLES.includes(path === '' ? key : `${path}.${key}`);
-    const fallback = required.includes(key) ? 'required' : '';
-    return [
-      code(key),
-      typeText(value, hasOwnTable ? () => 'mapping' : inlineKeys),
-      value.default === undefined ? fallback : code(value.default),
-      descriptionOf(key, value),
-    ];
-  });
-  return table(['key', 'type', 'default', 'meaning'], rows);
+  const savedKeys = SAVED_KEYS[path] ?? [];
+  const workloadKeys = path === '' ? Object.keys(properties).filter(isWorkloadKey) : [];
+  const rows = Object.entries(properties)
+    .filter(([key]) => !savedKeys.includes(key) && !workloadKeys.includes(key))
+    .map(([key, value]) => {
+      const hasOwnTable = KEY_TABLES.includes(path === '' ? key : `${path}.${key}`);
+      const fallback = required.includes(key) ? 'required' : '';
+      return [
+        code(key),
+        typeText(value, hasOwnTable ? () => 'mapping' : inlineKeys),
+        value.default === undefined ? fallback : code(value.default),
+        descriptionOf(key, value),
+      ];
+    });
+  const groupRow = (keys: readonly string[], meaning: string) =>
+    keys.length === 0 ? [] : [[[...new Set(keys)].map(code).join(', '), '', '', meaning]];
+  const saved = savedKeys.flatMap((key) => keysBelow(key, properties[key]!));
+  return table(
+    ['key', 'type', 'default', 'meaning'],
+    [...rows, ...groupRow(workloadKeys, WORKLOAD_MEANING), ...groupRow(saved, 'Written in saved runs.')],
+  );
+}
+
+function extensionTable(): string {
+  const workloadKeys = Object.keys(WORKLOAD_SETTINGS);
+  const rows = Object.entries(EXTENSION_KEYS).map(([key, cells]) => [code(key), ...cells]);
+  return table(
+    ['key', 'type', 'meaning'],
+    [...rows, [workloadKeys.map(code).join(', '), '', WORKLOAD_MEANING]],
+  );
 }
 
 /** One row for each kind of entry in the list `section`. */
@@ -127,10 +166,7 @@ function tablesByName(): Readonly<Record<string, string>> {
       ['role', 'meaning'],
       Object.entries(ROLE_MEANINGS).map(([role, meaning]) => [code(role), meaning]),
     ),
-    'x-sentinelsim': table(
-      ['key', 'type', 'meaning'],
-      Object.entries(EXTENSION_KEYS).map(([key, cells]) => [code(key), ...cells]),
-    ),
+    'x-sentinelsim': extensionTable(),
   };
 }
 
