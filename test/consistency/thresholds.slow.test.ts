@@ -70,7 +70,7 @@ test('a yearly study shows a threshold that only a partition breaks as missed, a
     ...[...onlyFaultsArgs('crash'), '--runs', '1', '--workers', '1', '--out', temporaryFolder()],
   ]);
   expect(status).toBe(1);
-  expect(out).toMatch(/^FAIL +None of the 2 variants meets the requirement\./);
+  expect(out).toMatch(/^FAIL +None of the 2 variants meets the threshold\./);
   expect(out.match(/ \d{3,} ✗$/gm), out).toHaveLength(2);
   expect(out).toContain('fails sentinelsim test');
 });

@@ -178,7 +178,7 @@ export const splitVoteCountText = ({ splitVotes, elections }: SplitVote): string
 
 /** For a split vote that breaks a threshold. */
 export const brokenThresholdText = (splitVote: SplitVote): string =>
-  `A split vote would take ${splitVoteTimeText(splitVote)}, over your limit; ${splitVoteCountText(splitVote)} had one.`;
+  `A split vote would take ${splitVoteTimeText(splitVote)}, over your threshold; ${splitVoteCountText(splitVote)} had one.`;
 
 export function splitVoteFailures(splitVote: SplitVote | null): KnownFailure[] {
   if (!splitVote?.breaks.length || splitVote.splitVotes / splitVote.elections <= TOLERATED_RATE) return [];

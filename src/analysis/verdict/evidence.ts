@@ -117,7 +117,7 @@ export const EVIDENCE = {
     ],
   },
   unmeasuredLoss: {
-    when: "A limit on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",
+    when: "A threshold on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",
     find: ({ run, unmeasuredMasters = [] }) =>
       unmeasuredLossFailures(
         run?.document.expectations.flatMap((each) => each.unmeasuredMaster ?? []) ?? unmeasuredMasters,

@@ -129,7 +129,7 @@ Examples:
 
 To resume an interrupted year, repeat the command.
 
-Exit status: 0 a result, including a trade-off; 1 no variant meets the requirements, or a compared
+Exit status: 0 a result, including a trade-off; 1 no variant meets the thresholds, or a compared
 target misses one; 2 bad input; 130 interrupted.`;
 
 export function registerExplore(program: Command, accept: (request: ExploreRequest) => void): void {

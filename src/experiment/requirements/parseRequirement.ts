@@ -141,7 +141,7 @@ function parseCondition(text: string, file: string, problems: Problems): ParsedR
     const hint = token === undefined || allowed.length === 0 ? '' : typoSuggestion(token.text, allowed);
     addError(problems, { file, line: 1, column }, message, {
       found: token?.text ?? 'the end of the text',
-      expected: `${allowed.length === 0 ? 'a requirement' : allowed.join(', ')}, as in: ${EXAMPLES}`,
+      expected: `${allowed.length === 0 ? 'a threshold' : allowed.join(', ')}, as in: ${EXAMPLES}`,
       hint: hint.startsWith('did you mean') ? hint : '',
     });
     return null;
@@ -203,10 +203,10 @@ function parseLimit(
     return reportError(relationToken, `${subject} needs a comparison and a threshold`, relations);
   if (limit === undefined) return reportError(limit, 'the threshold is missing', []);
   if (of !== undefined && !(takesClient && isWord(of, 'of'))) {
-    return reportError(of, 'unexpected word after the requirement', takesClient ? ['of'] : []);
+    return reportError(of, 'unexpected word after the threshold', takesClient ? ['of'] : []);
   }
   if (of !== undefined && client === undefined) return reportError(client, 'the client name is missing', []);
-  if (extra !== undefined) return reportError(extra, 'unexpected word after the requirement', []);
+  if (extra !== undefined) return reportError(extra, 'unexpected word after the threshold', []);
   const bound = relation === 'atLeast' ? 'atLeast' : isDeadline ? 'within' : 'atMost';
   const head = `{ ${subject}: { ${bound}: `;
   const middle = `${head}${limit.text}, client: `;

@@ -27,7 +27,7 @@ test('a likely split vote that breaks a threshold is a WARN, and its saved run r
 
 test('a rare one passes, and only the row of the election names it', async () => {
   const [{ out }, verbose] = await runInFormats([...TEST, ...LIMIT], [[], ['--verbose']], { cwd });
-  expect(out).toMatch(/^PASS [^\n]*\n\n.*a split vote would stop writes for 4\d[^\n]*, over your limit/s);
+  expect(out).toMatch(/^PASS [^\n]*\n\n.*a split vote would stop writes for 4\d[^\n]*, over your threshold/s);
   expect(verbose.out).toMatch(
     /! Split vote +20 s +4\d\.\d s .*failover-timeout\n.* at 0.05 ms latency \(95 % CI/,
   );

@@ -66,7 +66,7 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
     expect(recommended).toBeNull();
   });
 
-  test('names the closest variant and its shortfall if no variant meets the requirements', async () => {
+  test('names the closest variant and its shortfall if no variant meets the thresholds', async () => {
     const strict = exampleStudy(
       ['down-after-milliseconds=1s,5s'],
       { faults, require: ['downtime within 1s'] },
@@ -75,7 +75,7 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
     const { sentences, recommended } = await finalAnswer(strict, withResultCache(inProcessExecutor, file));
     expect(recommended).toBeNull();
     expect(sentences).toHaveLength(2);
-    expect(sentences[0]).toBe('None of the 2 variants meets the requirement after a master crash.');
+    expect(sentences[0]).toBe('None of the 2 variants meets the threshold after a master crash.');
     expect(sentences[1]).toMatch(
       /^“down-after-milliseconds 1 s” comes closest: it misses “downtime within 1s” by \d\S* s\.$/,
     );

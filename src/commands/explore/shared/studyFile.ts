@@ -57,7 +57,7 @@ export const studySchema = lazy(() =>
       .optional()
       .meta({ description: 'named variants with their settings; the key deployment selects other files' }),
     faults: faultsSchema().optional(),
-    require: z.array(z.string().min(1)).optional().meta({ description: 'requirements, as for --require' }),
+    require: z.array(z.string().min(1)).optional().meta({ description: 'thresholds, as for --require' }),
   }),
 );
 

@@ -38,7 +38,7 @@ export function requirementsOf(texts: readonly string[], { deployment }: Scenari
     if (refusal !== null)
       addError(problems, fileStart(requireOption(requirement.text)), refusal, {
         found: requirement.text,
-        expected: 'a requirement such as "failover within 10s" or "false failovers atMost 2 a year"',
+        expected: 'a threshold such as "failover within 10s" or "false failovers atMost 2 a year"',
       });
   }
   throwIfErrors(problems);

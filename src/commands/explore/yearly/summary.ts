@@ -89,7 +89,7 @@ function pairText(stats: StudyStatistics, candidate: SampledVariant): string[] {
 }
 
 function thresholdsText({ study: { requirements } }: StudyStatistics): string {
-  return requirements.length === 1 ? `“${requirements[0]!.text}”` : `all ${requirements.length} requirements`;
+  return requirements.length === 1 ? `“${requirements[0]!.text}”` : `all ${requirements.length} thresholds`;
 }
 
 function meetsText(stats: StudyStatistics, candidate: SampledVariant): string {
@@ -240,7 +240,7 @@ function unmetRequirementsText(stats: StudyStatistics): string[] {
   const failures = candidate.test?.missed ? rejectionText(stats, candidate) : [];
   const scope = stats.candidates.some(({ test }) => test?.missed) ? '' : scopeOf(stats.study.requirements);
   if (shortfalls.length === 1) return [`${name} misses ${formatList(texts)}${scope}.`, ...failures];
-  const what = stats.study.requirements.length === 1 ? 'the requirement' : 'all requirements';
+  const what = stats.study.requirements.length === 1 ? 'the threshold' : 'all thresholds';
   return [
     `None of the ${shortfalls.length} variants meets ${what}${scope}.`,
     `${name} comes closest: it misses ${formatList(texts)}.`,

@@ -102,7 +102,7 @@ export function measuringClientText(
 
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
   const threshold = thresholdOn(figure, search);
-  const limit = threshold ? ` (limit ${limitText(threshold.check.requirement!.expectation)})` : '';
+  const limit = threshold ? ` (threshold ${limitText(threshold.check.requirement!.expectation)})` : '';
   const text =
     figure.worst!.value === 0
       ? `none in any run${limit}`
@@ -115,7 +115,7 @@ function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPla
 }
 
 function thresholdRow(finding: SearchFinding, search: SearchSummary): Row {
-  const [label, name] = ['Your limit', `"${finding.check.name}"`];
+  const [label, name] = ['Threshold', `"${finding.check.name}"`];
   if (finding.verdict === 'not tested')
     return { mark: '·', label, texts: [`${name} was not tested: ${untestedText(finding)}`] };
   const measured = percentileText(finding) || worstText(finding);
@@ -149,7 +149,7 @@ function failureOf(finding: SearchFinding): readonly [label: string, text: strin
   }
   const worst = worstText(finding);
   const measured = atPercentile ? `: ${percentileText(finding)}` : ` ${runs}${worst && `: ${worst}`}`;
-  return ['Your limit', `"${check.name}" is not met${measured}`];
+  return ['Threshold', `"${check.name}" is not met${measured}`];
 }
 
 /** The headline names the fault of the first. */

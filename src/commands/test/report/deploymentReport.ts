@@ -201,7 +201,7 @@ export function deploymentReport(context: ReportContext, paint: Paint): Report {
       : [],
     alsoNext:
       failed.length === 0 && plan.requirements.length === 0
-        ? ['--require "downtime within 20s" (sets a limit)']
+        ? ['--require "downtime within 20s" (sets a threshold)']
         : [],
   });
 }

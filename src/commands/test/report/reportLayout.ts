@@ -137,7 +137,7 @@ function footerOf(
       ...unreadOptionItems(base.scenario),
       ...(isBrief
         ? []
-        : [...(localClient ? [`"${localClient.name}" is a second client, ${place}`] : []), method]),
+        : [...(localClient ? [`"${localClient.name}" is the master-side client, ${place}`] : []), method]),
     ],
     dependence: timingDependence,
     next,

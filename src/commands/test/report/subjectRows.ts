@@ -251,7 +251,7 @@ export function detailedSubjectRows(facts: SubjectFacts): Row[] {
 function withSplitVote(election: Row, splitVote: SplitVote): Row {
   const cost = `a split vote would stop writes for ${splitVoteTimeText(splitVote)}`;
   const frequency = `${formatNumber(splitVote.splitVotes)} of ${pluralize(splitVote.elections, 'separate election')} split`;
-  const risk = [`${cost}, over your limit`, frequency];
+  const risk = [`${cost}, over your threshold`, frequency];
   if (splitVote.breaks.length === 0)
     return election.mark === '✓'
       ? { ...election, texts: [`${election.texts[0]}; ${cost}`, frequency] }

@@ -166,11 +166,11 @@ export function requirementsSection(answer: Answer): Markup | null {
   );
   return renderSection(
     {
-      title: 'Requirements',
+      title: 'Thresholds',
       about: `Each cell shows the measured value.${isUndecided ? ' A question mark means that there were too few runs to decide.' : ''}`,
     },
     renderTable({
-      caption: 'Which variant meets which requirement',
+      caption: 'Which variant meets which threshold',
       heads: ['', ...required.map(({ text, about }) => html`${about}<b>${text}</b>`)],
       rows: inTableOrder(answer).map((variant) => ({
         head: variantHeading(answer, variant),

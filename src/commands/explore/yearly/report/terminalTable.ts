@@ -35,7 +35,7 @@ function requirementColumns(
 ): Column[] {
   if (!isVerbose && requirements.length > MAX_REQUIREMENT_COLUMNS) {
     const cells = rows.map((row) => row.requirements.map(({ verdict }) => VERDICT_MARKS[verdict]).join(' '));
-    return [{ head: ['Requirements'], cells, isNumeric: false }];
+    return [{ head: ['Thresholds'], cells, isNumeric: false }];
   }
   return requirements.map((requirement, index) => ({
     head: requirement.text.split(/(?<= )/),

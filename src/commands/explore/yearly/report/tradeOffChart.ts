@@ -147,11 +147,11 @@ function requirementRegionOf(
   const [right = 1, top = 1] = scales.map((axis, index) =>
     Math.min(1, axis.at(limits[index]?.limit ?? Number.POSITIVE_INFINITY)),
   );
-  const both = isNarrow ? 'meets both' : 'meets both requirements';
+  const both = isNarrow ? 'meets both' : 'meets both thresholds';
   return {
     right: roundPixels(x(right)),
     top: roundPixels(y(top)),
-    words: defined.length === 2 ? both : isNarrow ? 'meets the requirement' : `meets “${defined[0]!.text}”`,
+    words: defined.length === 2 ? both : isNarrow ? 'meets the threshold' : `meets “${defined[0]!.text}”`,
   };
 }
 
