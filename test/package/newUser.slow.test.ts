@@ -37,7 +37,7 @@ beforeAll(async () => {
   cpSync(await packedProduct(), join(project, 'sentinelsim-0.tgz'));
   const [install] = readmeText.match(/^npm install .*/m);
   const [copy] = readFileSync(START, 'utf8').match(/^cp .*/m);
-  run(`npm init -y\n${pinned(install).replace('/path/to/checkout', '.')}\n${copy}`);
+  run(`npm init -y\n${pinned(install)}\n${copy}`);
 }, 600_000);
 
 test("the README's property passes, and fails if it is made false", () => {
