@@ -161,6 +161,9 @@ const addonOf = (file) => /^src\/addons\/([^/]+)\//.exec(file)?.[1];
 test('only the table of commands and the entry point of testing import an add-on', () => {
   const entering = imports.filter(({ from, to }) => addonOf(to) && addonOf(from) !== addonOf(to));
   expect(new Set(entering.map(({ from }) => from))).toEqual(new Set(['src/main.ts', 'src/testing.ts']));
+  // An index.ts loads its command's code on demand.
+  const fromTable = entering.filter(({ from }) => from === 'src/main.ts');
+  expect(fromTable.filter(({ to }) => !to.endsWith('/index.ts')).map(asText)).toEqual([]);
   expect(new Set(entering.map(({ to }) => addonOf(to)))).toEqual(new Set(foldersIn('src/addons')));
 });
 

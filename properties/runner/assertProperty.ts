@@ -188,7 +188,7 @@ function reportOnDrawnValue(
 /** An error whose message has what the predicate threw, if anything, and then these lines. */
 function failureError(thrown: unknown, lines: readonly unknown[]): Error {
   const parts = thrown === undefined || thrown === null ? lines : [thrown, ...lines];
-  return new Error(parts.flat().join('\n'), { cause: thrown });
+  return new Error(parts.join('\n'), { cause: thrown });
 }
 
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {

@@ -1,4 +1,4 @@
-/** What a folder of `src/commands` exports, and what it gets. */
+/** What a command exports, and what it gets. */
 import type { Command as Program } from 'commander';
 import type { FlagOverride } from './options/overriddenFlags.ts';
 import type { Output } from './printing.ts';

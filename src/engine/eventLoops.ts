@@ -74,22 +74,22 @@ export class EventLoops implements TransportListener {
 
   onMessages(process: number, connection: ConnectionId, messages: readonly unknown[]): void {
     const target = this.processAt(process);
-    if (this.isReady(target) && fitsOneRead(messages)) {
+    if (this.canReceiveNow(target) && fitsOneRead(messages)) {
       target.wokenUs = this.world.state.nowUs;
       this.receive(process, target, connection, messages);
-    } else this.receiveLater(process, target, connection, messages);
+    } else this.receiveThroughInbox(process, target, connection, messages);
   }
 
-  private receiveLater(
+  private receiveThroughInbox(
     process: number,
     target: Process,
     connection: ConnectionId,
     messages: readonly unknown[],
   ): void {
-    const isReady = this.isReady(target);
-    if (isReady) target.wokenUs = this.world.state.nowUs;
+    const canReceiveNow = this.canReceiveNow(target);
+    if (canReceiveNow) target.wokenUs = this.world.state.nowUs;
     queueMessages(target, connection, messages, this.world.state.nowUs);
-    if (isReady) this.drain(process, target);
+    if (canReceiveNow) this.drain(process, target);
   }
 
   private receive(
@@ -150,7 +150,7 @@ export class EventLoops implements TransportListener {
 
   onUnblock(process: number): void {
     const target = this.processAt(process);
-    if (this.isFree(target)) this.drain(process, target);
+    if (this.isIdle(target)) this.drain(process, target);
   }
 
   private wakeIfDue(process: number, target: Process): void {
@@ -189,16 +189,16 @@ export class EventLoops implements TransportListener {
     target.wokenUs = -WAKEUP_LATENCY_US;
     if (target.hasRunTimers) this.beginTurn(target);
     do {
-      while (target.turn > 0 && this.isFree(target)) {
+      while (target.turn > 0 && this.isIdle(target)) {
         target.turn--;
         const stimulus = inbox.shift()!;
         if (stimulus.kind === 'messages') requeueUnread(target, stimulus);
         this.dispatch(process, target, stimulus);
       }
-      if (!this.isFree(target)) return;
+      if (!this.isIdle(target)) return;
       writeRequests(this.world, target);
       this.wakeIfDue(process, target);
-      if (!this.isFree(target)) return;
+      if (!this.isIdle(target)) return;
       this.beginTurn(target);
     } while (target.turn > 0);
   }
@@ -213,7 +213,7 @@ export class EventLoops implements TransportListener {
 
   private stimulate(process: number, stimulus: Stimulus): void {
     const target = this.processAt(process);
-    if (this.isReady(target)) {
+    if (this.canReceiveNow(target)) {
       target.wokenUs = this.world.state.nowUs;
       this.dispatch(process, target, stimulus);
     } else queueStimulus(target, stimulus, this.world.state.nowUs);
@@ -260,11 +260,11 @@ export class EventLoops implements TransportListener {
     return this.processAt(process).ends[id]?.closing !== true;
   }
 
-  private isReady(target: Process): boolean {
-    return this.isFree(target) && target.inbox.length === 0;
+  private canReceiveNow(target: Process): boolean {
+    return this.isIdle(target) && target.inbox.length === 0;
   }
 
-  private isFree(target: Process): boolean {
+  private isIdle(target: Process): boolean {
     return target.status === 'running' && target.busyUntilUs <= this.world.state.nowUs;
   }
 

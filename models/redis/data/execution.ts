@@ -1,4 +1,4 @@
-/** Runs data commands: for a client, for a blocked client whose key has changed, and as a master or an AOF gives them. */
+/** Runs data commands for clients, blocked ones included, and replays those of the replication stream or the AOF. */
 import type { Limits } from '../../acl/access.ts';
 import { errorReply, type Reply, type StreamCommand } from '../../commands.ts';
 import type { Host } from '../../process.ts';
@@ -20,7 +20,7 @@ import { typeOf } from './valueTypes.ts';
 const STREAM_GONE = errorReply('UNBLOCKED the stream key no longer exists');
 const GROUP_GONE = errorReply('NOGROUP the consumer group this client was blocked on no longer exists');
 
-/** Commands that can add more bytes than their words have. */
+/** Commands that can use far more memory than the size of their arguments. */
 const AMPLIFYING = /store$|^(copy|setrange|setbit|bit|h?incrbyfloat)/;
 
 /** Commands that look at a key without counting as a use of it. */
@@ -43,7 +43,7 @@ function run(
   }
 }
 
-const begin = (
+const createExecution = (
   state: RedisState,
   host: Host,
   mode: Execution['mode'],
@@ -70,7 +70,7 @@ export function executeDataCommand(
 ): Reply | null {
   const { database } = client;
   const { name, flags } = specOf(words)!;
-  const execution = begin(state, host, flags.write ? 'write' : 'read', words, client.limits);
+  const execution = createExecution(state, host, flags.write ? 'write' : 'read', words, client.limits);
   const result = run(execution, database, name, words);
   if (execution.hasChanged) {
     if (state.config.maxmemoryBytes > 0) {
@@ -106,7 +106,7 @@ export function retryBlocked(
   wait: KeyWait,
   name: string,
 ): Reply | null {
-  const value = new Database(begin(state, host, 'read', []), client.database).peek(keyOf(name));
+  const value = new Database(createExecution(state, host, 'read', []), client.database).peek(keyOf(name));
   const isGroup = wait.type === 'group';
   if (value === null || typeOf(value) !== (isGroup ? 'stream' : wait.type))
     return isGroup ? STREAM_GONE : null;
@@ -121,7 +121,7 @@ type DataWrite = Extract<StreamCommand, { kind: 'SET' | 'DEL' | 'RPUSH' | 'LPOP'
 export function replayWrite(state: RedisState, host: Host, command: DataWrite): boolean {
   const [words, database] =
     command.kind === 'WORDS' ? [command.words, command.database] : [requestWords(command), 0];
-  const execution = begin(state, host, 'replay', words);
+  const execution = createExecution(state, host, 'replay', words);
   run(execution, database, specOf(words)!.name, words);
   return execution.hasChanged;
 }

@@ -26,7 +26,8 @@ export function scheduleFieldExpiry(state: RedisState, name: string, atMs: numbe
 }
 
 /**
- * Schedules the check for a hash's first field expiry. Call it when the value is new, or its check has run.
+ * Schedules the check for a hash's first field expiry. Call it after a key gets a new value, and after its
+ * expired fields were deleted.
  */
 export function scheduleFieldsOf(state: RedisState, name: string): void {
   const expires = expiriesOf(state.keyspace.map.get(name));
@@ -51,7 +52,7 @@ export function deleteField({ fields, expires }: Hash, field: string): boolean {
   return fields.delete(field);
 }
 
-/** The value as a replica shows it. A hash may be empty, because its key stays too. */
+/** The value as a replica shows it. It can be an empty hash: a replica keeps a key until its master deletes it. */
 export function withoutExpiredFields(value: Value, host: Host): Value {
   const expired = expiredFieldsOf(value, host);
   if (expired.length === 0) return value;

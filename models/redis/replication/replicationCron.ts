@@ -16,8 +16,8 @@ import { sendAck } from './stream.ts';
 import { throughputTo } from './streamFlow.ts';
 
 /**
- * With a second connection, a stalled transfer lasts about this many times repl-timeout, as recorded: the
- * child writes to the socket itself, and restarts a write that times out after some bytes.
+ * If the RDB has a connection of its own, a stalled transfer lasts about this many times repl-timeout on real
+ * servers: the child writes to the socket itself, and restarts a write that times out after some bytes.
  */
 const BLOCKING_WRITE_TIMEOUTS = 3;
 

@@ -66,8 +66,8 @@ function role(state: SentinelState): Reply {
   return array([bulk('sentinel'), array(names)]);
 }
 
-/** Commands without a type of their own. */
-function untyped(state: SentinelState, host: Host, client: Client, request: Request): Reply | null {
+/** Executes a command that has no request kind of its own, from its raw words. */
+function executeFromWords(state: SentinelState, host: Host, client: Client, request: Request): Reply | null {
   const [name = '', ...rest] = requestWords(request);
   switch (name.toUpperCase()) {
     case 'UNSUBSCRIBE':
@@ -120,7 +120,7 @@ function execute(state: SentinelState, host: Host, client: Client, request: Requ
     case 'SHUTDOWN':
       return shutdown(state, host, request);
     default:
-      return untyped(state, host, client, request);
+      return executeFromWords(state, host, client, request);
   }
 }
 

@@ -1,4 +1,4 @@
-/** A Sentinel's commands that arrive as UNKNOWN requests: HELLO, CLIENT, ACL and COMMAND. */
+/** The commands of a Sentinel that the parser leaves as raw words (kind `UNKNOWN`): HELLO, CLIENT, ACL and COMMAND. */
 
 import { userLine, usersOf } from '../../acl/userLine.ts';
 import type { Reply } from '../../commands.ts';
@@ -42,8 +42,8 @@ const ACL: Subcommands<Endpoint> = {
 };
 
 /**
- * The commands of a Sentinel, for COMMAND. A server's table lacks SENTINEL, which is added without its
- * subcommands.
+ * The specs for the reply to COMMAND: those that a Sentinel shares with redis-server, and one for SENTINEL,
+ * without its subcommands.
  */
 function sentinelSpecs(): CommandSpec[] {
   const all = commandSpecs();
@@ -73,7 +73,7 @@ function run(endpoint: Endpoint, name: string, args: readonly string[]): Reply {
   }
 }
 
-/** Answers a command that a Sentinel has. Null: the reply has been sent. */
+/** Executes a supported command from its raw words. Null if it has already sent the reply. */
 export function wordsReply(
   state: SentinelState,
   host: Host,

@@ -23,7 +23,8 @@ import { MIN_TICK_MS } from '../../records/tickTolerance.ts';
 const EQUAL_INTERVALS = 12;
 /** This many equal retry delays in a row fail the check. A delay has 1,000 possible values. */
 const EQUAL_DELAYS = 4;
-const START_UPS = 2;
+/** The number of freshly started clusters whose elections are counted. */
+const SAMPLED_CLUSTERS = 2;
 const FALSE_ALARM_RATE = 1e-7;
 
 /** Returns a function that tells how often in a row it has been called with this value. */
@@ -38,7 +39,7 @@ function createRepeatCounter(): (value: number) => number {
 function checkRandomTimers(scope: PropertyScope): void {
   observeSentinels(scope);
   const countIntervals = createRepeatCounter();
-  /** One connection is enough, since all Sentinels draw their ticks in the same way. */
+  /** The last PING on one connection. Its intervals show the tick lengths, which all Sentinels draw alike. */
   let ping: { readonly end: End; readonly atMs: number } | null = null;
   onSentinelMessage(scope, 'sent', ['PING'], (_, { node }, end, atMs) => {
     if (ping?.end.open && ping.end !== end) return;
@@ -71,7 +72,7 @@ function binomialTail(trials: number, hits: number, probability: number): number
   return sum;
 }
 
-function checkRate(scope: PropertyScope): void {
+function checkSplitVoteRate(scope: PropertyScope): void {
   const { failoverTest: _, ...scenario } = scope.cluster.scenario;
   const { deployment } = scenario;
   for (const group of masterGroupsOf(deployment).slice(0, 1)) {
@@ -94,7 +95,7 @@ function checkRate(scope: PropertyScope): void {
     );
     if (rate > 0.5 || needed > fault.voters.length) continue;
     const samples = sampleElections(scenario, group, [fault], scope.seed);
-    const counts = Array.from({ length: START_UPS }, () => samples.next().value);
+    const counts = Array.from({ length: SAMPLED_CLUSTERS }, () => samples.next().value);
     const [elections, splits] = (['elections', 'splitVotes'] as const).map((key) =>
       counts.reduce((sum, each) => sum + each[key], 0),
     ) as [number, number];
@@ -119,6 +120,6 @@ export const splitVotesAreRare = defineProperty({
   check(scope) {
     checkRandomTimers(scope);
     if (sampledRun.holds(createStream(scope.seed, 'properties/elections')))
-      scope.atEnd(() => checkRate(scope));
+      scope.atEnd(() => checkSplitVoteRate(scope));
   },
 });

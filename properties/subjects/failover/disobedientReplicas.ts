@@ -17,7 +17,7 @@ interface Progress {
 
 function checkReconfiguration(scope: PropertyScope): void {
   const sentinels = observeSentinels(scope);
-  // Keyed by node record, so that entries expire with a switch, which replaces the records of all servers.
+  // Keyed by node record: +switch-master creates new records, so each failover starts without progress.
   const progress = new Map<NodeRecord | undefined, Progress>();
   sentinels.on(
     ['+slave-reconf-sent', '-slave-reconf-sent-timeout', '+slave-reconf-inprog', '+slave-reconf-done'],
@@ -89,7 +89,7 @@ export const reconfiguresEveryReplica = defineProperty({
   check: checkReconfiguration,
 });
 
-/** True if the last INFO of this server leaves the Sentinel no reason to wait (S-ROLE-5..9). */
+/** True if, after its last INFO, the Sentinel must send REPLICAOF to this server at once (S-ROLE-5..9). */
 function isRepairDue(
   { sentinel, master }: View,
   { link, downMs, knownSinceMs }: NodeRecord,

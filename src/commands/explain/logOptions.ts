@@ -1,6 +1,7 @@
 /** The options of `explain` and `import` that say how to read logs. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { integerParser } from '../../cli/options/integerOptions.ts';
+import { isNodeName } from '../../domain/runResult/eventPayloads.ts';
 import { type Instant, parseInstant, parseZone } from '../../util/text/calendar.ts';
 import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
 
@@ -35,11 +36,6 @@ export const LOG_OPTION_NAMES = [
 ] as const;
 
 const MAX_FAILOVER_NUMBER = 999_999;
-
-/** Whether a name can be used in event messages: it must be a single word. */
-export function isNodeName(text: string): boolean {
-  return /^[\w.-]+$/.test(text);
-}
 
 export function addLogOptions(command: Command): Command {
   return command

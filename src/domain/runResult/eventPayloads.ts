@@ -104,3 +104,8 @@ function cachedParser<Payload>(parse: (message: string) => Payload): (message: s
     return payload;
   };
 }
+
+/** Whether a name can be used in event messages: it must be a single word. */
+export function isNodeName(text: string): boolean {
+  return /^[\w.-]+$/.test(text);
+}

@@ -1,5 +1,5 @@
 /** Reads the input files of `import`: the logs and the `--names` file. */
-import { isNodeName } from '../../../commands/explain/logOptions.ts';
+import { isNodeName } from '../../../domain/runResult/eventPayloads.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import type { Diagnostic, Position } from '../../../util/parsing/diagnostic.ts';

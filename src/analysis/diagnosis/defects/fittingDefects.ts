@@ -1,6 +1,6 @@
 /**
- * Finds defects without replaying a repair: those that the state of a run proves, and those that fit its
- * symptoms.
+ * Finds defects of the configuration without further simulations: those that the state of a run proves, and
+ * lint findings that match its symptoms.
  */
 
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
@@ -45,9 +45,12 @@ const proven = (defect: Defect, finding?: LintFinding): FittingDefect => ({
   isProven: true,
 });
 
-function ofProblem({ why, at, fix, rule }: PermanentProblem, { revision }: FileSuspects): FittingDefect[] {
+function defectsOfProblem(
+  { why, at, fix, rule }: PermanentProblem,
+  { revision }: FileSuspects,
+): FittingDefect[] {
   const findings = rule === undefined ? [] : revision.findings().filter((each) => each.rule.id === rule);
-  // The problem comes from the files on disk. If the revision has repaired it in memory, it is no defect.
+  // `revision` is the user's files with edits in memory. If those have removed the finding, it is no defect.
   if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
   const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
   const advice = finding === undefined ? { fix: fix.replace(/\.$/, '') } : defectOfFinding(finding);
@@ -88,8 +91,12 @@ function restartedMastersOf({ prepared: { scenario }, document }: Replay): strin
   );
 }
 
-function dataLossDefects(run: Replay, suspects: FileSuspects, others: readonly string[]): FittingDefect[] {
-  const symptoms = [...restartedMastersOf(run), ...others].map((node) => ({
+function dataLossDefects(
+  run: Replay,
+  suspects: FileSuspects,
+  emptiedMasters: readonly string[],
+): FittingDefect[] {
+  const symptoms = [...restartedMastersOf(run), ...emptiedMasters].map((node) => ({
     node,
     outcome: 'data-lost' as const,
   }));
@@ -116,8 +123,8 @@ function noSentinelDefects(run: Replay, suspects: FileSuspects): FittingDefect[]
 }
 
 /**
- * A resync loop at the output buffer limit. Reported here, since a fix that adds a replica would only hide
- * it.
+ * Reports a resync loop at the output buffer limit as proven. Otherwise the search for a fix might advise
+ * another replica, which only hides the loop.
  */
 function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
@@ -154,7 +161,7 @@ export function* fittingDefectsOf(
   const { revision } = suspects;
   const interrupted = interruptedLoadOf(document.events, prepared.scenario.deployment);
   const problem = revision.read(() => blockerOfRun(run)) ?? interrupted;
-  if (problem) yield* ofProblem(problem, suspects);
+  if (problem) yield* defectsOfProblem(problem, suspects);
   // A defect that loses data does not explain an outage.
   if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
