@@ -110,6 +110,18 @@ const unusedModules: Plugin = {
   },
 };
 
+/** `live.js` uses the simulator of the worker that evaluates it. */
+const workersSimulator: Plugin = {
+  name: 'workers-simulator',
+  setup({ onResolve, onLoad }) {
+    const namespace = 'worker';
+    onResolve({ filter: /\/simulatorApi\.ts$/ }, () => ({ path: 'simulator', namespace }));
+    onLoad({ filter: /^simulator$/, namespace }, () => ({
+      contents: 'module.exports = globalThis.sentinelsimSimulator;',
+    }));
+  },
+};
+
 const labPackages = new Set<string>();
 
 async function bundle(options: BuildOptions): Promise<string> {
@@ -126,7 +138,12 @@ async function lazyModuleScript(entry: string, globalName: string): Promise<stri
   // Code evaluated in strict mode does not create globals, so assign the global explicitly.
   const footer = { js: `globalThis.${globalName} = ${globalName};` };
   return codeScript(
-    await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims, unusedModules] }),
+    await bundle({
+      entryPoints: [entry],
+      globalName,
+      footer,
+      plugins: [workersSimulator, nodeShims, unusedModules],
+    }),
   );
 }
 
@@ -151,13 +168,34 @@ function writeLessons(folder: string): void {
   writeFileSync(`${folder}/lessons.js`, inputListScript(lessons, 'Lesson'));
 }
 
+async function styleOf(files: readonly string[]): Promise<string> {
+  const sheets = files.map((file) => readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'));
+  const { code } = await transform(sheets.join(''), { loader: 'css', minify: true });
+  return code.trim();
+}
+
 async function writeEditor(folder: string): Promise<void> {
+  const style = JSON.stringify(await styleOf(['editor/editor.css']));
   const editor = await bundle({
     entryPoints: [`${PAGE_FOLDER}/editor/main.tsx`],
     globalName: 'sentinelsimEditor',
+    footer: { js: `document.head.appendChild(document.createElement('style')).textContent = ${style};` },
     plugins: [nodeShims, unusedModules],
   });
   writeFileSync(`${folder}/editor.js`, editor);
+}
+
+async function writeSandbox(folder: string): Promise<void> {
+  const page = await bundle({
+    entryPoints: ['src/commands/lab/sandboxBundle.ts'],
+    globalName: 'sentinelsimSandbox',
+    plugins: [nodeShims, unusedModules],
+  });
+  writeFileSync(`${folder}/sandbox.js`, page);
+  writeFileSync(
+    `${folder}/live.js`,
+    await lazyModuleScript('src/commands/lab/liveRun.ts', 'sentinelsimLive'),
+  );
 }
 
 /** Escapes code so that it cannot end the inline script element. */
@@ -171,23 +209,13 @@ export async function buildLab(folder: string): Promise<void> {
   const script = await bundle({ entryPoints: [`${PAGE_FOLDER}/main.tsx`], plugins });
   const simulator = await bundle({ entryPoints: [`${PAGE_FOLDER}/worker.ts`], plugins });
   writeFileSync(`${folder}/simulator.js`, codeScript(simulator));
-  const sheets = [
-    'style.css',
-    'diagram/diagram.css',
-    'start.css',
-    'lesson.css',
-    'data.css',
-    'editor/editor.css',
-  ].map((file) => readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'));
-  const style = await transform(sheets.join(''), {
-    loader: 'css',
-    minify: true,
-  });
+  const style = await styleOf(['style.css', 'diagram/diagram.css', 'start.css', 'lesson.css', 'data.css']);
   const page = readFileSync(`${PAGE_FOLDER}/index.html`, 'utf8')
-    .replace('/*style*/', () => style.code.trim())
+    .replace('/*style*/', () => style)
     .replace('/*script*/', () => escapeInlineScript(script));
   writeLessons(folder);
   await writeEditor(folder);
+  await writeSandbox(folder);
   writeFileSync(
     `${folder}/libraries.js`,
     await lazyModuleScript('src/commands/lab/librariesBundle.ts', 'sentinelsimLibraries'),

@@ -55,7 +55,7 @@ export interface Trace {
 export const TRACE_LEAD_MS = 2000;
 const FIRST_ACTION_LEAD_US = 1_000_000;
 /** Minimum sampling interval. State changes that emit no event are only detected by sampling. */
-const MIN_SAMPLE_INTERVAL_US = 200_000;
+export const MIN_SAMPLE_INTERVAL_US = 200_000;
 const MAX_SAMPLES = 600;
 /** Shorter gaps between replies are just the normal PING interval. */
 const MIN_SILENCE_MS = 1200;
@@ -95,19 +95,28 @@ export function recordTrace(prepared: PreparedRun, seed: number): Trace {
   return recordFrom(simulation, log, startUs);
 }
 
+interface RecordOptions {
+  readonly followsWrites?: boolean;
+  /** Called with each sample. The first counts as one after an event. */
+  onSample?(isAfterEvent: boolean): void;
+}
+
 /** Runs a simulation to its end, and records the part from `startUs` on. `log` must be observing its traffic. */
 export function recordFrom(
   simulation: Simulation,
   log: ExchangeLog,
   startUs: number,
-  { followsWrites = true } = {},
+  { followsWrites = true, onSample }: RecordOptions = {},
 ): Trace {
   const recorder = new SnapshotRecorder(simulation, followsWrites);
+  const sample = (isAfterEvent = false): void => {
+    recorder.sample();
+    onSample?.(isAfterEvent);
+  };
   simulation.runTo(startUs);
-  recorder.sample();
+  sample(true);
   const lengthUs = simulation.endUs - Math.max(0, startUs);
   const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(lengthUs / MAX_SAMPLES));
-  const sample = () => recorder.sample();
   for (let us = startUs + intervalUs; us < simulation.endUs; us += intervalUs) simulation.at(us, sample);
   let hasNewEvent = false;
   const onEvent = () => {
@@ -116,12 +125,12 @@ export function recordFrom(
   simulation.bus.on('announce', onEvent);
   simulation.bus.on('acted', onEvent);
   while (simulation.step()) {
-    if (hasNewEvent) recorder.sample();
+    if (hasNewEvent) sample(true);
     hasNewEvent = false;
   }
   simulation.bus.off('announce', onEvent);
   simulation.bus.off('acted', onEvent);
-  recorder.sample();
+  sample();
   const tracks = recorder.finish();
   const names = simulation.cluster.world.state.processes.map(({ name }) => name);
   const nameOf = (host: string, port: number, from: string) =>

@@ -10,7 +10,15 @@ import { isLesson } from './labInput.ts';
 import { storedInputOf } from './storedInput.ts';
 
 /** The scripts of the built lab that any run may need, apart from its inputs. */
-const ON_DEMAND_SCRIPTS = ['simulator.js', 'libraries.js', 'typed.js', 'rules.js', 'files.js'];
+const ON_DEMAND_SCRIPTS = [
+  'simulator.js',
+  'libraries.js',
+  'typed.js',
+  'live.js',
+  'sandbox.js',
+  'rules.js',
+  'files.js',
+];
 
 /** The scripts for containers that run commands. They are large, so a page embeds them only if it needs them. */
 export const CONTAINER_SCRIPTS = ['containers.js', 'shell.js', 'just-bash.js'];

@@ -1,6 +1,7 @@
 /** Joins the traces of two consecutive parts of a run. */
 
-import { appendIfChanged, type Trace, type Track } from '../../analysis/trace/recordTrace.ts';
+import type { Trace, Track } from '../../analysis/trace/recordTrace.ts';
+import { appendIfChanged } from './simulatorApi.ts';
 
 function joinTracks<Snapshot>(past: Track<Snapshot>, next: Track<Snapshot>): Track<Snapshot> {
   const track = [...past];

@@ -3,26 +3,42 @@
  * does not simulate all that came before it. Its events are those of the same scenario simulated in one go.
  */
 
-import { explainDocument } from '../../analysis/explain/explain.ts';
-import type { Step } from '../../analysis/explain/explanation.ts';
-import { ExchangeLog } from '../../analysis/trace/exchangeLog.ts';
-import { type Field, messageFields } from '../../analysis/trace/messageFields.ts';
-import { rowsOf } from '../../analysis/trace/messageTable.ts';
-import { recordFrom, TRACE_LEAD_MS, type Trace } from '../../analysis/trace/recordTrace.ts';
+import type { Field } from '../../analysis/trace/messageFields.ts';
+import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { assertFitsInLab } from '../../domain/scenario/scenarioLimits.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { ConditionRecorder } from './conditionRecorder.ts';
+import { type CrashForecast, crashForecastOf } from './crashForecast.ts';
 import { joinTraces } from './joinTraces.ts';
-import { narrationOf } from './narration.ts';
-import { analysisWithoutNarration, type RunView } from './runView.ts';
+import { liveNarrationOf } from './liveNarration.ts';
+import { LossRecorder } from './lossRecorder.ts';
+import type { ConditionTracks, RunView } from './runView.ts';
+import {
+  analysisWithoutNarration,
+  assertFitsInLab,
+  copyOfRun,
+  ExchangeLog,
+  messageFields,
+  recordFrom,
+  rowsOf,
+  Simulation,
+  simulatorFor,
+  TRACE_LEAD_MS,
+  withStandIns,
+} from './simulatorApi.ts';
+
+interface Recording {
+  readonly trace: Trace;
+  readonly losses: LossRecorder;
+  readonly conditions: ConditionTracks;
+}
 
 interface Checkpoint {
   readonly atUs: number;
   /** The timeline up to `atUs`, as JSON. */
   readonly history: string;
-  readonly past: Trace | null;
+  readonly past: Recording | null;
   rewind(): void;
 }
 
@@ -45,8 +61,47 @@ export class LiveRun {
   view(prepared: PreparedRun, seed: number, fromMs: number): RunView {
     assertFitsInLab(prepared);
     const { scenario } = prepared;
-    const setup = stringifyWithMaps([seed, { ...scenario, timeline: [], durationUs: 0 }]);
     const fromUs = Math.max(START_US, Math.floor(1000 * fromMs));
+    const { trace, conditions } = this.#fromCheckpoint(prepared, seed, fromUs, () => {
+      if (fromUs - this.#simulation.nowUs >= CHECKPOINT_INTERVAL_US)
+        this.#addCheckpoint(this.#recordUntil(scenario, fromUs, { isShown: false }));
+      return this.#recordUntil(scenario, scenario.durationUs, { isShown: true });
+    });
+    return {
+      trace,
+      ...analysisWithoutNarration(trace.document),
+      conditions,
+      narration: liveNarrationOf(trace, scenario),
+    };
+  }
+
+  /** What a crash of the master after the run's duration would do. */
+  forecast(prepared: PreparedRun, seed: number): CrashForecast | null {
+    const { scenario } = prepared;
+    // The checkpoints lack the clients that such a trial adds.
+    if (withStandIns(scenario) !== scenario) return crashForecastOf(copyOfRun(prepared, simulatorFor(seed)));
+    return this.#fromCheckpoint(prepared, seed, scenario.durationUs, () => {
+      this.#planUntil(scenario, scenario.durationUs);
+      this.#simulation.cluster.world.traffic = null;
+      this.#simulation.runTo();
+      return crashForecastOf(this.#simulation);
+    });
+  }
+
+  /** The fields of a message of the latest view. */
+  fieldsOf(row: number): Field[] {
+    return messageFields(rowsOf(this.#log.exchanges)[row]!, this.#simulation);
+  }
+
+  /** Calls `simulate` with the simulation at the last checkpoint up to `fromUs` that belongs to this run. */
+  #fromCheckpoint<Result>(
+    prepared: PreparedRun,
+    seed: number,
+    fromUs: number,
+    simulate: () => Result,
+  ): Result {
+    const { scenario } = prepared;
+    const setup = stringifyWithMaps([seed, { ...scenario, timeline: [], durationUs: 0 }]);
     this.#checkpoints = this.#checkpoints.filter(
       ({ atUs, history }) =>
         setup === this.#setup &&
@@ -57,28 +112,9 @@ export class LiveRun {
     this.#setup = '';
     if (this.#checkpoints.length === 0) this.#start(prepared, seed);
     else this.#checkpoints.at(-1)!.rewind();
-    if (fromUs - this.#simulation.nowUs >= CHECKPOINT_INTERVAL_US)
-      this.#addCheckpoint(this.#recordUntil(scenario, fromUs, Infinity));
-    const trace = this.#recordUntil(scenario, scenario.durationUs, 0);
+    const result = simulate();
     this.#setup = setup;
-    const { document, startMs } = trace;
-    const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
-    const explanation = explainDocument({ ...document, settings }, scenario.deployment);
-    // These steps count a client's errors or lost writes over the whole run, which has no end here.
-    const isTotal = ({ node }: Step): boolean => scenario.clients.some(({ name }) => name === node);
-    const findings = explanation.findings
-      .filter(({ kind }) => kind !== 'lost-writes')
-      .map((finding) => ({ ...finding, steps: finding.steps.filter((step) => !isTotal(step)) }));
-    const narration = narrationOf({ ...explanation, findings }, startMs, {
-      scenario,
-      actions: document.actions,
-    });
-    return { trace, ...analysisWithoutNarration(document), narration };
-  }
-
-  /** The fields of a message of the latest view. */
-  fieldsOf(row: number): Field[] {
-    return messageFields(rowsOf(this.#log.exchanges)[row]!, this.#simulation);
+    return result;
   }
 
   #start(prepared: PreparedRun, seed: number): void {
@@ -90,21 +126,34 @@ export class LiveRun {
     this.#addCheckpoint(null);
   }
 
-  #addCheckpoint(past: Trace | null): void {
+  #addCheckpoint(past: Recording | null): void {
     const simulation = this.#simulation;
     const history = stringifyWithMaps(simulation.timeline.entries);
     const checkpoint = { atUs: simulation.nowUs, history, past, rewind: simulation.checkpoint() };
     this.#checkpoints = [...this.#checkpoints, checkpoint].slice(-MAX_CHECKPOINTS);
   }
 
-  #recordUntil(scenario: Scenario, endUs: number, messagesFromUs: number): Trace {
+  #planUntil(scenario: Scenario, endUs: number): void {
+    const { atUs } = this.#checkpoints.at(-1)!;
+    this.#simulation.endAt(endUs);
+    for (const entry of entriesUntil(scenario, endUs)) if (entry.atUs > atUs) this.#simulation.add(entry);
+  }
+
+  /** Messages and conditions are recorded only in a part that the page shows. */
+  #recordUntil(scenario: Scenario, endUs: number, { isShown }: { readonly isShown: boolean }): Recording {
     const simulation = this.#simulation;
     const { atUs, past } = this.#checkpoints.at(-1)!;
-    simulation.endAt(endUs);
-    for (const entry of entriesUntil(scenario, endUs)) if (entry.atUs > atUs) simulation.add(entry);
-    this.#log = new ExchangeLog(messagesFromUs);
+    this.#planUntil(scenario, endUs);
+    this.#log = new ExchangeLog(isShown ? 0 : Infinity);
     simulation.cluster.world.traffic = this.#log;
-    const trace = recordFrom(simulation, this.#log, atUs, { followsWrites: false });
-    return past === null ? trace : joinTraces(past, trace);
+    const losses = new LossRecorder(simulation, past?.losses ?? null);
+    const conditions = new ConditionRecorder(simulation);
+    const onSample = (isAfterEvent: boolean): void => {
+      losses.sample();
+      if (isShown) conditions.sample(isAfterEvent);
+    };
+    const part = recordFrom(simulation, this.#log, atUs, { followsWrites: false, onSample });
+    const trace = past === null ? part : joinTraces(past.trace, part);
+    return { trace: { ...trace, losses: losses.periods }, losses, conditions: conditions.tracks };
   }
 }

@@ -1,42 +1,167 @@
-/** The sandbox's sentence on what happens now. */
+/** What the sandbox says at an instant: whether writes succeed, with the reason or the cost, and what happens. */
 
-import { formatList } from '../../util/text/format.ts';
-import { focusedMasterAt, isDownAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
+import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
+import {
+  capitalizeWord,
+  formatDowntime,
+  formatList,
+  joinSentences,
+  pluralize,
+} from '../../util/text/format.ts';
+import type { CrashForecast } from './crashForecast.ts';
+import { isDownAt, trackEntryAt } from './nodeViewModels.ts';
 import type { RunView } from './runView.ts';
+import { EVENT_SHOWN_MS, stepAt } from './sandbox.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
 
-const EVENT_SHOWN_MS = 2500;
+export interface LiveStatus {
+  /** The clients whose writes do not succeed. `downtimeMs` is the length of the outage so far. */
+  readonly stopped: readonly (UnmetCondition & { readonly client: string; readonly downtimeMs: number })[];
+  readonly writing: readonly string[];
+  readonly masters: readonly string[];
+  readonly lostWrites: number;
+  /** The step that has just happened. */
+  readonly event: string | undefined;
+  /** There is one master, writes succeed, and no step is being told. */
+  readonly isCalm: boolean;
+}
+
+export interface LiveSentence {
+  readonly verdict: string;
+  readonly detail: string;
+  /** Some client's writes do not succeed. */
+  readonly isStopped: boolean;
+}
+
+/** How long the verdict names the length of an outage that has ended. */
+const DOWNTIME_SHOWN_MS = 10_000;
 const MAX_PROBLEMS = 2;
 
-/** A recent event, or else the state of the cluster. */
-export function liveSentenceAt({ trace, narration }: RunView, t: number): string {
-  const step = narration.findLast((each) => each.t <= t + 0.02);
-  if (step !== undefined && t - step.t < EVENT_SHOWN_MS) return step.sentences[0].text;
+const gapsOf = ({ document }: Trace, client: string): Trace['document']['clients'][number]['gaps'] =>
+  document.clients.find(({ name }) => name === client)?.gaps ?? [];
+
+export function liveStatusAt({ trace, narration, conditions = {} }: RunView, t: number): LiveStatus {
+  const writers = Object.keys(conditions).filter(
+    (client) => client in trace.clients && trackEntryAt(trace.clients[client]!, t).snapshot.everyMs !== null,
+  );
+  const stopped = writers.flatMap((client) => {
+    const gap = gapsOf(trace, client).find(
+      ([from, to]) => from <= t && (t < to || to >= trace.document.durationMs),
+    );
+    const unmet = trackEntryAt(conditions[client]!, t).snapshot;
+    return gap === undefined || unmet === null ? [] : { ...unmet, client, downtimeMs: t - gap[0] };
+  });
   const masters = Object.entries(trace.servers).flatMap(([name, track]) => {
     const { role, status } = trackEntryAt(track, t).snapshot;
     return role === 'master' && status === 'running' ? name : [];
   });
-  const master = focusedMasterAt(trace, t);
-  const waiting = Object.keys(trace.sentinels).filter((name) => {
-    const { silence } = sentinelViewModel(trace, name, master, t);
-    return silence > 0 && silence < 1;
-  });
-  if (waiting.length > 0)
-    return `${formatList(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for a valid reply from the master`;
-  const cutOff = trackEntryAt(trace.partitions, t).snapshot.sides.slice(1).flat();
-  const down = Object.keys({ ...trace.servers, ...trace.sentinels }).filter((name) =>
-    isDownAt(trace, name, t),
-  );
-  const problems =
-    cutOff.length === 0
-      ? describeUnhealthyNodes(trace, t).slice(0, MAX_PROBLEMS)
-      : [`a partition cuts off ${formatList(cutOff)}`];
-  if (cutOff.length > 0 && down.length > 0)
-    problems.push(`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`);
-  return [describeMasters(masters), ...(problems.length === 0 ? ['all nodes are up'] : problems)].join('; ');
+  const step = stepAt(narration, t);
+  const isRecent = step !== undefined && t - step.t < EVENT_SHOWN_MS;
+  return {
+    stopped,
+    writing: writers.filter((name) => !stopped.some(({ client }) => client === name)),
+    masters,
+    lostWrites: trace.losses.reduce((sum, { count, foundAt }) => (foundAt! <= t ? sum + count : sum), 0),
+    event: isRecent ? joinSentences(step.sentences.map(({ text }) => text)) : undefined,
+    isCalm: !isRecent && stopped.length === 0 && masters.length > 0 && !hasSplitBrain(trace, masters),
+  };
+}
+
+/** A deployment can have several masters by design. */
+function hasSplitBrain({ sentinels }: Trace, masters: readonly string[]): boolean {
+  const monitored = new Set(Object.values(sentinels).flatMap((histories) => Object.keys(histories)));
+  return masters.length > Math.max(1, monitored.size);
 }
 
 function describeMasters(masters: readonly string[]): string {
   if (masters.length === 0) return 'no master is running';
   return `${formatList(masters)} ${masters.length === 1 ? 'is the master' : 'are masters'}`;
+}
+
+function feedsNoReplica({ servers }: Trace, name: string, t: number): boolean {
+  const tracks = Object.values(servers);
+  return (
+    tracks.length > 1 &&
+    !tracks.some((track) => {
+      const { master, status, link, isMasterReachable } = trackEntryAt(track, t).snapshot;
+      return master === name && status === 'running' && link === 'up' && isMasterReachable;
+    })
+  );
+}
+
+function successText(trace: Trace, { writing, masters }: LiveStatus, t: number): string {
+  const servers = masters.filter((name) =>
+    writing.some((client) => trackEntryAt(trace.clients[client]!, t).snapshot.server === name),
+  );
+  const success = servers.length === 0 ? 'writes succeed' : `writes succeed on ${formatList(servers)}`;
+  const downtimesMs = writing
+    .flatMap((client) => gapsOf(trace, client))
+    .filter(([, to]) => to <= t && t - to < DOWNTIME_SHOWN_MS)
+    .map(([from, to]) => to - from);
+  if (hasSplitBrain(trace, masters)) return `${success}, but ${describeMasters(masters)}: a split brain`;
+  if (downtimesMs.length > 0)
+    return `${success}, after ${formatDowntime(Math.max(...downtimesMs))} of downtime`;
+  if (servers.length === 1 && feedsNoReplica(trace, servers[0]!, t))
+    return `${success}, but no replica gets them`;
+  return success;
+}
+
+function verdictOf(trace: Trace, status: LiveStatus, t: number): string {
+  const {
+    stopped: [first],
+    writing,
+    masters,
+  } = status;
+  if (first === undefined)
+    return writing.length === 0 ? describeMasters(masters) : successText(trace, status, t);
+  const whose = writing.length + status.stopped.length > 1 ? ` of ${first.client}` : '';
+  return `no write${whose} succeeds: ${first.text}`;
+}
+
+function problemsText(trace: Trace, t: number): string {
+  const cutOff = trackEntryAt(trace.partitions, t).snapshot.sides.slice(1).flat();
+  if (cutOff.length === 0)
+    return describeUnhealthyNodes(trace, t).slice(0, MAX_PROBLEMS).join('; ') || 'all nodes are up';
+  const down = Object.keys({ ...trace.servers, ...trace.sentinels }).filter((name) =>
+    isDownAt(trace, name, t),
+  );
+  const partition = `a partition cuts off ${formatList(cutOff)}`;
+  if (down.length === 0) return partition;
+  return `${partition}; ${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`;
+}
+
+function forecastText({ master, survives, obstacle }: CrashForecast): string {
+  if (survives) return `the cluster would survive a crash of ${master}`;
+  return `the cluster would not survive a crash of ${master}${obstacle === undefined ? '' : `: ${obstacle}`}`;
+}
+
+function detailOf(trace: Trace, status: LiveStatus, t: number, forecast: CrashForecast | null): string {
+  const {
+    stopped: [first],
+    event,
+    isCalm,
+  } = status;
+  if (event !== undefined) return event;
+  if (first !== undefined && first.reason !== first.text) return first.reason;
+  return joinSentences([
+    problemsText(trace, t),
+    isCalm && forecast !== null ? forecastText(forecast) : undefined,
+  ]);
+}
+
+export function liveSentenceAt(
+  view: RunView,
+  t: number,
+  forecast: CrashForecast | null = null,
+): LiveSentence {
+  const status = liveStatusAt(view, t);
+  const { lostWrites } = status;
+  const cost = `${pluralize(lostWrites, 'write')} ${lostWrites === 1 ? 'has' : 'have'} been lost`;
+  const verdict = joinSentences([verdictOf(view.trace, status, t), lostWrites > 0 ? cost : undefined]);
+  return {
+    verdict: `${capitalizeWord(verdict)}.`,
+    detail: `${capitalizeWord(detailOf(view.trace, status, t, forecast))}.`,
+    isStopped: status.stopped.length > 0,
+  };
 }

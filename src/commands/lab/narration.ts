@@ -12,6 +12,7 @@ import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { formatList, formatRoughTime, formatTime } from '../../util/text/format.ts';
 import { describeDomainAction, nodeNamesOf } from './failureDomains.ts';
+import type { MessageSelector } from './lessonSteps.ts';
 
 export interface Sentence {
   readonly node: string | null;
@@ -25,6 +26,8 @@ export interface NarrationStep {
   /** Time in ms after time zero. */
   readonly t: number;
   readonly sentences: readonly [Sentence, ...Sentence[]];
+  /** In the sandbox: the messages that are drawn until the next step. */
+  readonly arrows?: readonly MessageSelector[];
 }
 
 const SAME_INSTANT_MS = 0.5;

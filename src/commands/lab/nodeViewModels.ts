@@ -13,7 +13,7 @@ export interface NodeViewModel {
   readonly brief: string;
   readonly tone: Tone;
   /** A Sentinel's epoch, while it matters. */
-  readonly epoch?: { readonly number: number; readonly text: string } | undefined;
+  readonly epoch?: { readonly number: number; readonly text: string; readonly votedFor?: string } | undefined;
 }
 
 interface Described {
@@ -64,6 +64,14 @@ function processAt(trace: Trace, name: string, t: number) {
 export function isDownAt(trace: Trace, name: string, t: number): boolean {
   const state = processAt(trace, name, t);
   return state === null || state?.status === 'down';
+}
+
+/** What the sandbox shows with the whole card of a node. */
+export function cardStateAt(trace: Trace, name: string, t: number): 'down' | 'paused' | 'master' | undefined {
+  if (isDownAt(trace, name, t)) return 'down';
+  if (processAt(trace, name, t)?.status === 'stopped') return 'paused';
+  const server = name in trace.servers ? trackEntryAt(trace.servers[name]!, t).snapshot : undefined;
+  return server?.role === 'master' ? 'master' : undefined;
 }
 
 /** The id of the isolated group that a node or client is in, or 0. */
@@ -249,7 +257,11 @@ function epochOf(
   t: number,
 ): NodeViewModel['epoch'] {
   if (vote !== null && (sdown || state !== 'none' || (nextAttemptAt ?? t) > t))
-    return { number: vote.epoch, text: `voted for ${vote.candidate}, epoch ${vote.epoch}` };
+    return {
+      number: vote.epoch,
+      text: `voted for ${vote.candidate}, epoch ${vote.epoch}`,
+      votedFor: vote.candidate,
+    };
   const number = discovered?.configEpoch ?? 0;
   const differs = Object.values(trace.sentinels).some((histories) => {
     const track = histories[master]?.track ?? [];

@@ -6,7 +6,7 @@
 import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { buildMessageTable } from '../../analysis/trace/messageTable.ts';
-import { TRACE_LEAD_MS, type Trace } from '../../analysis/trace/recordTrace.ts';
+import { TRACE_LEAD_MS, type Trace, type Track } from '../../analysis/trace/recordTrace.ts';
 import { assumptionItems } from '../../cli/footer.ts';
 import { type FailoverPhases, phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { type RunMetrics, runMetricsOf } from '../../domain/metrics/runMetrics.ts';
@@ -17,10 +17,14 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { judgeExpectation } from '../../simulation/run/evaluateExpectations.ts';
+import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
 import type { LessonCondition } from './lessonSteps.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
 import { type Outage, outagesOf } from './outages.ts';
 import { type PodHistory, podHistoriesOf } from './podHistories.ts';
+
+/** By client. An entry counts only within a gap of that client, and is null while no write is due. */
+export type ConditionTracks = Readonly<Record<string, Track<UnmetCondition | null>>>;
 
 export interface RunAnalysis {
   readonly narration: readonly NarrationStep[];
@@ -32,6 +36,8 @@ export interface RunAnalysis {
   readonly pods: readonly PodHistory[];
   /** Empty for a recorded run. */
   readonly outages: readonly Outage[];
+  /** Set in the sandbox, in place of `outages`. */
+  readonly conditions?: ConditionTracks;
   readonly figures: RunMetrics;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
   readonly phases: FailoverPhases | null;

@@ -2,6 +2,7 @@
 
 import { type PreparedRun, prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { SimulatedInput } from './labInput.ts';
+import type { NarrationStep } from './narration.ts';
 
 /** The servers keep every write, so a run cannot grow for ever. */
 export const LIMIT_HOURS = 2;
@@ -9,6 +10,13 @@ export const LIMIT_MS = LIMIT_HOURS * 3_600_000;
 const BEHIND_MS = 10_000;
 const AHEAD_MS = 45_000;
 const VIEW_MS = [-2000, 58_000] as const;
+
+/** How long a step or an edit is told. */
+export const EVENT_SHOWN_MS = 2500;
+
+/** The latest step. Its time is rounded, so it may be slightly after `t`. */
+export const stepAt = (steps: readonly NarrationStep[], t: number): NarrationStep | undefined =>
+  steps.findLast((step) => step.t <= t + 0.02);
 
 /** The part of the run to simulate for a playback position. */
 export const windowAround = (atMs: number): readonly [number, number] => [

@@ -6,6 +6,8 @@ import { withFigures } from './lessonRun.ts';
 import type { MessageSelector, TimedStep } from './lessonSteps.ts';
 import { isBlockedAt, isDownAt } from './nodeViewModels.ts';
 
+type ArrowStep = Pick<TimedStep, 't' | 'node' | 'parts' | 'arrows'>;
+
 /** A message as it stands at the time of the step. */
 export interface StepMessage {
   readonly row: number;
@@ -70,7 +72,7 @@ function keyOf({ from, to, label: { topic, origin } }: StepMessage): string {
 
 function select(
   trace: Trace,
-  step: TimedStep,
+  step: ArrowStep,
   { topic, from, to, isImplied }: MessageSelector,
 ): StepMessage[] {
   const { sentAt, labels } = trace.messages;
@@ -110,7 +112,7 @@ export const firstSentAt = (messages: readonly StepMessage[]): number =>
   Math.min(...messages.map(({ sentAt }) => sentAt));
 
 /** One round for each entry of the step's `arrows` that the run has, in the order of sending. */
-export function messageRoundsOf(trace: Trace, step: TimedStep): StepMessage[][] {
+export function messageRoundsOf(trace: Trace, step: ArrowStep): StepMessage[][] {
   return (step.arrows ?? [])
     .map((selector) => select(trace, step, selector))
     .filter(({ length }) => length > 0)

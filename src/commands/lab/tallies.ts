@@ -9,6 +9,8 @@ export interface Tally {
   readonly count: number;
   /** The Sentinels or replicas that could be counted. */
   readonly known: number;
+  /** Nothing is being counted, so no threshold is missed. */
+  readonly isIdle?: boolean;
   readonly thresholds: readonly {
     readonly name: string;
     readonly count: number;
@@ -58,34 +60,68 @@ function withoutWait(past: History): History {
   return past.slice(0, past.findLastIndex((each) => !(each?.odown && each.state === 'none')) + 1);
 }
 
-/**
- * One tally for each candidate. Until a second vote is cast, also the largest agreement that the master is down,
- * preferably of a Sentinel in ODOWN. While replicas switch to the new master, only those.
- */
-export function talliesAt(trace: Trace, t: number): Tally[] {
+interface SentinelHistory {
+  readonly name: string;
+  readonly past: History;
+}
+
+function historiesUntil(trace: Trace, t: number): SentinelHistory[] {
   const master = focusedMasterAt(trace, t);
-  const sentinels = Object.entries(trace.sentinels).map(([name, histories]) => ({
+  return Object.entries(trace.sentinels).map(([name, histories]) => ({
     name,
     past: (histories[master]?.track ?? []).filter((entry) => entry.t <= t).map(({ snapshot }) => snapshot),
   }));
+}
+
+function electionOf(sentinels: readonly SentinelHistory[]): Tally[] {
+  const current = sentinels.flatMap(({ name, past }) => votesOf(name, past));
+  return current.length > 0
+    ? current
+    : sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
+}
+
+/** The Sentinel that is nearest to a failover: one in ODOWN, or else the one with the largest agreement. */
+function foremostOf(sentinels: readonly SentinelHistory[]): SentinelSnapshot | undefined {
+  return sentinels
+    .flatMap(({ past }) => past.at(-1) ?? [])
+    .sort((a, b) => Number(b.odown) - Number(a.odown) || b.agree - a.agree)[0];
+}
+
+const agreementOf = ({ host, agree, known, quorum }: SentinelSnapshot): Tally => ({
+  label: `Agree that ${host} is down`,
+  count: agree,
+  known,
+  thresholds: [{ name: 'quorum', count: quorum }],
+});
+
+/**
+ * One tally for each candidate. Until a second vote is cast, also the largest agreement that the master is down.
+ * While replicas switch to the new master, only those.
+ */
+export function talliesAt(trace: Trace, t: number): Tally[] {
+  const sentinels = historiesUntil(trace, t);
   const switching = sentinels.flatMap(({ past }) => switchingOf(past));
   if (switching.length > 0) return switching;
-  const current = sentinels.flatMap(({ name, past }) => votesOf(name, past));
-  const votes =
-    current.length > 0 ? current : sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
+  const votes = electionOf(sentinels);
   if (votes.length > 1 || votes.some(({ count }) => count > 1)) return votes;
-  const reports = sentinels
-    .flatMap(({ past }) => past.at(-1) ?? [])
-    .filter(({ sdown }) => sdown)
-    .sort((a, b) => Number(b.odown) - Number(a.odown) || b.agree - a.agree)
-    .slice(0, 1)
-    .map(({ host, agree, known, quorum }) => ({
-      label: `Agree that ${host} is down`,
-      count: agree,
-      known,
-      thresholds: [{ name: 'quorum', count: quorum }],
-    }));
-  return [...reports, ...votes];
+  const foremost = foremostOf(sentinels);
+  return foremost?.sdown ? [agreementOf(foremost), ...votes] : votes;
+}
+
+/** The agreement and the votes, also while they are zero. A paused Sentinel counts nothing. */
+export function quorumAndMajorityAt(trace: Trace, t: number): Tally[] {
+  const all = historiesUntil(trace, t).filter(({ past }) => past.at(-1)?.status === 'running');
+  // A Sentinel that has missed a failover still counts against the former master.
+  const epochOf = ({ past }: SentinelHistory): number => past.at(-1)!.discovered!.configEpoch;
+  const sentinels = all.filter((each) => epochOf(each) === Math.max(...all.map(epochOf)));
+  const foremost = foremostOf(sentinels);
+  if (foremost === undefined) return [];
+  const { known, sdown } = foremost;
+  const agreement = { ...agreementOf(foremost), isIdle: !sdown };
+  const votes = electionOf(sentinels);
+  if (votes.length > 0) return [agreement, ...votes];
+  const thresholds = [{ name: 'majority', count: majority(known) }];
+  return [agreement, { label: 'Votes for a leader', count: 0, known, thresholds, isIdle: true }];
 }
 
 /** How long a sufficient number of good replicas stays in view after it has changed. */

@@ -14,6 +14,7 @@ import { FAILOVER_CONDITIONS } from './failoverConditions.ts';
 import { masterProblemText } from './failoverReasons.ts';
 import { isTimerForestalled } from './forestalledTimers.ts';
 import { citeSetting, type GoverningSetting, governingSettingOf } from './governingSetting.ts';
+import type { RunInstant } from './unavailableNodes.ts';
 import { conditionNamed, unmetConditionOf } from './writeConditions.ts';
 import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
 
@@ -51,6 +52,8 @@ interface Sample extends Omit<DowntimePart, 'ms' | 'spans'> {
   readonly untimed: Pick<DowntimePart, 'reason' | 'setting'>;
 }
 
+export type UnmetCondition = Pick<DowntimePart, 'condition' | 'text' | 'reason'>;
+
 /** The state is read in the middle of each step. */
 export const STEP_MS = 50;
 
@@ -87,6 +90,12 @@ function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: Breakd
     fromMs,
     toMs: fromMs,
   };
+}
+
+/** What a breakdown notes at one instant. */
+export function unmetConditionAt(instant: RunInstant, plan: ClientPlan): UnmetCondition {
+  const { condition, text, reason } = sampleOf(writeFactsOf(instant, plan), instant.nowMs, {});
+  return { condition, text, reason };
 }
 
 function sampleGap(

@@ -73,5 +73,6 @@ export function governingSettingOf(name: string, facts: WriteFacts): GoverningSe
 /** The name, with its value and origin. */
 export function citeSetting(name: string, facts: WriteFacts): string {
   const setting = governingSettingOf(name, facts);
-  return setting === undefined ? name : sourcedSettingText(setting);
+  if (setting === undefined) return name;
+  return facts.omitsOrigins ? `${setting.name} ${setting.value}` : sourcedSettingText(setting);
 }

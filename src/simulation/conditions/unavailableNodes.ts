@@ -19,6 +19,8 @@ export interface RunInstant {
   readonly nowMs: number;
   /** The time of a crash that is only supposed, and so no event to cite. */
   readonly supposedCrashMs?: number | undefined;
+  /** Set to cite settings without their file and line. */
+  readonly omitsOrigins?: boolean;
   /** Collects the times of the events that a reason names. */
   readonly citedMs?: number[];
 }

@@ -76,8 +76,19 @@ function shortageOf({
   return isConfirmed ? undefined : { setting: 'wait', needed, awaited };
 }
 
+function lastPromotedOf(
+  { document, nowMs }: RunInstant,
+  masterName: string,
+  servers: readonly string[],
+): string | undefined {
+  const promoted = promotionsOf(document).findLast(
+    (each) => each.master === masterName && each.promotedAt! <= nowMs,
+  )?.to;
+  return servers.find((name) => name === promoted);
+}
+
 export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts {
-  const { cluster, document, nowMs } = instant;
+  const { cluster } = instant;
   const { deployment } = cluster.scenario;
   const roots = rootsByServer(cluster);
   const root = roots.get(serverBehind(deployment, plan.connect) ?? firstMaster(deployment, plan.master));
@@ -89,10 +100,7 @@ export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts 
     (a, b) => b.record.configEpoch - a.record.configEpoch,
   );
   const named = sentinels.find((each) => roots.has(each.master ?? ''))?.master;
-  const promoted = promotionsOf(document).findLast(
-    (each) => each.master === masterName && each.promotedAt! <= nowMs,
-  )?.to;
-  const master = named ?? servers.find((name) => name === promoted) ?? root ?? firstMaster(deployment);
+  const master = named ?? lastPromotedOf(instant, masterName, servers) ?? root ?? firstMaster(deployment);
   const facts: WriteFacts = {
     ...instant,
     client,

@@ -43,6 +43,16 @@ export function findClientLostWrites(
   return lost.sort((a, b) => a.t - b.t);
 }
 
+/** When the writes that `findClientLostWrites` finds were acknowledged, in the world's time. It only reads the state. */
+export function lostAckTimesUs(cluster: Cluster, client: ClientPlan, master: RedisState): number[] {
+  return writeRecordsOf(cluster, client).flatMap((record) => {
+    const isKept = createSurvivalCheck(cluster, master, record);
+    return record.ackedAtUs.filter(
+      (_, index) => !isKept(writeKey(record.name, record.ackedSequences[index]!)),
+    );
+  });
+}
+
 /**
  * A queue job (an RPUSH) acknowledged this close to the end of the run may still be on its way to a consumer,
  * so it does not count as lost.

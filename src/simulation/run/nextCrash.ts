@@ -208,7 +208,11 @@ const withoutTrial = (state: GroupState, noTrial: NoTrialReason): NextCrash => (
   noTrial,
 });
 
-function nextCrashOfGroup(simulation: TrialSimulation, group: MasterGroup, simulate: Simulate): NextCrash {
+function nextCrashOfGroup(
+  simulation: TrialSimulation,
+  group: MasterGroup,
+  simulate: Simulate | null,
+): NextCrash {
   const { cluster, prepared, said } = simulation;
   const { deployment } = cluster.scenario;
   const atEnd = stateOf(cluster, group);
@@ -225,7 +229,7 @@ function nextCrashOfGroup(simulation: TrialSimulation, group: MasterGroup, simul
   const downtimeMs = survives ? longestDowntimeMsOf(trial) : null;
   const result = { ...state, survives, downtimeMs, isSpoilt: false, trial };
   const marginMs = retryMs(deployment) + ELECTION_MS;
-  if (survives && downtimeMs! <= marginMs) return result;
+  if (simulate === null || (survives && downtimeMs! <= marginMs)) return result;
   const reference = referenceTrialOf(simulation, group, keepsFaults, simulate);
   if (reference === undefined || !isWorseTrial(trial, reference, marginMs)) return result;
   return { ...result, isSpoilt: true, reference };
@@ -244,10 +248,11 @@ function touchedGroupsOf({ cluster, said }: TrialSimulation): readonly MasterGro
 /**
  * The worst of the masters that the actions have touched, or the one with this name. Undefined without a Sentinel.
  * @param simulation A run that has ended, with `withStandIns`, and that nobody observes. It is left as it was.
+ * @param simulate Null to leave out the comparison with the untouched deployment, which decides `isSpoilt`.
  */
 export function judgeNextCrash(
   simulation: TrialSimulation,
-  simulate: Simulate,
+  simulate: Simulate | null,
   masterName?: string,
 ): NextCrash | undefined {
   simulation.endAt(simulation.nowUs);

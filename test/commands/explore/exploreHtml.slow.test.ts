@@ -17,7 +17,16 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const folder = temporaryFolder();
 const labFolder = pathToFileURL(join(folder, 'lab/'));
 mkdirSync(labFolder);
-for (const name of ['index.html', 'simulator.js', 'libraries.js', 'typed.js', 'rules.js', 'files.js'])
+for (const name of [
+  'index.html',
+  'simulator.js',
+  'libraries.js',
+  'typed.js',
+  'live.js',
+  'sandbox.js',
+  'rules.js',
+  'files.js',
+])
   writeFileSync(new URL(name, labFolder), name);
 
 /** Runs `explore` in this process and returns its stdout. */

@@ -20,7 +20,7 @@ import { showEditor } from './loadInput.ts';
 import { NextButton, openInputList, openMainMenu } from './menus.tsx';
 import { Mark, Quiz } from './Quiz.tsx';
 import { renderRichText } from './renderRichText.tsx';
-import { isLecture } from './Sandbox.tsx';
+import { isLecture } from './briefView.ts';
 import { openShareMenu } from './ShareMenu.tsx';
 import { shortenNames } from './shortNames.ts';
 import {

@@ -1,8 +1,9 @@
 /** Shows the counts and timers that decide what happens next, each against its threshold. */
 import type { JSX } from 'preact';
 import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
-import { replicaTalliesAt, talliesAt } from '../tallies.ts';
+import { quorumAndMajorityAt, replicaTalliesAt, talliesAt } from '../tallies.ts';
 import { timersAt } from '../timers.ts';
+import { isLecture } from './briefView.ts';
 import { isPanelShown } from './lessonProgress.ts';
 import { now } from './playback.ts';
 import { StatusMark } from './StatusMark.tsx';
@@ -10,17 +11,21 @@ import { shortenNames } from './shortNames.ts';
 import { shownView } from './store.ts';
 
 export function Meters(): JSX.Element | null {
-  if (!isPanelShown('meters')) return null;
+  if (!isPanelShown('meters') && !isLecture.value) return null;
   const { trace } = shownView.value!;
-  const tallies = [...talliesAt(trace, now.value), ...replicaTalliesAt(trace, now.value)];
+  const sentinelTalliesAt = isLecture.value ? quorumAndMajorityAt : talliesAt;
+  const tallies = [...sentinelTalliesAt(trace, now.value), ...replicaTalliesAt(trace, now.value)];
   const timers = timersAt(trace, now.value);
   if (tallies.length + timers.length === 0) return null;
   return (
     <ul class="meters" aria-label="Counts and timers">
-      {tallies.map(({ label, count, known, thresholds }) => (
+      {tallies.map(({ label, count, known, thresholds, isIdle }) => (
         <li key={label}>
           <b>
-            {shortenNames.value(label)}: {count} of {known}
+            {shortenNames.value(label)}:{' '}
+            <span>
+              {count} of {known}
+            </span>
           </b>{' '}
           <span class="votes" aria-hidden="true">
             {Array.from({ length: known }, (_, index) => (
@@ -32,10 +37,10 @@ export function Meters(): JSX.Element | null {
             ))}
           </span>
           {thresholds.map((each) => (
-            <span key={each.name} class={each.isLimit || count >= each.count ? undefined : 'bad'}>
-              {each.isLimit ? 'limit:' : <StatusMark isMet={count >= each.count} />} {each.name} {
-                each.count
-              }{' '}
+            <span key={each.name} class={isIdle || each.isLimit || count >= each.count ? undefined : 'bad'}>
+              {each.isLimit && 'limit:'}
+              {!each.isLimit && !isIdle && <StatusMark isMet={count >= each.count} />} {each.name}{' '}
+              {each.count}{' '}
             </span>
           ))}
         </li>

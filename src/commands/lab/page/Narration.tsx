@@ -44,7 +44,7 @@ const isPhone = () => innerWidth <= 800;
 /** Capitalizes a leading plain word, but not a node name such as `redis-1`, `r1` or `app:`. */
 const capitalize = (text: string) =>
   /^[a-z]+(?![\w:-])/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-export const asHeadline = (text: string): string =>
+const asHeadline = (text: string): string =>
   /^(the|no|an?|every|site|host) /.test(text) ? capitalize(text) : text;
 const toSentence = (text: string) => (text === '' ? '' : capitalize(text).replace(/\.?$/, '.'));
 /** Formats a time in seconds without a unit, short enough for the step list. */

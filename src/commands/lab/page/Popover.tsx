@@ -21,11 +21,26 @@ function closePopover(): void {
   if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
 }
 
+/** The element whose menu has had the last choice, for as long as it keeps the focus. */
+let servedAnchor: Element | null = null;
+
+/** Space on such an element is meant for playback, and must not open the menu again. */
+export const hasJustServed = (element: EventTarget | null): boolean => element === servedAnchor;
+
+function closeAfterChoice(): void {
+  servedAnchor = currentPopover.value?.anchor ?? null;
+  closePopover();
+  const forget = (): void => {
+    servedAnchor = null;
+  };
+  servedAnchor?.addEventListener('blur', forget, { once: true });
+}
+
 /** Makes an SVG group act as a button that opens a popover. SVG cannot contain a button element. */
 export function svgButtonProps(open: (anchor: Element) => void) {
   const onClick = (event: Event) => open(event.currentTarget as Element);
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
+    if (event.key !== 'Enter' && (event.key !== ' ' || hasJustServed(event.currentTarget))) return;
     event.preventDefault();
     event.stopPropagation();
     onClick(event);
@@ -106,7 +121,7 @@ interface MenuItemProps {
 /** A menu item. Selecting it closes the popover, then calls `onSelect`. */
 export function MenuItem({ label, note = '', isChosen, mark = '', onSelect }: MenuItemProps): JSX.Element {
   const onClick = () => {
-    closePopover();
+    closeAfterChoice();
     onSelect();
   };
   return (

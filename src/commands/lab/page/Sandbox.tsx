@@ -4,15 +4,16 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import type { JSX } from 'preact';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import type { Edit } from '../editText.ts';
 import type { SimulatedInput } from '../labInput.ts';
-import { liveSentenceAt } from '../liveSentence.ts';
 import type { RunView } from '../runView.ts';
-import { LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
+import { EVENT_SHOWN_MS, LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
 import { describeChange, type ScenarioChange } from '../scenarioChanges.ts';
 import { isExploring } from './lessonProgress.ts';
+import { crashForecast } from './liveForecast.ts';
 import { showSandbox } from './loadInput.ts';
-import { asHeadline } from './Narration.tsx';
 import { now, seek } from './playback.ts';
+import { sandboxScript } from './sandboxScript.ts';
 import { shortenNames } from './shortNames.ts';
 import {
   changes,
@@ -31,9 +32,6 @@ import {
 
 const MIN_AHEAD_MS = 20_000;
 const LISTED_ACTIONS = 5;
-
-/** The sandbox without its details. */
-export const isLecture = computed(() => isLive.value && screen.value === 'run' && !isExploring.value);
 
 export function keepSandboxAhead(): void {
   let refreshedView: RunView | null = null;
@@ -58,9 +56,37 @@ export function keepSandboxAhead(): void {
 
 const isAtLimit = computed(() => now.value >= LIMIT_MS);
 const LIMIT_TEXT = `The sandbox ends after ${LIMIT_HOURS} simulated hours.`;
-const sentence = computed(
-  () => `${asHeadline(shortenNames.value(liveSentenceAt(shownView.value!, now.value)))}.`,
+
+/** The latest edit that is no event of the run, and the playback time at which it was made. */
+const lastEdit = signal<(Edit & { readonly atMs: number }) | null>(null);
+
+export function trackEdits(): void {
+  let before = { input: labInput.peek(), all: changes.peek() };
+  effect(() => {
+    const [input, all] = [labInput.value, changes.value];
+    const last = before;
+    if (input === last.input && all === last.all) return;
+    before = { input, all };
+    const isUndone = all.length < last.all.length;
+    const change = (isUndone ? last.all : all).at(-1);
+    lastEdit.value = null;
+    if (input !== last.input || change === undefined || (change.kind === 'entries' && !isUndone)) return;
+    lastEdit.value = { change, label: labelOf(change), isUndone, atMs: now.peek() };
+  });
+}
+
+const editSentence = computed(() => {
+  const edit = lastEdit.value;
+  if (edit === null || now.value < edit.atMs || now.value >= edit.atMs + EVENT_SHOWN_MS) return null;
+  return sandboxScript().editText(edit, shownView.value!.trace, now.value);
+});
+
+const sentence = computed(() =>
+  sandboxScript().liveSentenceAt(shownView.value!, now.value, crashForecast.value),
 );
+const verdict = computed(() => shortenNames.value(sentence.value.verdict));
+const detail = computed(() => shortenNames.value(editSentence.value ?? sentence.value.detail));
+const isStopped = computed(() => sentence.value.isStopped);
 
 function RestartButton(): JSX.Element {
   return (
@@ -73,7 +99,10 @@ function RestartButton(): JSX.Element {
 export function LiveSentence(): JSX.Element {
   return (
     <section class="live-sentence" aria-label="Current event">
-      <p role="status">{isAtLimit.value ? LIMIT_TEXT : sentence.value}</p>
+      <div role="status">
+        <p data-stopped={isStopped.value}>{verdict.value}</p>
+        <p>{isAtLimit.value ? LIMIT_TEXT : detail.value}</p>
+      </div>
       {isAtLimit.value && <RestartButton />}
     </section>
   );
@@ -83,10 +112,13 @@ export function LiveSentence(): JSX.Element {
 const entryText = (entry: TimelineEntry): string =>
   entry.verb.do === 'kill' ? `crash ${entry.verb.target.join(', ')}` : timelineEntryText(entry);
 
+const labelOf = (change: ScenarioChange): string =>
+  change.kind === 'entries' ? change.entries.map(entryText).join(', ') : describeChange(change);
+
 function ActionRow({ change }: { readonly change: ScenarioChange }): JSX.Element {
-  if (change.kind !== 'entries') return <li>{shortenNames.value(describeChange(change))}</li>;
+  const text = shortenNames.value(labelOf(change));
+  if (change.kind !== 'entries') return <li>{text}</li>;
   const atMs = change.entries[0]!.atUs / 1000;
-  const text = shortenNames.value(change.entries.map(entryText).join(', '));
   return (
     <li>
       <button type="button" title={text} onClick={() => seek(atMs)}>
@@ -115,13 +147,15 @@ export function ActionList(): JSX.Element {
           {showsAllActions.value ? 'Hide' : 'Show'} {earlier} earlier
         </button>
       )}
-      <ol>
-        {all.slice(showsAllActions.value ? 0 : -LISTED_ACTIONS).map((change, index) => (
-          <ActionRow key={index} change={change} />
-        ))}
-      </ol>
+      <div class="live-list">
+        <ol>
+          {all.slice(showsAllActions.value ? 0 : -LISTED_ACTIONS).map((change, index) => (
+            <ActionRow key={index} change={change} />
+          ))}
+        </ol>
+      </div>
       {isAtLimit.value && isExploring.value && <p>{LIMIT_TEXT}</p>}
-      <div>
+      <div class="live-buttons">
         {all.length > 0 && (
           <button type="button" id="undo" onClick={() => void undo()}>
             Undo

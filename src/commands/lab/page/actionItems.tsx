@@ -11,6 +11,7 @@ import { addChange, isLive } from './store.ts';
 export interface MenuAction {
   readonly label: string;
   readonly note: string;
+  readonly isChosen?: boolean;
   readonly action: Action;
   /** A second action, applied one second later. */
   readonly followUp?: Action;
@@ -39,6 +40,12 @@ export function itemRenderer(): (items: readonly MenuAction[]) => JSX.Element[] 
   if (isLive.value && now.value >= LIMIT_MS) return () => [];
   return (items) =>
     items.map((item) => (
-      <MenuItem key={item.label} label={item.label} note={item.note} onSelect={() => void inject(item)} />
+      <MenuItem
+        key={item.label}
+        label={item.label}
+        note={item.note}
+        isChosen={item.isChosen ?? false}
+        onSelect={() => void inject(item)}
+      />
     ));
 }

@@ -2,7 +2,7 @@
 
 import { advance } from './lessonProgress.ts';
 import { openInputList, openShortcutHelp } from './menus.tsx';
-import { currentPopover } from './Popover.tsx';
+import { currentPopover, hasJustServed } from './Popover.tsx';
 import {
   changeSpeed,
   isPlaying,
@@ -33,6 +33,8 @@ const SHORTCUTS: Readonly<Record<string, () => void>> = {
   ' ': () => setPlaying(!isPlaying.value),
   ArrowRight: () => advance(1),
   ArrowLeft: () => advance(-1),
+  PageDown: () => advance(1),
+  PageUp: () => advance(-1),
   '.': () => nudge(0.1),
   ',': () => nudge(-0.1),
   '[': () => changeSpeed(-1),
@@ -67,9 +69,9 @@ export function listenForShortcuts(): void {
   addEventListener('keydown', (event) => {
     if (screen.value !== 'run' || shownView.value === null) return;
     if (currentPopover.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
-    // Space activates a button that was focused by keyboard. After a mouse click it toggles playback instead.
+    // Space activates a button that was focused by keyboard. After a click or a choice in its menu, it toggles playback instead.
     if (event.key === ' ' && event.target instanceof HTMLButtonElement) {
-      if (event.target.matches(':focus-visible')) return;
+      if (event.target.matches(':focus-visible') && !hasJustServed(event.target)) return;
       event.target.blur();
     }
     const handler = SHORTCUTS[event.key.length === 1 ? event.key.toLowerCase() : event.key];

@@ -1,25 +1,43 @@
 /** Changes a setting of the running Sentinels at the playback time, with SENTINEL SET. */
+import type { JSX } from 'preact';
 import { formatTime } from '../../../util/text/format.ts';
+import { LIVE_SETTINGS, type LiveSetting, sentinelsByValueAt, settingTextAt } from '../liveSettings.ts';
 import { focusedMasterAt, isDownAt } from '../nodeViewModels.ts';
-import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
+import { parameterChoices } from '../parameters.ts';
 import { itemRenderer, type MenuAction } from './actionItems.tsx';
 import { openPopover } from './Popover.tsx';
 import { now } from './playback.ts';
+import { shortenNames } from './shortNames.ts';
 import { changedView, originalView, prepared } from './store.ts';
 
-/** Their labels are the names that SENTINEL SET takes. */
-export const LIVE_SETTINGS: readonly ParameterName[] = ['quorum', 'down-after', 'failover-timeout'];
+/** One item for each setting, with its value. */
+export function liveSettingItems(anchor: Element): JSX.Element[] {
+  const { trace } = changedView.value ?? originalView.value!;
+  return LIVE_SETTINGS.map((setting) => (
+    <button type="button" key={setting.name} onClick={() => openLiveSettingMenu(setting, anchor)}>
+      {setting.label} … <small>{shortenNames.value(settingTextAt(trace, setting, now.value))}</small>
+    </button>
+  ));
+}
 
-export function openLiveSettingMenu(name: ParameterName, anchor: Element): void {
-  const { label, text } = PARAMETERS[name];
+export function openLiveSettingMenu(setting: LiveSetting, anchor: Element): void {
+  const { name, label, text } = setting;
   const { trace } = changedView.value ?? originalView.value!;
   const target = Object.keys(trace.sentinels).filter((each) => !isDownAt(trace, each, now.value));
   const words = ['SENTINEL', 'SET', focusedMasterAt(trace, now.value), label];
+  const current = sentinelsByValueAt(trace, setting, now.value);
+  const noteOf = (value: number): string => {
+    if (!current.has(value)) return '';
+    return current.size === 1
+      ? 'current'
+      : `current on ${shortenNames.value(current.get(value)!.join(', '))}`;
+  };
   const items = itemRenderer()(
     parameterChoices(name, prepared.value!.scenario).map(
       (value): MenuAction => ({
         label: text(value),
-        note: '',
+        note: noteOf(value),
+        isChosen: current.has(value),
         action: { do: 'command', target, words: [...words, String(value)] },
       }),
     ),

@@ -2,6 +2,7 @@
 
 import { type JSX, render } from 'preact';
 import { Assumptions } from './Assumptions.tsx';
+import { isLecture } from './briefView.ts';
 import { ClusterDiagram } from './diagram/ClusterDiagram.tsx';
 import { EditorSlot } from './EditorSlot.tsx';
 import { ErrorPanel } from './ErrorPanel.tsx';
@@ -9,6 +10,7 @@ import { Header } from './Header.tsx';
 import { listenForShortcuts } from './keyboardShortcuts.ts';
 import { LastEvents } from './LastEvents.tsx';
 import { isPanelShown, keepStepAcrossEdits, lessonSteps } from './lessonProgress.ts';
+import { keepForecastCurrent } from './liveForecast.ts';
 import { installLabGlobal, showInitialInput, trackProgress } from './loadInput.ts';
 import { Meters } from './Meters.tsx';
 import { Headline, Narration } from './Narration.tsx';
@@ -16,7 +18,7 @@ import { listenForDrops } from './openFiles.ts';
 import { PlaybackControls } from './PlaybackControls.tsx';
 import { Popover } from './Popover.tsx';
 import { keepFailoverInView } from './playback.ts';
-import { ActionList, isLecture, keepSandboxAhead, LiveSentence } from './Sandbox.tsx';
+import { ActionList, keepSandboxAhead, LiveSentence, trackEdits } from './Sandbox.tsx';
 import { StartPage } from './StartPage.tsx';
 import { errorMessage, isEditorShown, isLive, isRecorded, layoutInput, screen, shownView } from './store.ts';
 import { applyTheme } from './theme.ts';
@@ -31,6 +33,11 @@ function Page(): JSX.Element {
     <>
       <div class="text-column">
         <Header />
+        {hasRun && isLecture.value && (
+          <aside class="wide">
+            <Meters />
+          </aside>
+        )}
         {hasRun && isLive.value && <ActionList />}
         {hasRun &&
           !isLecture.value &&
@@ -79,6 +86,8 @@ listenForDrops();
 keepFailoverInView();
 keepStepAcrossEdits();
 keepSandboxAhead();
+keepForecastCurrent();
+trackEdits();
 trackProgress();
 // Start loading the first input while the empty page renders.
 void showInitialInput();

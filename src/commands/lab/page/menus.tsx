@@ -5,7 +5,8 @@ import { Fragment, type JSX } from 'preact';
 import { isLesson } from '../labInput.ts';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
-import { LIVE_SETTINGS, openLiveSettingMenu } from './liveSettingMenu.tsx';
+import { LIVE_SETTINGS } from '../liveSettings.ts';
+import { openLiveSettingMenu } from './liveSettingMenu.tsx';
 import {
   hasStartPage,
   restartCourse,
@@ -33,6 +34,7 @@ export function openParameterMenu(name: ParameterName, anchor: Element): void {
   const { label, text } = PARAMETERS[name];
   const originalScenario = labInput.value!.prepared!.scenario;
   const value = PARAMETERS[name].read(prepared.value!.scenario);
+  const liveSetting = LIVE_SETTINGS.find((setting) => setting.name === name);
   openPopover(anchor, label, () => (
     <>
       {parameterChoices(name, originalScenario).map((choice) => (
@@ -44,8 +46,8 @@ export function openParameterMenu(name: ParameterName, anchor: Element): void {
           onSelect={() => void addChange({ kind: 'value', dial: name, value: choice })}
         />
       ))}
-      {lessonSteps.value.length === 0 && LIVE_SETTINGS.includes(name) && (
-        <button type="button" onClick={() => openLiveSettingMenu(name, anchor)}>
+      {lessonSteps.value.length === 0 && liveSetting !== undefined && (
+        <button type="button" onClick={() => openLiveSettingMenu(liveSetting, anchor)}>
           Change it in mid-run …
         </button>
       )}
@@ -139,6 +141,7 @@ export function NextButton(): JSX.Element | null {
 export const SHORTCUT_HELP: readonly (readonly [string, string])[] = [
   ['Space', 'play, pause'],
   ['← →', 'previous, next event or lesson step'],
+  ['PgUp PgDn', 'the same, for a presenter’s remote'],
   [', .', 'small step back, forward'],
   ['[ ]', 'slower, faster'],
   ['+ − 0', 'zoom in, out, whole run'],

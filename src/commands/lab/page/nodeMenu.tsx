@@ -9,14 +9,13 @@ import { formatExactMs, formatList, formatTime } from '../../../util/text/format
 import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomains.ts';
 import type { Sentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
-import { PARAMETERS } from '../parameters.ts';
 import { repairsOf } from '../repairs.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
 import { FAULT_DURATION_US, itemRenderer, type MenuAction } from './actionItems.tsx';
 import type { NodePosition } from './diagram/diagramLayout.ts';
 import { openInspector } from './inspector.tsx';
 import { lessonSteps } from './lessonProgress.ts';
-import { LIVE_SETTINGS, openLiveSettingMenu } from './liveSettingMenu.tsx';
+import { liveSettingItems } from './liveSettingMenu.tsx';
 import { MenuItem, openPopover } from './Popover.tsx';
 import { healActions, openPartitionMenu } from './partitionMenu.tsx';
 import { narrationSteps, now } from './playback.ts';
@@ -179,12 +178,7 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
         renderItems(linkActions(place, peer)),
       ),
     );
-  const settings = () =>
-    LIVE_SETTINGS.map((name) => (
-      <button type="button" key={name} onClick={() => openLiveSettingMenu(name, anchor)}>
-        {PARAMETERS[name].label} …
-      </button>
-    ));
+  const settings = () => liveSettingItems(anchor);
   const commands = commandsFor(place);
   const repairs = repairsOf(place.name, prepared.value!.scenario.timeline, Math.round(now.value * 1000));
   const faults = nodeActions(place).filter(({ action }) => !repairs.some(({ fault }) => fault === action.do));

@@ -15,6 +15,7 @@ import { compareOutcomes } from '../outcomeSummary.ts';
 import { analysisWithoutNarration, type RunView } from '../runView.ts';
 import { endingAt, windowAround } from '../sandbox.ts';
 import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
+import { loadSandboxScript } from './sandboxScript.ts';
 import { requestRunView } from './workerClient.ts';
 
 /** The lessons or runs that the user can choose from. */
@@ -140,13 +141,16 @@ async function simulateLive(next: SimulatedInput, nextSeed: number, nextChanges:
   const [from, to] = windowAround(atMs);
   const lastActionMs = (run.scenario.timeline.at(-1)?.atUs ?? 0) / 1000;
   const endMs = Math.max(to, isOpen ? liveEndMs.value : windowAround(lastActionMs)[1]);
-  const fromMs = isDetailed ? undefined : from;
-  const view = await requestRunView({
-    prepared: endingAt(run, isDetailed ? endMs : to),
-    seed: nextSeed,
-    liveFromMs: fromMs,
-  });
-  return { view, fromMs, endMs };
+  const [view] = await Promise.all([
+    requestRunView({
+      prepared: endingAt(run, isDetailed ? endMs : to),
+      seed: nextSeed,
+      liveFromMs: from,
+      isDetailed,
+    }),
+    loadSandboxScript(),
+  ]);
+  return { view, fromMs: isDetailed ? undefined : from, endMs };
 }
 
 /**

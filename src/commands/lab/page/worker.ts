@@ -6,13 +6,16 @@ import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts'
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
 import { installPlatforms } from '../../../simulation/run/platform.ts';
+import type { CrashForecast } from '../crashForecast.ts';
 import type { LessonCondition } from '../lessonSteps.ts';
-import { LiveRun } from '../liveRun.ts';
+import type * as Live from '../liveRun.ts';
 import { analyzeRun, type RunAnalysis, recordedRunView } from '../runView.ts';
 import { loadPlatforms } from '../shims/containers.ts';
-import { missingScriptOf } from '../shims/lazyBundle.ts';
+import { missingScriptOf, requireBundle } from '../shims/lazyBundle.ts';
+import * as simulatorApi from '../simulatorApi.ts';
 
 installPlatforms(loadPlatforms);
+Object.assign(globalThis, { sentinelsimSimulator: simulatorApi });
 
 export type WorkerTask =
   | {
@@ -22,8 +25,13 @@ export type WorkerTask =
       readonly conditions?: readonly LessonCondition[];
       /** Set for the sandbox: the start of the part that the page needs. */
       readonly liveFromMs?: number | undefined;
+      /** With `liveFromMs`: the page needs the whole run, for the sandbox's details. */
+      readonly isDetailed?: boolean | undefined;
     }
+  | { readonly forecastAfter: PreparedRun; readonly seed: number }
   | { readonly told: ExplainableRun };
+
+type WorkerResult = RunAnalysis | Field[] | CrashForecast | null;
 
 /** A task, or the source code of an on-demand bundle. */
 export type WorkerRequest = (WorkerTask & { readonly number: number }) | { readonly script: string };
@@ -32,13 +40,20 @@ export type WorkerRequest = (WorkerTask & { readonly number: number }) | { reado
 export type WorkerResponse = { readonly number: number } & (
   | { readonly script: string }
   | { readonly trace: Trace }
-  | { readonly result: RunAnalysis | Field[] }
+  | { readonly result: WorkerResult }
   | { readonly error: string }
 );
 
-const liveRun = new LiveRun();
+let startedLiveRun: Live.LiveRun | undefined;
 
-function perform(task: WorkerTask, onTrace: (trace: Trace) => void): RunAnalysis | Field[] {
+function liveRun(): Live.LiveRun {
+  const { LiveRun } = requireBundle<typeof Live>('sentinelsimLive', 'live.js');
+  startedLiveRun ??= new LiveRun();
+  return startedLiveRun;
+}
+
+function perform(task: WorkerTask, onTrace: (trace: Trace) => void): WorkerResult {
+  if ('forecastAfter' in task) return liveRun().forecast(task.forecastAfter, task.seed);
   if ('told' in task) {
     const { trace, ...analysis } = recordedRunView(task.told);
     onTrace(trace);
@@ -47,15 +62,16 @@ function perform(task: WorkerTask, onTrace: (trace: Trace) => void): RunAnalysis
   const { prepared, seed, target, liveFromMs } = task;
   if (target !== undefined)
     return liveFromMs !== undefined && 'row' in target
-      ? liveRun.fieldsOf(target.row)
+      ? liveRun().fieldsOf(target.row)
       : inspect(prepared, seed, target);
-  if (liveFromMs !== undefined) {
-    const { trace, ...analysis } = liveRun.view(prepared, seed, liveFromMs);
+  const live = liveFromMs === undefined ? undefined : liveRun().view(prepared, seed, liveFromMs);
+  if (live !== undefined && !task.isDetailed) {
+    const { trace, ...analysis } = live;
     onTrace(trace);
     return analysis;
   }
   const trace = recordTrace(prepared, seed);
-  onTrace(trace);
+  onTrace({ ...trace, losses: (live?.trace ?? trace).losses });
   return analyzeRun(prepared, seed, trace, task.conditions);
 }
 

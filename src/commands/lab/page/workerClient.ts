@@ -3,6 +3,7 @@ import type { InspectionTarget } from '../../../analysis/trace/inspect.ts';
 import type { Field } from '../../../analysis/trace/messageFields.ts';
 import type { Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { CrashForecast } from '../crashForecast.ts';
 import type { RunAnalysis, RunView } from '../runView.ts';
 import { loadCode, startWorker } from './loadScript.ts';
 import type { WorkerRequest, WorkerResponse, WorkerTask } from './worker.ts';
@@ -65,3 +66,6 @@ export const requestFields = (
   target: InspectionTarget,
   liveFromMs?: number,
 ) => perform<Field[]>({ prepared, seed, target, liveFromMs });
+
+export const requestForecast = (prepared: PreparedRun, seed: number): Promise<CrashForecast | null> =>
+  perform({ forecastAfter: prepared, seed });

@@ -6,19 +6,14 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { dividingSideOf } from '../../diagramColumns.ts';
 import { focusedMasterAt, sentinelViewModel, trackEntryAt } from '../../nodeViewModels.ts';
 import { BacklogPanel } from '../BacklogPanel.tsx';
+import { isLecture } from '../briefView.ts';
 import { DataStrips } from '../DataStrips.tsx';
-import {
-  isNodeShown,
-  isPanelShown,
-  lessonStep,
-  lessonSteps,
-  stepRounds,
-  visibleParts,
-} from '../lessonProgress.ts';
+import { isNodeShown, isPanelShown, lessonSteps, visibleParts } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { fromScreen, narrationSteps, now, playbackRate, toScreen } from '../playback.ts';
 import { SentinelTables } from '../SentinelTables.tsx';
 import { shortenNames } from '../shortNames.ts';
+import { shownRounds } from '../shownRounds.ts';
 import { isLive, shownRun, shownView, startAt } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
 import { isPresentationMode } from '../theme.ts';
@@ -28,9 +23,9 @@ import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
 import { MessageLegend, Messages } from './Messages.tsx';
 import { MessageAnimator } from './messageAnimation.ts';
 import { NodeCard } from './NodeCard.tsx';
-import { Partitions } from './Partitions.tsx';
-import { sideAreasOf } from './partitionAreas.ts';
-import { routeBetween, svgPathOf } from './routes.ts';
+import { Partitions, partitionNow } from './Partitions.tsx';
+import { messageRoute, sideAreasOf } from './partitionAreas.ts';
+import { svgPathOf } from './routes.ts';
 import { StepArrows } from './StepArrows.tsx';
 
 const containerSize = signal<Point>([880, 390]);
@@ -50,7 +45,7 @@ const currentLayout = computed(() =>
     : layoutOf(shownRun.value.scenario, containerSize.value, {
         maxScale: isPresentationMode.value || isLive.value ? 2.4 : 1.35,
         hasFrames: isPanelShown('hosts'),
-        hasArrows: lessonSteps.value.some((step) => step.arrows !== undefined),
+        hasArrows: isLecture.value || lessonSteps.value.some((step) => step.arrows !== undefined),
         last: dividingSide.value,
         isShown: isNodeShown,
       }),
@@ -71,9 +66,10 @@ const animator = computed(
 
 const arrows = computed(() => {
   const layout = currentLayout.value;
-  if (layout === null || stepRounds.value.length === 0) return [];
-  const partition = trackEntryAt(shownView.value!.trace.partitions, lessonStep.value!.t).snapshot;
-  return layOutArrows(stepRounds.value, layout, sideAreasOf(partition, layout), (text) =>
+  if (layout === null || shownRounds.value.rounds.length === 0) return [];
+  const { rounds, t } = shownRounds.value;
+  const partition = trackEntryAt(shownView.value!.trace.partitions, t).snapshot;
+  return layOutArrows(rounds, layout, sideAreasOf(partition, layout), (text) =>
     textWidth(shortenNames.value(text), LABEL_FONT_SIZE),
   );
 });
@@ -139,6 +135,7 @@ function RingNote(): JSX.Element {
 
 /** Draws a line from each master to every replica that currently receives its replication stream or snapshot. */
 function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+  const areas = sideAreasOf(partitionNow.value, layout);
   const links = Object.entries(shownView.value!.trace.servers).map(([name, track]) => {
     const { master, status, link, isMasterReachable, isResyncing } = trackEntryAt(track, now.value).snapshot;
     const [from, to] = [layout.places.get(master ?? ''), layout.places.get(name)];
@@ -149,7 +146,7 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
         key={name}
         class={colourClassOf(from.name)}
         data-resync={isResyncing}
-        d={svgPathOf(routeBetween(from, to, layout))}
+        d={svgPathOf(messageRoute(from, to, layout, areas))}
       />
     );
   });
@@ -158,6 +155,7 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
 
 /** Draws a line from each client to its server. While it has none, the line to its last one is dashed. */
 function ClientLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+  const areas = sideAreasOf(partitionNow.value, layout);
   const links = Object.entries(shownView.value!.trace.clients).map(([name, track]) => {
     const {
       t: sinceMs,
@@ -174,7 +172,7 @@ function ClientLinks({ layout }: { readonly layout: Layout }): JSX.Element {
           key={name}
           data-client={name}
           data-failing={server === null || failure !== null}
-          d={svgPathOf(routeBetween(from, to, layout))}
+          d={svgPathOf(messageRoute(from, to, layout, areas))}
         />
       )
     );

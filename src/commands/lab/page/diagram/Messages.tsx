@@ -5,7 +5,7 @@ import type { JSX } from 'preact';
 import { clamp } from '../../../../util/clamp.ts';
 import { MESSAGE_GROUPS } from '../../visibleParts.ts';
 import { openInspector } from '../inspector.tsx';
-import { lessonStepIndex, replayStep, visibleParts } from '../lessonProgress.ts';
+import { lessonStepIndex, replayStep, stepRounds, visibleParts } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { MenuItem, openPopover } from '../Popover.tsx';
 import { prefersReducedMotion, setPlaying } from '../playback.ts';
@@ -162,7 +162,7 @@ function openMessageList(dots: readonly Dot[], arrows: readonly Arrow[], anchor:
 
 export function MessageLegend({ dots, arrows }: DotsProps): JSX.Element | null {
   const groups = MESSAGE_GROUPS.filter((group) => visibleParts.value.messages?.includes(group) ?? true);
-  const canReplay = (lessonStepIndex.value > 0 || arrows.length > 0) && !prefersReducedMotion();
+  const canReplay = (lessonStepIndex.value > 0 || stepRounds.value.length > 0) && !prefersReducedMotion();
   if (groups.length + arrows.length === 0 && !canReplay) return null;
   const entries = [
     ...groups.map((group) => ({ group, isReply: false })),

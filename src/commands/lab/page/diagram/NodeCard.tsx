@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { pluralize } from '../../../../util/text/format.ts';
 import {
+  cardStateAt,
   clientViewModel,
   focusedMasterAt,
   type NodeViewModel,
@@ -11,6 +12,7 @@ import {
   serverViewModel,
   trackEntryAt,
 } from '../../nodeViewModels.ts';
+import { isLecture } from '../briefView.ts';
 import { highlightedNames } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { openNodeMenu } from '../nodeMenu.tsx';
@@ -18,7 +20,7 @@ import { svgButtonProps } from '../Popover.tsx';
 import { now } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen, shownView } from '../store.ts';
-import { firstFitting } from '../textWidth.ts';
+import { firstFitting, textWidth } from '../textWidth.ts';
 import type { Layout, NodePosition } from './diagramLayout.ts';
 import { partitionNow } from './Partitions.tsx';
 
@@ -92,6 +94,8 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const { name, x, y, width, height } = place;
   const [viewModel, symbol] = contentOf(props);
   const labels = labelsOf(props, viewModel);
+  const state = isLecture.value ? cardStateAt(shownView.value!.trace, name, now.value) : undefined;
+  const votedFor = isLecture.value && state === undefined ? viewModel.epoch?.votedFor : undefined;
   const isCentred = layout.isCompact || symbol === null;
   const fontSize = layout.isCompact ? 13 : 13.5;
   const lineHeight = fontSize + 3.5;
@@ -101,7 +105,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const maxWidth = width - (isCentred ? 3 : SYMBOL_WIDTH + 4);
   return (
     <g
-      class="node"
+      class={`node ${place.kind === 'server' ? colourClassOf(name) : ''}`}
       transform={`translate(${x} ${y})`}
       aria-description={shortenNames.value(
         [...new Set([name, viewModel.head, viewModel.detail, viewModel.epoch?.text])]
@@ -109,6 +113,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
           .join(', '),
       )}
       data-node={name}
+      data-state={state}
       data-highlighted={highlightedNames.value.has(name)}
       {...svgButtonProps((anchor) => openNodeMenu(place, anchor))}
     >
@@ -121,6 +126,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
         }
       >
         {symbol}
+        {state === 'down' && <path class="cross" d="M-17-17-9-9M17-17 9-9M-17 17-9 9M17 17 9 9" />}
       </g>
       <g font-size={fontSize} text-anchor={isCentred ? 'middle' : 'start'}>
         {labels.map(({ texts, look }, index) => (
@@ -134,6 +140,23 @@ export function NodeCard(props: NodeProps): JSX.Element {
           </text>
         ))}
       </g>
+      {votedFor !== undefined && <VoteBadge candidate={votedFor} {...props} />}
+    </g>
+  );
+}
+
+/** On the upper right corner of a Sentinel's card. */
+function VoteBadge({ candidate, place, layout }: NodeProps & { readonly candidate: string }): JSX.Element {
+  const fontSize = layout.isCompact ? 13 : 16;
+  const name = shortenNames.value(candidate);
+  const text = firstFitting([`voted ${name}`, `✓${name}`, '✓'], place.width / 2 - 22, fontSize, 600);
+  const width = textWidth(text, fontSize, 600) + 12;
+  return (
+    <g class="vote" transform={`translate(${place.width - width} ${layout.isCompact ? 0 : -12})`}>
+      <rect width={width} height={fontSize + 6} rx={6} />
+      <text x={width / 2} y={fontSize} font-size={fontSize}>
+        {text}
+      </text>
     </g>
   );
 }

@@ -2,7 +2,7 @@
 import type { PartitionSnapshot } from '../../../../analysis/trace/partitionSnapshot.ts';
 import { clamp } from '../../../../util/clamp.ts';
 import type { Layout, NodePosition, Point } from './diagramLayout.ts';
-import { pointOn, type Route, routeBetween } from './routes.ts';
+import { detoursOf, pointOn, type Route, routeBetween } from './routes.ts';
 
 type Cell = readonly [left: number, top: number, right: number, bottom: number];
 
@@ -93,7 +93,7 @@ export function outlineOf(area: SideArea): Route[] {
 export const isOnSideOf = (name: string, point: Point, areas: readonly SideArea[]): boolean =>
   areas.findLast((area) => covers(area, point))?.names.includes(name) ?? true;
 
-/** A message within one side avoids the area of another. That of a client stays on the line of its connection. */
+/** A message or link within one side avoids the area of another, as far as a gap allows. */
 export function messageRoute(
   a: NodePosition,
   b: NodePosition,
@@ -101,9 +101,14 @@ export function messageRoute(
   areas: readonly SideArea[],
   offset = 0,
 ): Route {
-  const levels = a.kind === 'client' || b.kind === 'client' ? [0.5] : [0.5, 0, 1];
-  const routes = levels.map((level) => routeBetween(a, b, layout, offset, level));
-  return routes.find((route) => route.every((point) => isOnSideOf(a.name, point, areas))) ?? routes[0]!;
+  const direct = routeBetween(a, b, layout, offset);
+  if (!areas.some(({ names }) => names.includes(a.name) && names.includes(b.name))) return direct;
+  const trespassOf = (route: Route): number =>
+    route.filter((point) => !isOnSideOf(a.name, point, areas)).length;
+  if (trespassOf(direct) === 0) return direct;
+  return [...detoursOf(direct, a, b, layout), direct].sort(
+    (one, other) => trespassOf(one) - trespassOf(other),
+  )[0]!;
 }
 
 /** The fraction of a blocked route up to the first boundary. Without one, as on a single blocked link, it is half. */

@@ -7,6 +7,9 @@ export type Route = readonly Point[];
 const SEGMENTS = 24;
 /** Keeps a dot at the end of a route off the card. */
 const CLEARANCE = 5;
+const CORNER_RADIUS = 14;
+/** As fractions of the gap between two rows. */
+const DETOUR_LEVELS = [0.5, 0.25, 0.75];
 
 /** A cubic Bézier curve that leaves and arrives vertically. Both control points are at the height `controlY`. */
 function curve([x0, y0]: Point, controlY: number, [x1, y1]: Point): Point[] {
@@ -17,21 +20,36 @@ function curve([x0, y0]: Point, controlY: number, [x1, y1]: Point): Point[] {
   });
 }
 
-const descent = (from: Point, to: Point, level = 0.5): Point[] =>
-  curve(from, from[1] + (to[1] - from[1]) * level, to);
+const descent = (from: Point, to: Point): Point[] => curve(from, (from[1] + to[1]) / 2, to);
 
-/**
- * `offset` moves the route aside, for a second arrow between the same cards. `level` is the height at which it runs
- * between two adjacent rows, from 0 at the upper to 1 at the lower.
- */
-export function routeBetween(
-  a: NodePosition,
-  b: NodePosition,
-  layout: Layout,
-  offset = 0,
-  level = 0.5,
-): Route {
-  if (a.row > b.row) return routeBetween(b, a, layout, offset, level).toReversed();
+/** Leaves and arrives vertically, and runs level at the height `y` in between. */
+function detour([x0, y0]: Point, y: number, [x1, y1]: Point): Point[] {
+  const radius = Math.sign(x1 - x0) * Math.min(CORNER_RADIUS, Math.abs(x1 - x0) / 2);
+  const corner = (x: number, endY: number, width: number): Point[] =>
+    [0, 0.2, 0.4, 0.6, 0.8].map((t) => [x + width * t ** 3, y + (endY - y) * (1 - t) ** 2]);
+  const level = Array.from(
+    { length: SEGMENTS + 1 },
+    (_, index): Point => [x0 + radius + ((x1 - x0 - 2 * radius) * index) / SEGMENTS, y],
+  );
+  return [...corner(x0, y0, radius), ...level, ...corner(x1, y1, -radius).reverse()];
+}
+
+/** Other ways between two cards than `route`: level with the middle of a gap, or near one of its edges. */
+export function detoursOf(route: Route, a: NodePosition, b: NodePosition, { rows, gap }: Layout): Route[] {
+  if (Math.abs(a.row - b.row) > 1) return [];
+  const [from, to, row] = [route[0]!, route.at(-1)!, Math.min(a.row, b.row)];
+  const { top, bottom } = rows[row]!;
+  const below = DETOUR_LEVELS.map((level) => detour(from, bottom + gap * level, to));
+  if (a.row !== b.row || row === 0) return below;
+  const above = DETOUR_LEVELS.map((level) =>
+    detour([from[0], top - CLEARANCE], top - gap * level, [to[0], top - CLEARANCE]),
+  );
+  return [...below, ...above];
+}
+
+/** `offset` moves the route aside, for a second arrow between the same cards. */
+export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, offset = 0): Route {
+  if (a.row > b.row) return routeBetween(b, a, layout, offset).toReversed();
   const { rows, gap, gutters } = layout;
   const above = (row: number, x: number): Point => [x, rows[row]!.top - CLEARANCE];
   const below = (row: number, x: number): Point => [x, rows[row]!.bottom + CLEARANCE];
@@ -47,7 +65,7 @@ export function routeBetween(
   // That of a client leans less, to stay clear of the arcs of replication.
   const lean = ((toX - fromX) / layout.width) * a.width * (b.kind === 'client' ? 0.22 : 0.45);
   const [from, to] = [below(a.row, fromX + lean + offset), above(b.row, toX - lean + offset)];
-  if (b.row === a.row + 1) return descent(from, to, level);
+  if (b.row === a.row + 1) return descent(from, to);
   const distanceTo = (x: number) => Math.abs(x - (fromX + toX) / 2);
   const inner = gutters.length > 2 ? gutters.slice(1, -1) : gutters;
   const gutter = inner.reduce((best, x) => (distanceTo(x) < distanceTo(best) ? x : best));

@@ -83,6 +83,8 @@ interface Caption {
 }
 
 const CAPTION_PADDING = 4;
+/** The caption of these spans is a figure, so it stands beside a span that is too short for it. */
+const FIGURE_LOOKS: readonly LaneSpan['look'][] = ['gap', 'grey gap', 'lost'];
 const isSolid = (look: LaneSpan['look']) => FILLS[look]?.startsWith('var') ?? false;
 
 /** Places the captions that fit their spans. Where two would overlap, the span drawn on top keeps its caption. */
@@ -95,12 +97,14 @@ function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
     const whole = shortenNames.value(fullText);
     const text = fitsSpan(whole) ? whole : (brief ?? whole);
     const width = textWidth(text, FONT_SIZE) + 2 * CAPTION_PADDING;
-    const fits = fitsSpan(text);
-    // The original downtime is what an edit is compared with, so its caption may stand beside a short span.
-    if (text === '' || (!fits && look !== 'grey gap')) continue;
-    const x = !fits ? right + 2 : isSolid(look) ? left + CAPTION_PADDING : (left + right - width) / 2;
-    const isFree = captions.every((other) => x + width <= other.x || other.x + other.width <= x);
-    if (isFree && x + width <= axis.right) captions.push({ look, master, text, x, width });
+    const inside = isSolid(look) ? left + CAPTION_PADDING : (left + right - width) / 2;
+    const beside = FIGURE_LOOKS.includes(look) ? [right + 2, left - width - 2] : [];
+    const isFree = (at: number): boolean =>
+      at >= axis.left &&
+      at + width <= axis.right &&
+      captions.every((other) => at + width <= other.x || other.x + other.width <= at);
+    const x = (fitsSpan(text) ? [inside, ...beside] : beside).find(isFree);
+    if (text !== '' && x !== undefined) captions.push({ look, master, text, x, width });
   }
   return captions;
 }

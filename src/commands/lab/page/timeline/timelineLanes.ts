@@ -6,9 +6,10 @@
 import type { ServerSnapshot } from '../../../../analysis/trace/nodeSnapshots.ts';
 import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTrace.ts';
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
+import { MIN_GAP_US } from '../../../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
-import { formatList, formatRoughTime, pluralize } from '../../../../util/text/format.ts';
+import { formatDowntime, formatList, formatNumber, pluralize } from '../../../../util/text/format.ts';
 import { describeDomainAction } from '../../failureDomains.ts';
 import type { RunView } from '../../runView.ts';
 
@@ -35,6 +36,8 @@ export interface LaneSpan {
   readonly text: string;
   /** The caption where `text` does not fit. */
   readonly brief?: string;
+  /** For lost writes in the sandbox: the time from which they count as lost. */
+  readonly foundAt?: number | undefined;
   /** The master whose colour the span has. */
   readonly master?: string;
 }
@@ -180,6 +183,11 @@ function podLanes({ pods }: RunView): Lane[] {
   }));
 }
 
+const downtimeCaptions = (ms: number): Pick<LaneSpan, 'text' | 'brief'> => ({
+  text: `write downtime ${formatDowntime(ms)}`,
+  brief: formatDowntime(ms),
+});
+
 function writeSpans(
   { name, gaps, lost }: RunClient,
   startAt: number,
@@ -195,18 +203,22 @@ function writeSpans(
       from: Math.max(startAt, gapFrom),
       to: gapTo,
       look: 'gap',
-      text: isOpen ? 'writes do not resume' : `write downtime ${formatRoughTime(gapTo - gapFrom)}`,
+      ...(isOpen ? { text: 'writes do not resume' } : downtimeCaptions(gapTo - gapFrom)),
     });
     from = gapTo;
   }
   if (from < end) spans.push({ from, to: end, look: 'neutral', text: '' });
-  if (lost === null || lost.count === 0) return spans;
-  for (const { first, last, count } of losses?.filter(({ client }) => client === name) ?? [lost])
+  const periods: Trace['losses'] =
+    losses ??
+    (lost?.count ? [{ client: name, first: lost.first!, last: lost.last!, count: lost.count }] : []);
+  for (const { first, last, count, foundAt } of periods.filter(({ client }) => client === name))
     spans.push({
-      from: first!,
-      to: Math.max(last!, first! + 1),
+      from: first,
+      to: Math.max(last, first + 1),
       look: 'lost',
       text: pluralize(count, 'lost write'),
+      brief: `${formatNumber(count)} lost`,
+      foundAt,
     });
   return spans;
 }
@@ -267,15 +279,23 @@ export function lanesOf(runView: RunView, original: RunView | null, master: stri
   ];
 }
 
+/** A span that is cut off loses a text that describes all of it. An outage shows its length so far. */
+function spanUntil(span: LaneSpan, kind: Lane['kind'], t: number): LaneSpan {
+  if (span.to <= t) return span;
+  if (kind === 'master') return { ...span, to: t };
+  const isOutage = span.look === 'gap' && 1000 * (t - span.from) > MIN_GAP_US;
+  return { ...span, to: t, ...(isOutage ? downtimeCaptions(t - span.from) : { text: '', brief: '' }) };
+}
+
 /**
- * Removes everything after time `t`. A span that is cut off loses a text that describes all of it. The causes
+ * Removes everything after time `t`. The causes
  * are dropped and the masters are packed again, because the mere presence of a lane can reveal the outcome.
  */
 export function lanesUntil(lanes: readonly Lane[], t: number): Lane[] {
   const spansUntil = ({ kind, spans }: Lane) =>
     spans
-      .filter(({ from }) => from < t)
-      .map((span) => (span.to <= t ? span : { ...span, to: t, text: kind === 'master' ? span.text : '' }));
+      .filter(({ from, foundAt = from }) => from < t && foundAt <= t)
+      .map((span) => spanUntil(span, kind, t));
   const others = lanes.filter(({ kind }) => kind !== 'master' && kind !== 'causes');
   return [
     ...packMasterLanes(lanes.filter(({ kind }) => kind === 'master').map(spansUntil)),

@@ -1,0 +1,55 @@
+/** Notes the unmet condition for each client's writes while a run goes on, as `run` would if the run ended there. */
+
+import type { Track } from '../../analysis/trace/recordTrace.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
+import { toMs } from '../../util/time.ts';
+import {
+  appendIfChanged,
+  lastWritableUs,
+  type Simulation,
+  unmetConditionAt,
+  writeRecordsOf,
+} from './simulatorApi.ts';
+
+export class ConditionRecorder {
+  readonly tracks: Record<string, Track<UnmetCondition | null>> = {};
+  readonly #simulation: Simulation;
+  readonly #writers: readonly ClientPlan[];
+  /** Its events and actions stay valid until the next event. */
+  #document: RunDocument;
+  #lastEventUs = Number.NEGATIVE_INFINITY;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#document = simulation.said;
+    this.#writers = simulation.cluster.scenario.clients.filter(
+      ({ writeUs, measuresLossOnly }) => writeUs !== null && !measuresLossOnly,
+    );
+    for (const { name } of this.#writers)
+      this.tracks[name] = [{ t: Number.NEGATIVE_INFINITY, snapshot: null }];
+  }
+
+  sample(isAfterEvent: boolean): void {
+    const { cluster, nowUs } = this.#simulation;
+    if (isAfterEvent) {
+      this.#document = this.#simulation.said;
+      this.#lastEventUs = cluster.world.nowUs;
+    }
+    for (const plan of this.#writers) appendIfChanged(this.tracks[plan.name]!, toMs(nowUs), this.#read(plan));
+  }
+
+  #read(plan: ClientPlan): UnmetCondition | null {
+    const { cluster, nowUs } = this.#simulation;
+    const records = writeRecordsOf(cluster, plan);
+    const sinceUs = Math.max(this.#lastEventUs, cluster.world.nowUs - plan.writeUs!);
+    if (records.length === 0 || records.some((record) => lastWritableUs(cluster, record) > sinceUs))
+      return null;
+    const unmet = unmetConditionAt(
+      { cluster, document: this.#document, nowMs: nowUs / 1000, omitsOrigins: true },
+      plan,
+    );
+    return unmet.condition === 'write-interval' ? null : unmet;
+  }
+}

@@ -1,0 +1,22 @@
+/**
+ * What `live.js` takes from the worker that evaluates it. A second copy of these modules would be large, and would lack
+ * the state of the first, such as the installed platforms.
+ */
+
+export { explainDocument } from '../../analysis/explain/explain.ts';
+export { ExchangeLog } from '../../analysis/trace/exchangeLog.ts';
+export { periodsOfLostWrites } from '../../analysis/trace/lossPeriods.ts';
+export { messageFields } from '../../analysis/trace/messageFields.ts';
+export { rowsOf } from '../../analysis/trace/messageTable.ts';
+export { appendIfChanged, recordFrom, TRACE_LEAD_MS } from '../../analysis/trace/recordTrace.ts';
+export { assertFitsInLab } from '../../domain/scenario/scenarioLimits.ts';
+export { unmetConditionAt } from '../../simulation/conditions/breakdown.ts';
+export { obstacleOfNextCrash } from '../../simulation/conditions/nextCrashObstacle.ts';
+export { lostAckTimesUs, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+export { lastWritableUs } from '../../simulation/run/idleTime.ts';
+export { copyOfRun, judgeNextCrash } from '../../simulation/run/nextCrash.ts';
+export { masterForClient, processOf } from '../../simulation/run/nodeRoles.ts';
+export { Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
+export { withStandIns } from '../../simulation/run/trialClients.ts';
+export { narrationOf } from './narration.ts';
+export { analysisWithoutNarration } from './runView.ts';
