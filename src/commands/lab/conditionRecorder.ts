@@ -37,10 +37,15 @@ export class ConditionRecorder {
       this.#document = this.#simulation.said;
       this.#lastEventUs = cluster.world.nowUs;
     }
-    for (const plan of this.#writers) appendIfChanged(this.tracks[plan.name]!, toMs(nowUs), this.#read(plan));
+    for (const plan of this.#writers) {
+      const track = this.tracks[plan.name]!;
+      // Events come in bursts, so the reason for the same condition waits for the next regular sample.
+      const known = isAfterEvent ? track.at(-1)!.snapshot : null;
+      appendIfChanged(track, toMs(nowUs), this.#read(plan, known));
+    }
   }
 
-  #read(plan: ClientPlan): UnmetCondition | null {
+  #read(plan: ClientPlan, known: UnmetCondition | null): UnmetCondition | null {
     const { cluster, nowUs } = this.#simulation;
     const records = writeRecordsOf(cluster, plan);
     const sinceUs = Math.max(this.#lastEventUs, cluster.world.nowUs - plan.writeUs!);
@@ -49,6 +54,7 @@ export class ConditionRecorder {
     const unmet = unmetConditionAt(
       { cluster, document: this.#document, nowMs: nowUs / 1000, omitsOrigins: true },
       plan,
+      known,
     );
     return unmet.condition === 'write-interval' ? null : unmet;
   }

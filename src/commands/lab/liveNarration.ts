@@ -10,7 +10,6 @@ import { formatTimeRange, pluralize } from '../../util/text/format.ts';
 import type { MessageSelector } from './lessonSteps.ts';
 import { settingChangedBy, settingTextAt } from './liveSettings.ts';
 import type { NarrationStep } from './narration.ts';
-import { trackEntryAt } from './nodeViewModels.ts';
 import { explainDocument, narrationOf } from './simulatorApi.ts';
 
 /** Every Sentinel takes these steps, by their protocol rule. The meters count those after the first. */
@@ -40,12 +39,19 @@ const ROUNDING_MS = 0.05;
 /** By then a command has reached the nodes that answer. */
 const COMMAND_MS = 50;
 
-function isRepeated({ sentinels }: Trace, master: string, { at, rule }: Step): boolean {
+/** True if a Sentinel has been in the step's state ever since an earlier step told of that state. */
+function isRepeated({ sentinels }: Trace, master: string, { at, rule }: Step, all: readonly Step[]): boolean {
   const state = STATE_BY_RULE[rule ?? ''];
   if (state === undefined || at === null) return false;
+  const earlier = all.filter((each) => each.rule === rule && each.at !== null && each.at < at);
+  const toldAt = Math.max(...earlier.map((each) => each.at!));
   return Object.values(sentinels).some((histories) => {
-    const before = trackEntryAt(histories[master]?.track ?? [], at - ROUNDING_MS)?.snapshot;
-    return before?.status === 'running' && before[state];
+    const track = histories[master]?.track ?? [];
+    const first = track.findLastIndex(({ t }) => t <= toldAt + ROUNDING_MS);
+    const since = first < 0 ? [] : track.slice(first).filter(({ t }) => t < at - ROUNDING_MS);
+    return (
+      since.length > 0 && since.every(({ snapshot }) => snapshot?.status === 'running' && snapshot[state])
+    );
   });
 }
 
@@ -55,12 +61,13 @@ function explainedSteps(trace: Trace, scenario: Scenario): NarrationStep[] {
   const explanation = explainDocument({ ...document, settings }, scenario.deployment);
   // A client's findings sum up the whole run, which has no end here.
   const isClient = (name: string | null): boolean => scenario.clients.some((client) => client.name === name);
+  const all = explanation.findings.flatMap(({ steps }) => steps);
   const findings = explanation.findings
     .filter(({ subject }) => !isClient(subject))
     .map((finding) => ({
       ...finding,
       steps: finding.steps.filter(
-        (step) => !isClient(step.node) && !isRepeated(trace, finding.subject, step),
+        (step) => !isClient(step.node) && !isRepeated(trace, finding.subject, step, all),
       ),
     }));
   return narrationOf({ ...explanation, findings }, startMs, { scenario, actions: document.actions });
@@ -90,7 +97,7 @@ const stepOf = (t: number, text: string): NarrationStep => ({
 function entryStep(trace: Trace, entry: TimelineEntry): NarrationStep {
   const t = entry.atUs / 1000;
   const setting = settingChangedBy(entry.verb);
-  if (setting === undefined) return stepOf(t, `you ${timelineEntryText(entry)}`);
+  if (setting === undefined) return stepOf(t, `your action: ${timelineEntryText(entry)}`);
   const [before, after] = [t - ROUNDING_MS, t + COMMAND_MS].map((at) => settingTextAt(trace, setting, at));
   if (before === after) return stepOf(t, `${setting.label} is still ${after}`);
   return stepOf(t, `${setting.label} is now ${after}; it was ${before}`);

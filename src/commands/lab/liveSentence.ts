@@ -2,6 +2,7 @@
 
 import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
+import { groupBy } from '../../util/sorted.ts';
 import {
   capitalizeWord,
   formatDowntime,
@@ -10,7 +11,7 @@ import {
   pluralize,
 } from '../../util/text/format.ts';
 import type { CrashForecast } from './crashForecast.ts';
-import { isDownAt, trackEntryAt } from './nodeViewModels.ts';
+import { focusedMasterAt, isDownAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
 import type { RunView } from './runView.ts';
 import { EVENT_SHOWN_MS, stepAt } from './sandbox.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
@@ -99,7 +100,11 @@ function successText(trace: Trace, { writing, masters }: LiveStatus, t: number):
     .flatMap((client) => gapsOf(trace, client))
     .filter(([, to]) => to <= t && t - to < DOWNTIME_SHOWN_MS)
     .map(([from, to]) => to - from);
-  if (hasSplitBrain(trace, masters)) return `${success}, but ${describeMasters(masters)}: a split brain`;
+  if (hasSplitBrain(trace, masters)) {
+    const others = masters.filter((name) => name !== servers[0]);
+    const rivals = others.length === 1 ? `${others[0]} is a master too` : describeMasters(masters);
+    return `${success}, but ${rivals}: a split brain`;
+  }
   if (downtimesMs.length > 0)
     return `${success}, after ${formatDowntime(Math.max(...downtimesMs))} of downtime`;
   if (servers.length === 1 && feedsNoReplica(trace, servers[0]!, t))
@@ -131,6 +136,26 @@ function problemsText(trace: Trace, t: number): string {
   return `${partition}; ${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`;
 }
 
+/** Such as "s1 reports r1 as master; s2 and s3 report r2 as master". */
+function reportsText(trace: Trace, t: number): string {
+  const master = focusedMasterAt(trace, t);
+  const views = Object.keys(trace.sentinels).map((name) => ({
+    name,
+    ...sentinelViewModel(trace, name, master, t),
+  }));
+  return [
+    ...groupBy(
+      views.filter(({ isUp }) => isUp),
+      ({ host }) => host,
+    ),
+  ]
+    .map(
+      ([host, group]) =>
+        `${formatList(group.map(({ name }) => name))} ${group.length === 1 ? 'reports' : 'report'} ${host} as master`,
+    )
+    .join('; ');
+}
+
 function forecastText({ master, survives, obstacle }: CrashForecast): string {
   if (survives) return `the cluster would survive a crash of ${master}`;
   return `the cluster would not survive a crash of ${master}${obstacle === undefined ? '' : `: ${obstacle}`}`;
@@ -141,9 +166,11 @@ function detailOf(trace: Trace, status: LiveStatus, t: number, forecast: CrashFo
     stopped: [first],
     event,
     isCalm,
+    masters,
   } = status;
   if (event !== undefined) return event;
   if (first !== undefined && first.reason !== first.text) return first.reason;
+  if (hasSplitBrain(trace, masters)) return joinSentences([problemsText(trace, t), reportsText(trace, t)]);
   return joinSentences([
     problemsText(trace, t),
     isCalm && forecast !== null ? forecastText(forecast) : undefined,

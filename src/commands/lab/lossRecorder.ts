@@ -24,7 +24,7 @@ interface ComparedMaster {
 export class LossRecorder {
   readonly periods: LossPeriod[];
   readonly #simulation: Simulation;
-  readonly #compared = new Map<string, ComparedMaster>();
+  readonly #compared: Map<string, ComparedMaster>;
   /** The times at which the writes of `periods` were acknowledged, by client. */
   readonly #knownUs: Map<string, ReadonlySet<number>>;
 
@@ -32,6 +32,7 @@ export class LossRecorder {
   constructor(simulation: Simulation, past: LossRecorder | null) {
     this.#simulation = simulation;
     this.periods = [...(past?.periods ?? [])];
+    this.#compared = new Map(past === null ? [] : past.#compared);
     this.#knownUs = new Map(past === null ? [] : past.#knownUs);
   }
 

@@ -5,7 +5,12 @@
 import { FIT_FOR_DOWN_AFTERS } from '../../../models/sentinel/periods.ts';
 import { changeCount, continuedNames } from '../../domain/deployment/changes/nodeChanges.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
+import {
+  type Action,
+  actionDurationUs,
+  type Scenario,
+  type TimelineEntry,
+} from '../../domain/scenario/scenario.ts';
 import { formatBytes, formatExactMs, pluralize } from '../../util/text/format.ts';
 
 interface Parameter {
@@ -149,6 +154,39 @@ function ineligibilityOf({ deployment, timeline }: Scenario): number | null {
   return index > 0 ? index : null;
 }
 
+/** Each with the action that ends it. */
+const MASTER_FAULTS = [
+  { text: 'crashed', fault: 'kill', repair: 'start' },
+  { text: 'froze', fault: 'pause', repair: 'resume' },
+] as const;
+
+function masterFaultOf({ timeline }: Scenario): number | null {
+  const index = MASTER_FAULTS.findIndex(({ fault }) => fault === timeline[0]?.verb.do);
+  return index < 0 ? null : index;
+}
+
+/** Replaces the first action of the timeline, and the next that ends such a fault. */
+function withMasterFault(scenario: Scenario, value: number): Scenario {
+  const [before, after] = [MASTER_FAULTS[masterFaultOf(scenario)!]!, MASTER_FAULTS[value]!];
+  const repair = scenario.timeline.find(({ verb }) => verb.do === before.repair);
+  const timeline = scenario.timeline.map((entry, index): TimelineEntry => {
+    const { target } = entry.verb as Extract<Action, { do: 'kill' }>;
+    if (index === 0)
+      return { ...entry, verb: { do: after.fault, target, forUs: actionDurationUs(entry.verb) } };
+    return entry === repair ? { ...entry, verb: { do: after.repair, target } } : entry;
+  });
+  return { ...scenario, timeline };
+}
+
+const LEADER_CRASH: TimelineEntry = {
+  atUs: 0,
+  verb: { do: 'kill', target: ['@leader'] },
+  after: { event: '+elected-leader', delayUs: 10_000 },
+};
+
+const isLeaderCrash = ({ verb }: TimelineEntry): boolean =>
+  verb.do === 'kill' && verb.target[0] === '@leader';
+
 const DEFAULT_LATENCY_US = 50;
 
 export const PARAMETERS = {
@@ -218,6 +256,23 @@ export const PARAMETERS = {
     text: (value) => INELIGIBILITIES[value]!.text,
     read: ineligibilityOf,
     write: withIneligibility,
+  },
+  'master-fault': {
+    label: 'the master',
+    choices: [...MASTER_FAULTS.keys()],
+    text: (value) => MASTER_FAULTS[value]!.text,
+    read: masterFaultOf,
+    write: withMasterFault,
+  },
+  'leader-fault': {
+    label: 'the first leader',
+    choices: [0, 1],
+    text: (value) => (value === 0 ? 'stays up' : 'crashes at once'),
+    read: ({ timeline }) => Number(timeline.some(isLeaderCrash)),
+    write: (scenario, value) => {
+      const others = scenario.timeline.filter((entry) => !isLeaderCrash(entry));
+      return { ...scenario, timeline: value === 0 ? others : [...others, LEADER_CRASH] };
+    },
   },
   lookup: {
     label: 'lookup of the master',

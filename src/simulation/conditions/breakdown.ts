@@ -92,9 +92,18 @@ function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: Breakd
   };
 }
 
-/** What a breakdown notes at one instant. */
-export function unmetConditionAt(instant: RunInstant, plan: ClientPlan): UnmetCondition {
-  const { condition, text, reason } = sampleOf(writeFactsOf(instant, plan), instant.nowMs, {});
+/**
+ * What a breakdown notes at one instant.
+ * @param known Returned if its condition is still the unmet one, which saves wording the reason.
+ */
+export function unmetConditionAt(
+  instant: RunInstant,
+  plan: ClientPlan,
+  known: UnmetCondition | null = null,
+): UnmetCondition {
+  const facts = writeFactsOf(instant, plan);
+  if (known !== null && known.condition === unmetConditionOf(facts).name) return known;
+  const { condition, text, reason } = sampleOf(facts, instant.nowMs, {});
   return { condition, text, reason };
 }
 

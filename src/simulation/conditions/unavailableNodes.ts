@@ -62,7 +62,9 @@ function staysDownAfterReboot({ cluster }: RunInstant, name: string, stop: RunAc
 function whyStopped(instant: RunInstant, name: string): string | undefined {
   const { document, nowMs } = instant;
   const fault = lastFaultOf(instant, name);
-  const events = eventsWithStartUp(document).filter(({ node, t }) => node === name && t <= nowMs);
+  // Nothing before the fault matters.
+  const all = fault !== undefined && fault.t >= 0 ? document.events : eventsWithStartUp(document);
+  const events = all.filter(({ node, t }) => node === name && t <= nowMs);
   const sinceMs = Math.max(
     fault?.t ?? -Infinity,
     events.findLast(({ event }) => event === 'ready')?.t ?? -Infinity,

@@ -5,6 +5,7 @@ import { keyFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
 import { dataNotesOf } from '../../../src/commands/lab/dataNotes.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../../src/commands/lab/lessonRun.ts';
 import { allHold, timeSteps } from '../../../src/commands/lab/lessonSteps.ts';
+import { trackEntryAt } from '../../../src/commands/lab/nodeViewModels.ts';
 import { compareOutcomes } from '../../../src/commands/lab/outcomeSummary.ts';
 import { isParameterName, parameterChoices } from '../../../src/commands/lab/parameters.ts';
 import { PLACEHOLDER, plainTextOf } from '../../../src/commands/lab/richText.ts';
@@ -141,4 +142,30 @@ test.each(lessons)('$title stays true with each offered value, and one of them m
   expect(shown.size).toBe(lesson.steps.length);
   expect(solutions).not.toContainEqual([]);
   expect(solutions.some(([{ dial }]) => dialsIn(last.text).includes(dial))).toBe(true);
+});
+
+test('no step stacks the strips on the timeline, whose time axis differs', () => {
+  const stacked = lessons.filter(({ steps }) =>
+    steps.some(({ parts }) => ['data', 'timeline'].every((panel) => parts.panels.includes(panel))),
+  );
+  expect(stacked.map(({ title }) => title)).toEqual([]);
+});
+
+test('after the crash of the leader, another one is elected twice the failover-timeout later', () => {
+  const { trace } = traceOf('detect a crash at once', [{ kind: 'value', dial: 'leader-fault', value: 1 }]);
+  const [crashed, next] = trace.document.failovers.filter(({ electedAt }) => electedAt !== null);
+  expect(crashed.promotedAt).toBeNull();
+  expect(next).toMatchObject({ outcome: 'completed', epoch: crashed.epoch + 1 });
+  expect(next.tryAt - crashed.tryAt).toBeGreaterThanOrEqual(20_000);
+});
+
+test('a frozen master applies the writes that have timed out, and a crashed one refuses them', () => {
+  const [crashed, frozen] = [0, 1].map(
+    (value) => traceOf('old master restarts', [{ kind: 'value', dial: 'master-fault', value }]).trace,
+  );
+  const errorsOf = ({ document }) => document.clients.find(({ name }) => name === 'pinned').refused;
+  const keysAt = (t) => trackEntryAt(frozen.data.r1, t).snapshot.keys;
+  expect(errorsOf(crashed)).not.toHaveProperty('TIMEOUT');
+  expect(errorsOf(frozen)).not.toHaveProperty('REFUSED');
+  expect(keysAt(30_100) - keysAt(29_900)).toBeGreaterThanOrEqual(errorsOf(frozen).TIMEOUT);
 });

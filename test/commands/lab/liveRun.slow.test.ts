@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
-import { liveSentenceAt } from '../../../src/commands/lab/liveSentence.ts';
+import { liveSentenceAt, liveStatusAt } from '../../../src/commands/lab/liveSentence.ts';
 import { repairsOf } from '../../../src/commands/lab/repairs.ts';
 import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -20,13 +20,13 @@ test('the sandbox runs for 30 simulated minutes with 20 actions', () => {
     const atMs = atUs / 1000;
     live.view(...requestAt(atMs - 5000, LECTURE.slice(0, index)));
     const view = live.view(...requestAt(atMs, LECTURE.slice(0, index + 1)));
-    expect(liveSentenceAt(view, atMs)).toContain(verb.target[0]);
+    expect(liveSentenceAt(view, atMs).detail).toContain(verb.target[0]);
     const offered = repairsOf(verb.target[0], LECTURE, atUs - 1).map(({ action }) => action);
     expect(offered).toEqual(['resume', 'rejoin'].includes(verb.do) ? [verb] : []);
   }
   const view = expectSameAsInOneGo(live, requestAt(LECTURE_MS, LECTURE));
   expect(view.trace.document.actions).toHaveLength(20);
-  expect(liveSentenceAt(view, LECTURE_MS)).toMatch(/is the master; all nodes are up$/);
+  expect(liveStatusAt(view, LECTURE_MS)).toMatchObject({ isCalm: true, writing: ['app'] });
   expect(
     view.trace.document.failovers.filter(({ promotedAt }) => promotedAt !== null).length,
   ).toBeGreaterThan(1);
@@ -73,5 +73,5 @@ test('the sentence names every node that is cut off, and those that are down', (
     { do: 'kill', target: ['s3'] },
   ].map((verb) => ({ atUs: 1, verb }));
   const view = new LiveRun().view(...requestAt(20_000, entries));
-  expect(liveSentenceAt(view, 20_000)).toMatch(/cuts off r2 and r3; s3 is down$/);
+  expect(liveSentenceAt(view, 20_000).detail).toMatch(/cuts off r2 and r3; s3 is down\.$/);
 });

@@ -20,7 +20,38 @@ describeLab('the live sandbox in Chromium', () => {
     await page.click('#example');
     await page.waitForSelector('[aria-label=Pause]');
     await pickMenuItem(page, '[data-node=r1]', 'Crash');
-    await waitForSentence(page, 'for a valid reply');
+    await waitForSentence(page, 'wait for a reply');
+    await page.keyboard.press('Space');
+    await page.waitForSelector('[aria-label=Play]');
+    expect(await page.isVisible('.pop')).toBe(false);
+  });
+
+  test('a setting shows its value, a change and Undo get a sentence, and a remote moves through a failover', async () => {
+    const page = await open(await encodeShareLink(sandbox));
+    const openQuorumMenu = async () => {
+      await pickMenuItem(page, '[data-node=s1]', 'Change a setting');
+      await page.click('.pop button:has-text("quorum")');
+      return textOf(page, '.pop [aria-current] span');
+    };
+    await waitForSentence(page, 'would survive a crash of r1');
+    expect(await openQuorumMenu()).toBe('2');
+    await page.click('.pop button:has-text("3")');
+    await waitForSentence(page, 'quorum is now 3');
+    await page.keyboard.press('.');
+    expect(await openQuorumMenu()).toBe('3');
+    await page.keyboard.press('Escape');
+    await page.click('#undo');
+    await waitForSentence(page, 'quorum is 2 again');
+
+    await pickMenuItem(page, '[data-node=r1]', 'Crash');
+    await waitForSentence(page, 'r1 crashes');
+    for (const key of ['PageDown', 'PageDown', 'PageDown', 'PageDown', 'PageUp'])
+      await page.keyboard.press(key);
+    await waitForSentence(page, ' vote for ');
+    expect(await textOf(page, '.arrows')).toContain('vote for me');
+    expect(await textOf(page, '.meters')).toContain('majority 2');
+    expect(await page.locator('.node .vote').count()).toBe(3);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   test('after 30 minutes and 20 actions, it takes a fault, its repair and Undo, and a link replays it', async () => {
@@ -62,7 +93,7 @@ describeLab('the live sandbox in Chromium', () => {
     const page = await open(await encodeShareLink({ ...sandbox, at: LIMIT_MS }));
     await waitForSentence(page, 'ends after 2 simulated hours');
     await page.click('.live-sentence button');
-    await waitForSentence(page, 'r1 is the master');
+    await waitForSentence(page, 'Writes succeed on r1');
     expect(await textOf(page, '.time')).toMatch(/^0/);
   });
 });

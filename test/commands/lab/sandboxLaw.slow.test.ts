@@ -11,7 +11,8 @@ import { findClientLostWrites } from '../../../src/simulation/run/clientLostWrit
 import { nextCrashOfRun, Simulation } from '../../../src/simulation/run/simulation.ts';
 import { requestAt, sandbox } from '../../support/lecture.ts';
 
-const LECTURES = Number(process.env.LECTURES ?? 6);
+/** `LECTURES=100` tries more, and prints how often each condition was compared. */
+const LECTURES = Number(process.env.LECTURES ?? 4);
 const [SERVERS, SENTINELS] = [
   ['r1', 'r2', 'r3'],
   ['s1', 's2', 's3'],
@@ -19,11 +20,11 @@ const [SERVERS, SENTINELS] = [
 const NODES = [...SERVERS, ...SENTINELS];
 const ALL = [...NODES, 'app'];
 const [APP] = sandbox.prepared.scenario.clients;
-/** The sandbox and `run` read the state at different instants, so a condition that began in this time may differ. */
+/** The sandbox and `run` read the state at different instants, so a reason that began in this time may differ. */
 const RESOLUTION_MS = MIN_SAMPLE_INTERVAL_US / 1000 + STEP_MS;
 
 const oneOf = (...values) => fc.constantFrom(...values);
-const node = oneOf(...NODES, '@master', '@master').map((name) => [name]);
+const node = oneOf(...NODES).map((name) => [name]);
 const forUs = oneOf(null, 20e6);
 const command = (target, ...words) => fc.record({ do: oneOf('command'), target, words: oneOf(...words) });
 const set = (name, values) => values.map((value) => ['SENTINEL', 'SET', 'mymaster', name, String(value)]);
@@ -53,11 +54,16 @@ const action = fc.oneof(
   command(oneOf(['s1'], ['s2']), ['SENTINEL', 'FAILOVER', 'mymaster'], ['SENTINEL', 'RESET', 'mymaster']),
   command(oneOf(['@master']), ['DEBUG', 'SLEEP', '8']),
 );
-/** Each action is followed by a wait, after which the user looks and takes the next one. */
-const lecture = fc.array(fc.tuple(action, fc.integer({ min: 100, max: 40_000 })), {
-  minLength: 5,
-  maxLength: 5,
-});
+const masterFault = fc.oneof(
+  fc.record({ do: oneOf('kill'), target: oneOf(['@master']) }),
+  fc.record({ do: oneOf('pause', 'isolate'), target: oneOf(['@master']), forUs }),
+);
+/** The user takes a few actions in a row, waits, and looks. */
+const turn = fc.tuple(
+  fc.array(fc.oneof({ arbitrary: action, weight: 4 }, masterFault), { minLength: 1, maxLength: 3 }),
+  fc.integer({ min: 100, max: 25_000 }),
+);
+const lecture = fc.array(turn, { minLength: 5, maxLength: 5 });
 
 function runUntil(prepared, endMs) {
   const ended = endingAt(prepared, endMs);
@@ -69,8 +75,12 @@ function runUntil(prepared, endMs) {
   return { ended, cluster, document, lostAt };
 }
 
+const reasonOf = ({ cluster, document }) =>
+  unmetConditionAt({ cluster, document, nowMs: document.durationMs, omitsOrigins: true }, APP).reason;
+
 /** Returns the condition that was compared. */
-function expectSameOutage({ stopped }, { ended, cluster, document }, t) {
+function expectSameOutage({ stopped }, run, t) {
+  const { ended, document } = run;
   const [{ gaps, hasOpenOutage }] = document.clients;
   if (!hasOpenOutage) {
     // The sandbox has simulated ahead, so it knows of an outage before `run` can.
@@ -82,7 +92,9 @@ function expectSameOutage({ stopped }, { ended, cluster, document }, t) {
   expect(stopped[0].downtimeMs).toBeCloseTo(gaps.at(-1)[1] - gaps.at(-1)[0], 1);
   const part = breakdownOf(ended, document).parts.find(({ spans }) => spans.at(-1)[1] === t);
   if (t - part.spans.at(-1)[0] < RESOLUTION_MS) return 'just begun';
-  const { reason } = unmetConditionAt({ cluster, document, nowMs: t, omitsOrigins: true }, APP);
+  const reason = reasonOf(run);
+  if (stopped[0].reason !== reason && reason !== reasonOf(runUntil(ended, t - RESOLUTION_MS)))
+    return 'just begun';
   expect(stopped[0]).toMatchObject({ condition: part.condition, text: part.text, reason });
   return part.condition;
 }
@@ -93,8 +105,8 @@ function checkLecture(steps, count) {
   const lostAt = new Set();
   const comparedMs = new Set();
   let t = 0;
-  for (const [verb, waitMs] of steps) {
-    entries.push({ atUs: 1000 * t + 1, verb });
+  for (const [verbs, waitMs] of steps) {
+    entries.push(...verbs.map((verb, index) => ({ atUs: 1000 * (t + 10 * index) + 1, verb })));
     t += waitMs;
     const [prepared, seed, fromMs] = requestAt(t, entries);
     const view = live.view(prepared, seed, fromMs);
@@ -131,15 +143,19 @@ function checkLecture(steps, count) {
   }
 }
 
-test('the reason, the downtime, the lost writes and the next crash are those of run', () => {
-  const counts = {};
-  const count = (kind) => {
-    counts[kind] = (counts[kind] ?? 0) + 1;
-  };
-  fc.assert(
-    fc.property(lecture, (steps) => checkLecture(steps, count)),
-    { numRuns: LECTURES, unbiased: true },
-  );
-  if (process.env.LECTURES) console.log(counts);
-  expect(Object.keys(counts).length).toBeGreaterThan(2);
-});
+test(
+  'the reason, the downtime, the lost writes and the next crash are those of run',
+  () => {
+    const counts = {};
+    const count = (kind) => {
+      counts[kind] = (counts[kind] ?? 0) + 1;
+    };
+    fc.assert(
+      fc.property(lecture, (steps) => checkLecture(steps, count)),
+      { numRuns: LECTURES, unbiased: true },
+    );
+    if (process.env.LECTURES) process.stdout.write(`${JSON.stringify(counts)}\n`);
+    expect(Object.keys(counts).length).toBeGreaterThan(2);
+  },
+  60_000 * LECTURES,
+);

@@ -126,7 +126,7 @@ test.each([
   ['detect a crash at once', 2, /vote for me, epoch 1; not yet arrived/],
   ['share what they know', 1, /SENTINEL RESET; from an operator/],
   ['share what they know', 7, /r1: I am master; 2. REPLICAOF r2/],
-  ['client find the new master', 5, /it is r1, 11 s ago/],
+  ['client find the new master', 5, /^(?:1\. write; r1: OK(?:; |$))+$/],
 ])('"%s", step %i, has the labels %s', (part, number, expected) => {
   const lesson = course.find(({ title }) => title.includes(part));
   const { trace, steps } = runOf(lesson);

@@ -7,6 +7,7 @@ import { isLesson } from '../labInput.ts';
 import { PARAMETERS } from '../parameters.ts';
 import { pricesOf } from '../prices.ts';
 import { describeChange } from '../scenarioChanges.ts';
+import { isLecture } from './briefView.ts';
 import { LessonText } from './LessonText.tsx';
 import {
   advance,
@@ -20,7 +21,6 @@ import { showEditor } from './loadInput.ts';
 import { NextButton, openInputList, openMainMenu } from './menus.tsx';
 import { Mark, Quiz } from './Quiz.tsx';
 import { renderRichText } from './renderRichText.tsx';
-import { isLecture } from './briefView.ts';
 import { openShareMenu } from './ShareMenu.tsx';
 import { shortenNames } from './shortNames.ts';
 import {

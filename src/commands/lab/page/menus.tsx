@@ -3,9 +3,9 @@
 import { computed } from '@preact/signals';
 import { Fragment, type JSX } from 'preact';
 import { isLesson } from '../labInput.ts';
+import { LIVE_SETTINGS } from '../liveSettings.ts';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
-import { LIVE_SETTINGS } from '../liveSettings.ts';
 import { openLiveSettingMenu } from './liveSettingMenu.tsx';
 import {
   hasStartPage,

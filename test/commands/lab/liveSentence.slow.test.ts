@@ -1,0 +1,105 @@
+/** What the sandbox says and draws, as data. */
+import { expect, test } from 'vitest';
+import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
+import { liveSentenceAt, liveStatusAt } from '../../../src/commands/lab/liveSentence.ts';
+import { layoutOf } from '../../../src/commands/lab/page/diagram/diagramLayout.ts';
+import {
+  isOnSideOf,
+  messageRoute,
+  sideAreasOf,
+} from '../../../src/commands/lab/page/diagram/partitionAreas.ts';
+import { lanesOf, lanesUntil } from '../../../src/commands/lab/page/timeline/timelineLanes.ts';
+import { endingAt } from '../../../src/commands/lab/sandbox.ts';
+import { messageRoundsOf } from '../../../src/commands/lab/stepMessages.ts';
+import { quorumAndMajorityAt } from '../../../src/commands/lab/tallies.ts';
+import { requestAt, sandbox } from '../../support/lecture.ts';
+
+const at = (sec, verb) => ({ atUs: 1e6 * sec + 1, verb });
+const crash = (sec, ...target) => at(sec, { do: 'kill', target });
+const viewAt = (ms, entries) => new LiveRun().view(...requestAt(ms, entries));
+const writesUntil = (view, t) =>
+  lanesUntil(lanesOf(view, null, 'mymaster', 0), t)
+    .find(({ kind }) => kind === 'writes')
+    .spans.flatMap(({ text }) => text || []);
+
+test('with two Sentinels down, first the quorum and then the majority is missed', () => {
+  const words = ['SENTINEL', 'SET', 'mymaster', 'quorum', '1'];
+  const view = viewAt(10_000, [crash(0, 's2', 's3', 'r1'), at(12, { do: 'command', target: ['s1'], words })]);
+  const missedAt = (t) =>
+    quorumAndMajorityAt(view.trace, t)
+      .filter(({ isIdle }) => !isIdle)
+      .flatMap(({ count, thresholds }) => thresholds.filter((each) => count < each.count))
+      .map(({ name }) => name);
+  expect([-1000, 11_000, 18_000].map(missedAt)).toEqual([[], ['quorum'], ['majority']]);
+  for (const t of [3, 11_000, 18_000])
+    expect(liveStatusAt(view, t).stopped).toMatchObject([{ condition: 'too-few-sentinels' }]);
+  expect(liveSentenceAt(view, 12_003).detail).toMatch(/quorum is now 1; it was 2/i);
+  expect(writesUntil(view, 18_000)).toEqual([expect.stringMatching(/ 18\.\d s$/)]);
+});
+
+test('lost writes are told when run finds them, and stay when no master is left', () => {
+  const partition = at(0, { do: 'isolate', target: ['r1', 'app'], forUs: 20e6 });
+  const view = viewAt(60_000, [partition, crash(45, 's2', 's3', '@master')]);
+  const [{ count, foundAt }] = view.trace.losses;
+  expect(count).toBeGreaterThan(100);
+  expect(view.trace.document.clients[0].lost).toBeNull();
+  expect([foundAt - 1, foundAt, 60_000].map((t) => liveStatusAt(view, t).lostWrites)).toEqual([
+    0,
+    count,
+    count,
+  ]);
+  for (const text of ['verdict', 'detail']) expect(liveSentenceAt(view, foundAt)[text]).toContain(count);
+  expect(writesUntil(view, foundAt - 1)).toEqual([]);
+  expect(writesUntil(view, 60_000)).toContain(`${count} lost writes`);
+});
+
+test('each step of a failover is told once, and has its messages until the next', () => {
+  const { narration, trace } = viewAt(0, [crash(1, 'r1')]);
+  const rules = narration.flatMap(({ sentences }) => sentences.flatMap(({ rule }) => rule ?? []));
+  expect(rules).toEqual([...new Set(rules)]);
+  const topics = narration.slice(0, -1).flatMap(({ arrows = [] }, index) => {
+    const rounds = messageRoundsOf(trace, { arrows, t: narration[index + 1].t - 0.1 });
+    expect(rounds).toHaveLength(arrows.length);
+    return rounds.flat().map(({ label }) => label.topic);
+  });
+  expect([...new Set(topics)].sort()).toEqual([
+    'REPLICAOF',
+    'is-master-down',
+    'new-master',
+    'promotion',
+    'vote',
+  ]);
+});
+
+test.each([
+  [['s3'], { survives: true }],
+  [['s2', 's3'], { survives: false, obstacle: expect.stringContaining('Sentinels') }],
+  [['r2', 'r3'], { survives: false, obstacle: expect.stringContaining('replica') }],
+])('without %s, the forecast of a crash is %o', (down, expected) => {
+  const [prepared, seed] = requestAt(5000, [crash(0, ...down)]);
+  expect(new LiveRun().forecast(endingAt(prepared, 5000), seed)).toMatchObject({ master: 'r1', ...expected });
+});
+
+test.each([370, 980])(
+  'at %i px, a link between two servers or to the client avoids a node that is cut off',
+  (width) => {
+    const options = { maxScale: 2, hasFrames: true, hasArrows: true, isShown: () => true };
+    const layout = layoutOf(sandbox.prepared.scenario, [width, 500], options);
+    const names = [...layout.places.keys()];
+    for (const side of [...names.map((name) => [name]), ['r2', 'app'], ['r1', 'r3'], ['r1', 'r2']]) {
+      const sides = [names.filter((name) => !side.includes(name)), side];
+      const areas = sideAreasOf({ sides, sharedClients: [] }, layout);
+      for (const nodes of sides) {
+        const cards = nodes.map((name) => layout.places.get(name)).filter(({ kind }) => kind !== 'sentinel');
+        for (const [a, b] of cards.flatMap((one, index) =>
+          cards.slice(0, index).map((other) => [one, other]),
+        )) {
+          const outside = messageRoute(a, b, layout, areas).filter(
+            (point) => !isOnSideOf(a.name, point, areas),
+          );
+          expect.soft(outside, `${a.name} to ${b.name}, with ${side} cut off`).toEqual([]);
+        }
+      }
+    }
+  },
+);
