@@ -71,8 +71,14 @@ function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
-  for (const key in one) if (!isSame(one[key], other[key])) return false;
-  return Object.keys(one).length === Object.keys(other).length;
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, index) => isSame(item, b[index]));
+  let keyCount = 0;
+  for (const key in one) {
+    if (!isSame(one[key], other[key])) return false;
+    keyCount++;
+  }
+  return keyCount === Object.keys(other).length;
 }
 
 /** Logs the messages from shortly before time zero, or before the first action if that is earlier. */

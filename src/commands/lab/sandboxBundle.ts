@@ -2,3 +2,5 @@
 
 export { editText } from './editText.ts';
 export { liveSentenceAt, liveStatusAt } from './liveSentence.ts';
+export { cardStateAt } from './nodeViewModels.ts';
+export { quorumAndMajorityAt } from './tallies.ts';

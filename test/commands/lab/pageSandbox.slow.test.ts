@@ -66,7 +66,8 @@ describeLab('the live sandbox in Chromium', () => {
     await pickMenuItem(page, '[data-node=r1]', 'Resume');
     await waitForSentence(page, 'r1 resumes');
     await page.click('#undo');
-    await waitForSentence(page, 'r1 is paused');
+    await waitForSentence(page, 'Undone: resume r1');
+    expect(await textOf(page, '[data-node=r1]')).toContain('paused');
     expect(await accessibilityViolations(page)).toEqual([]);
 
     const result = await download(page, 'Download run result');
@@ -93,7 +94,7 @@ describeLab('the live sandbox in Chromium', () => {
     const page = await open(await encodeShareLink({ ...sandbox, at: LIMIT_MS }));
     await waitForSentence(page, 'ends after 2 simulated hours');
     await page.click('.live-sentence button');
-    await waitForSentence(page, 'Writes succeed on r1');
+    await waitForSentence(page, 'All nodes are up');
     expect(await textOf(page, '.time')).toMatch(/^0/);
   });
 });

@@ -1,19 +1,20 @@
 /** Shows the counts and timers that decide what happens next, each against its threshold. */
 import type { JSX } from 'preact';
 import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
-import { quorumAndMajorityAt, replicaTalliesAt, talliesAt } from '../tallies.ts';
+import { replicaTalliesAt, talliesAt } from '../tallies.ts';
 import { timersAt } from '../timers.ts';
 import { isLecture } from './briefView.ts';
 import { isPanelShown } from './lessonProgress.ts';
 import { now } from './playback.ts';
 import { StatusMark } from './StatusMark.tsx';
+import { sandboxScript } from './sandboxScript.ts';
 import { shortenNames } from './shortNames.ts';
 import { shownView } from './store.ts';
 
 export function Meters(): JSX.Element | null {
   if (!isPanelShown('meters') && !isLecture.value) return null;
   const { trace } = shownView.value!;
-  const sentinelTalliesAt = isLecture.value ? quorumAndMajorityAt : talliesAt;
+  const sentinelTalliesAt = isLecture.value ? sandboxScript().quorumAndMajorityAt : talliesAt;
   const tallies = [...sentinelTalliesAt(trace, now.value), ...replicaTalliesAt(trace, now.value)];
   const timers = timersAt(trace, now.value);
   if (tallies.length + timers.length === 0) return null;

@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import { pluralize } from '../../../../util/text/format.ts';
 import {
-  cardStateAt,
   clientViewModel,
   focusedMasterAt,
   type NodeViewModel,
@@ -18,6 +17,7 @@ import { colourClassOf } from '../masterColours.ts';
 import { openNodeMenu } from '../nodeMenu.tsx';
 import { svgButtonProps } from '../Popover.tsx';
 import { now } from '../playback.ts';
+import { sandboxScript } from '../sandboxScript.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen, shownView } from '../store.ts';
 import { firstFitting, textWidth } from '../textWidth.ts';
@@ -94,7 +94,9 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const { name, x, y, width, height } = place;
   const [viewModel, symbol] = contentOf(props);
   const labels = labelsOf(props, viewModel);
-  const state = isLecture.value ? cardStateAt(shownView.value!.trace, name, now.value) : undefined;
+  const state = isLecture.value
+    ? sandboxScript().cardStateAt(shownView.value!.trace, name, now.value)
+    : undefined;
   const votedFor = isLecture.value && state === undefined ? viewModel.epoch?.votedFor : undefined;
   const isCentred = layout.isCompact || symbol === null;
   const fontSize = layout.isCompact ? 13 : 13.5;

@@ -46,7 +46,10 @@ function cellsOf(cards: readonly NodePosition[], { gutters, rows, gap, width, he
     if (distance(pair) < 1.9) continue;
     const [a, b] = pair.sort((one, other) => one.row - other.row);
     const gutter = middleOf(a) + (b.x < a.x ? -pitch : pitch) / 2;
-    if (b.row - a.row < 2) cells.push(strip(a.row, middleOf(a), middleOf(b)));
+    // Below the servers, a strip would cross the links of the clients.
+    if (a.row === b.row && a.kind === 'server' && a.row > 0)
+      cells.push(strip(a.row - 1, middleOf(a), middleOf(b)));
+    else if (b.row - a.row < 2) cells.push(strip(a.row, middleOf(a), middleOf(b)));
     else
       cells.push(
         strip(a.row, middleOf(a), gutter),
