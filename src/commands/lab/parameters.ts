@@ -157,7 +157,7 @@ function ineligibilityOf({ deployment, timeline }: Scenario): number | null {
 /** Each with the action that ends it. */
 const MASTER_FAULTS = [
   { text: 'crashed', fault: 'kill', repair: 'start' },
-  { text: 'froze', fault: 'pause', repair: 'resume' },
+  { text: 'was paused', fault: 'pause', repair: 'resume' },
 ] as const;
 
 function masterFaultOf({ timeline }: Scenario): number | null {

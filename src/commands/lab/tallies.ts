@@ -75,9 +75,12 @@ function historiesUntil(trace: Trace, t: number): SentinelHistory[] {
 
 function electionOf(sentinels: readonly SentinelHistory[]): Tally[] {
   const current = sentinels.flatMap(({ name, past }) => votesOf(name, past));
-  return current.length > 0
-    ? current
-    : sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
+  if (current.length > 0) return current;
+  return sentinels.flatMap(({ name, past }) => {
+    const attempt = withoutWait(past);
+    const hasVotedSince = attempt.at(-1)?.vote?.epoch !== past.at(-1)?.vote?.epoch;
+    return hasVotedSince ? [] : votesOf(name, attempt);
+  });
 }
 
 /** The Sentinel that is nearest to a failover: one in ODOWN, or else the one with the largest agreement. */

@@ -12,6 +12,7 @@ import { PLACEHOLDER, plainTextOf } from '../../../src/commands/lab/richText.ts'
 import { analysisWithoutNarration, heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
 import { discoveryTableAt, selectionTableAt } from '../../../src/commands/lab/sentinelTables.ts';
+import { talliesAt } from '../../../src/commands/lab/tallies.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { course, laterTermsIn, textOf } from './builtInCourse.ts';
 
@@ -155,6 +156,8 @@ test('after the crash of the leader, another one is elected twice the failover-t
   const { trace } = traceOf('detect a crash at once', [{ kind: 'value', dial: 'leader-fault', value: 1 }]);
   const [crashed, next] = trace.document.failovers.filter(({ electedAt }) => electedAt !== null);
   expect(crashed.promotedAt).toBeNull();
+  // The counts of the split vote before it are out of date.
+  expect(talliesAt(trace, next.tryAt - 1000).filter(({ label }) => label.startsWith('Votes'))).toEqual([]);
   expect(next).toMatchObject({ outcome: 'completed', epoch: crashed.epoch + 1 });
   expect(next.tryAt - crashed.tryAt).toBeGreaterThanOrEqual(20_000);
 });
