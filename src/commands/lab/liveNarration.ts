@@ -94,11 +94,13 @@ const stepOf = (t: number, text: string): NarrationStep => ({
   sentences: [{ node: null, text, because: '', rule: null }],
 });
 
-function entryStep(trace: Trace, entry: TimelineEntry): NarrationStep {
+function entryStep(trace: Trace, { timeline }: Scenario, entry: TimelineEntry): NarrationStep {
   const t = entry.atUs / 1000;
   const setting = settingChangedBy(entry.verb);
   if (setting === undefined) return stepOf(t, `your action: ${timelineEntryText(entry)}`);
-  const [before, after] = [t - ROUNDING_MS, t + COMMAND_MS].map((at) => settingTextAt(trace, setting, at));
+  const next = timeline.find(({ atUs, verb }) => atUs > entry.atUs && settingChangedBy(verb) === setting);
+  const doneMs = Math.min(t + COMMAND_MS, (next?.atUs ?? Infinity) / 1000);
+  const [before, after] = [t - ROUNDING_MS, doneMs].map((at) => settingTextAt(trace, setting, at));
   if (before === after) return stepOf(t, `${setting.label} is still ${after}`);
   return stepOf(t, `${setting.label} is now ${after}; it was ${before}`);
 }
@@ -122,7 +124,7 @@ export function liveNarrationOf(trace: Trace, scenario: Scenario): NarrationStep
   );
   const isTold = (t: number): boolean => explained.some((step) => Math.abs(step.t - t) < ROUNDING_MS);
   const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs && !isTold(atUs / 1000));
-  const steps = [...explained, ...entries.map((entry) => entryStep(trace, entry))];
+  const steps = [...explained, ...entries.map((entry) => entryStep(trace, scenario, entry))];
   for (const loss of lossSteps(trace)) {
     const index = steps.findIndex(({ t }) => Math.abs(t - loss.t) < ROUNDING_MS);
     if (index < 0) steps.push(loss);

@@ -113,14 +113,11 @@ function successText(trace: Trace, { writing, masters }: LiveStatus, t: number):
 }
 
 function verdictOf(trace: Trace, status: LiveStatus, t: number): string {
-  const {
-    stopped: [first],
-    writing,
-    masters,
-  } = status;
+  const { stopped, writing, masters } = status;
+  const [first] = stopped;
   if (first === undefined)
     return writing.length === 0 ? describeMasters(masters) : successText(trace, status, t);
-  const whose = writing.length + status.stopped.length > 1 ? ` of ${first.client}` : '';
+  const whose = writing.length + stopped.length > 1 ? ` of ${first.client}` : '';
   return `no write${whose} succeeds: ${first.text}`;
 }
 
@@ -139,20 +136,10 @@ function problemsText(trace: Trace, t: number): string {
 /** Such as "s1 reports r1 as master; s2 and s3 report r2 as master". */
 function reportsText(trace: Trace, t: number): string {
   const master = focusedMasterAt(trace, t);
-  const views = Object.keys(trace.sentinels).map((name) => ({
-    name,
-    ...sentinelViewModel(trace, name, master, t),
-  }));
-  return [
-    ...groupBy(
-      views.filter(({ isUp }) => isUp),
-      ({ host }) => host,
-    ),
-  ]
-    .map(
-      ([host, group]) =>
-        `${formatList(group.map(({ name }) => name))} ${group.length === 1 ? 'reports' : 'report'} ${host} as master`,
-    )
+  const running = Object.keys(trace.sentinels).filter((name) => !isDownAt(trace, name, t));
+  const namesByHost = groupBy(running, (name) => sentinelViewModel(trace, name, master, t).host);
+  return [...namesByHost]
+    .map(([host, names]) => `${formatList(names)} report${names.length === 1 ? 's' : ''} ${host} as master`)
     .join('; ');
 }
 
@@ -162,12 +149,8 @@ function forecastText({ master, survives, obstacle }: CrashForecast): string {
 }
 
 function detailOf(trace: Trace, status: LiveStatus, t: number, forecast: CrashForecast | null): string {
-  const {
-    stopped: [first],
-    event,
-    isCalm,
-    masters,
-  } = status;
+  const { stopped, event, isCalm, masters } = status;
+  const [first] = stopped;
   if (event !== undefined) return event;
   if (first !== undefined && first.reason !== first.text) return first.reason;
   if (hasSplitBrain(trace, masters)) return joinSentences([problemsText(trace, t), reportsText(trace, t)]);
