@@ -14,6 +14,7 @@ import type { CrashForecast } from './crashForecast.ts';
 import { focusedMasterAt, isDownAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
 import type { RunView } from './runView.ts';
 import { EVENT_SHOWN_MS, stepAt } from './sandbox.ts';
+import { quorumAndMajorityAt } from './tallies.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
 
 export interface LiveStatus {
@@ -31,8 +32,8 @@ export interface LiveStatus {
 export interface LiveSentence {
   readonly verdict: string;
   readonly detail: string;
-  /** Some client's writes do not succeed. */
-  readonly isStopped: boolean;
+  /** Some client's writes do not succeed, writes have been lost, or there is a split brain. */
+  readonly isHarmed: boolean;
 }
 
 /** How long the verdict names the length of an outage that has ended. */
@@ -148,10 +149,20 @@ function forecastText({ master, survives, obstacle }: CrashForecast): string {
   return `the cluster would not survive a crash of ${master}${obstacle === undefined ? '' : `: ${obstacle}`}`;
 }
 
+/** The reason of `run` counts votes, but without the quorum no Sentinel asks for them. */
+function missedQuorumText(trace: Trace, t: number): string | undefined {
+  const [agreement, votes] = quorumAndMajorityAt(trace, t);
+  if (agreement === undefined || agreement.isIdle || !votes?.isIdle) return undefined;
+  const quorum = agreement.thresholds[0]!.count;
+  return agreement.count < quorum ? `no election begins while quorum ${quorum} is not met` : undefined;
+}
+
 function detailOf(trace: Trace, status: LiveStatus, t: number, forecast: CrashForecast | null): string {
   const { stopped, event, isCalm, masters } = status;
   const [first] = stopped;
   if (event !== undefined) return event;
+  if (first?.condition === 'too-few-sentinels')
+    return joinSentences([first.reason, missedQuorumText(trace, t)]);
   if (first !== undefined && first.reason !== first.text) return first.reason;
   if (hasSplitBrain(trace, masters)) return joinSentences([problemsText(trace, t), reportsText(trace, t)]);
   return joinSentences([
@@ -172,6 +183,6 @@ export function liveSentenceAt(
   return {
     verdict: `${capitalizeWord(verdict)}.`,
     detail: `${capitalizeWord(detailOf(view.trace, status, t, forecast))}.`,
-    isStopped: status.stopped.length > 0,
+    isHarmed: status.stopped.length > 0 || lostWrites > 0 || hasSplitBrain(view.trace, status.masters),
   };
 }

@@ -119,12 +119,13 @@ export function quorumAndMajorityAt(trace: Trace, t: number): Tally[] {
   const sentinels = all.filter((each) => epochOf(each) === Math.max(...all.map(epochOf)));
   const foremost = foremostOf(sentinels);
   if (foremost === undefined) return [];
-  const { known, sdown } = foremost;
+  const { known, sdown, quorum } = foremost;
   const agreement = { ...agreementOf(foremost), isIdle: !sdown };
   const votes = electionOf(sentinels);
   if (votes.length > 0) return [agreement, ...votes];
   const thresholds = [{ name: 'majority', count: majority(known) }];
-  return [agreement, { label: 'Votes for a leader', count: 0, known, thresholds, isIdle: true }];
+  if (quorum > majority(known)) thresholds.push({ name: 'quorum', count: quorum });
+  return [agreement, { label: 'Votes in the next election', count: 0, known, thresholds, isIdle: true }];
 }
 
 /** How long a sufficient number of good replicas stays in view after it has changed. */

@@ -35,7 +35,7 @@ function sentinelTimers(trace: Trace, t: number): Timer[] {
         : timer(`${name} waits for a replica`, stageMs, 'failover-timeout', failoverTimeoutMs);
     }
     if (view.odown && (nextAttemptAt ?? t) > t)
-      return timer(`${name} waits to retry`, attemptMs, '2 × failover-timeout', 2 * failoverTimeoutMs);
+      return timer(`${name} has waited to retry`, attemptMs, '2 × failover-timeout =', 2 * failoverTimeoutMs);
     const silentMs = silenceMsAt(trace, name, master, t);
     if (view.sdown || silentMs <= Math.min(MIN_SHOWN_SILENCE_MS, view.downAfterMs / 2)) return [];
     return timer(`${name} has no valid reply from ${view.host}`, silentMs, 'down-after', view.downAfterMs);

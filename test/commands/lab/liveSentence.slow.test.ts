@@ -33,6 +33,8 @@ test('with two Sentinels down, first the quorum and then the majority is missed'
   expect([-1000, 11_000, 18_000].map(missedAt)).toEqual([[], ['quorum'], ['majority']]);
   for (const t of [3, 11_000, 18_000])
     expect(liveStatusAt(view, t).stopped).toMatchObject([{ condition: 'too-few-sentinels' }]);
+  const namesQuorumAt = (t) => /no election begins while quorum 2/i.test(liveSentenceAt(view, t).detail);
+  expect([11_000, 18_000].map(namesQuorumAt)).toEqual([true, false]);
   expect(liveSentenceAt(view, 12_003).detail).toMatch(/quorum is now 1; it was 2/i);
   expect(writesUntil(view, 18_000)).toEqual([expect.stringMatching(/ 18\.\d s$/)]);
 });

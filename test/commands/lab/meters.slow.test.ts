@@ -13,7 +13,7 @@ test('each timer reaches its setting within a tick of the event that it causes',
   for (const [setting, name, after] of [
     ['down-after', '+sdown', 0],
     ['election timeout', '-failover-abort-not-elected', 0],
-    ['2 × failover-timeout', '+try-failover', 10_000],
+    ['2 × failover-timeout =', '+try-failover', 10_000],
   ] as const) {
     const { t } = trace.document.events.find((each) => each.event === name && each.t > after);
     const [timer] = timersAt(trace, t - MAX_TICK_MS);

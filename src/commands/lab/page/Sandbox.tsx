@@ -86,7 +86,7 @@ const sentence = computed(() =>
 );
 const verdict = computed(() => shortenNames.value(sentence.value.verdict));
 const detail = computed(() => shortenNames.value(editSentence.value ?? sentence.value.detail));
-const isStopped = computed(() => sentence.value.isStopped);
+const isHarmed = computed(() => sentence.value.isHarmed);
 
 function RestartButton(): JSX.Element {
   return (
@@ -100,7 +100,7 @@ export function LiveSentence(): JSX.Element {
   return (
     <section class="live-sentence" aria-label="Current event">
       <div role="status">
-        <p data-stopped={isStopped.value}>{verdict.value}</p>
+        <p data-harmed={isHarmed.value}>{verdict.value}</p>
         <p>{isAtLimit.value ? LIMIT_TEXT : detail.value}</p>
       </div>
       {isAtLimit.value && <RestartButton />}
