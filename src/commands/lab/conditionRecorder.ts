@@ -13,6 +13,13 @@ import {
   writeRecordsOf,
 } from './simulatorApi.ts';
 
+/** Holds before the recorded part. The page shows it after a seek, until it has simulated that part again. */
+const NOT_RECORDED: UnmetCondition = {
+  condition: 'not-recorded',
+  text: 'looking for the reason',
+  reason: 'looking for the reason',
+};
+
 export class ConditionRecorder {
   readonly tracks: Record<string, Track<UnmetCondition | null>> = {};
   readonly #simulation: Simulation;
@@ -28,7 +35,7 @@ export class ConditionRecorder {
       ({ writeUs, measuresLossOnly }) => writeUs !== null && !measuresLossOnly,
     );
     for (const { name } of this.#writers)
-      this.tracks[name] = [{ t: Number.NEGATIVE_INFINITY, snapshot: null }];
+      this.tracks[name] = [{ t: Number.NEGATIVE_INFINITY, snapshot: NOT_RECORDED }];
   }
 
   sample(isAfterEvent: boolean): void {

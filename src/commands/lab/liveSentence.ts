@@ -22,7 +22,10 @@ export interface LiveStatus {
   readonly stopped: readonly (UnmetCondition & { readonly client: string; readonly downtimeMs: number })[];
   readonly writing: readonly string[];
   readonly masters: readonly string[];
+  /** Every write that some master has lacked. */
   readonly lostWrites: number;
+  /** Those of them that a later master has. */
+  readonly returnedWrites: number;
   /** The step that has just happened. */
   readonly event: string | undefined;
   /** There is one master, writes succeed, and no step is being told. */
@@ -65,6 +68,10 @@ export function liveStatusAt({ trace, narration, conditions = {} }: RunView, t: 
     writing: writers.filter((name) => !stopped.some(({ client }) => client === name)),
     masters,
     lostWrites: trace.losses.reduce((sum, { count, foundAt }) => (foundAt! <= t ? sum + count : sum), 0),
+    returnedWrites: trace.losses.reduce(
+      (sum, { count, backAt = Infinity }) => (backAt <= t ? sum + count : sum),
+      0,
+    ),
     event: isRecent ? joinSentences(step.sentences.map(({ text }) => text)) : undefined,
     isCalm: !isRecent && stopped.length === 0 && masters.length > 0 && !hasSplitBrain(trace, masters),
   };
@@ -145,8 +152,10 @@ function reportsText(trace: Trace, t: number): string {
 }
 
 function forecastText({ master, survives, obstacle }: CrashForecast): string {
-  if (survives) return `the cluster would survive a crash of ${master}`;
-  return `the cluster would not survive a crash of ${master}${obstacle === undefined ? '' : `: ${obstacle}`}`;
+  // The trial waits until the cluster has settled, so a crash at this instant can end otherwise.
+  if (survives) return `if nothing changes, the cluster would survive a later crash of ${master}`;
+  const why = obstacle === undefined ? '' : `: ${obstacle}`;
+  return `if nothing changes, the cluster would not survive a later crash of ${master}${why}`;
 }
 
 /** The reason of `run` counts votes, but without the quorum no Sentinel asks for them. */
@@ -177,9 +186,15 @@ export function liveSentenceAt(
   forecast: CrashForecast | null = null,
 ): LiveSentence {
   const status = liveStatusAt(view, t);
-  const { lostWrites } = status;
+  const { returnedWrites } = status;
+  const lostWrites = status.lostWrites - returnedWrites;
+  const returned = `the master has ${pluralize(returnedWrites, 'write')} that an earlier one lacked`;
   const cost = `${pluralize(lostWrites, 'write')} ${lostWrites === 1 ? 'has' : 'have'} been lost`;
-  const verdict = joinSentences([verdictOf(view.trace, status, t), lostWrites > 0 ? cost : undefined]);
+  const verdict = joinSentences([
+    verdictOf(view.trace, status, t),
+    lostWrites > 0 ? cost : undefined,
+    returnedWrites > 0 && status.masters.length === 1 ? returned : undefined,
+  ]);
   return {
     verdict: `${capitalizeWord(verdict)}.`,
     detail: `${capitalizeWord(detailOf(view.trace, status, t, forecast))}.`,

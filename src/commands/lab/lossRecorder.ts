@@ -68,10 +68,23 @@ export class LossRecorder {
     );
   }
 
+  /** `lostUs` are the times at which the writes that the master lacks now were acknowledged. */
+  #noteReturns(plan: ClientPlan, lostUs: readonly number[]): void {
+    const { zeroUs, nowUs } = this.#simulation;
+    const lostMs = lostUs.map((us) => toMs(us - zeroUs));
+    for (const [index, period] of this.periods.entries()) {
+      if (period.client !== plan.name) continue;
+      const isMissing = lostMs.some((t) => period.first <= t && t <= period.last);
+      this.periods[index] = { ...period, backAt: isMissing ? undefined : (period.backAt ?? toMs(nowUs)) };
+    }
+  }
+
   #addLosses(plan: ClientPlan, master: RedisState): void {
     const { cluster, zeroUs, nowUs } = this.#simulation;
     const knownUs = this.#knownUs.get(plan.name) ?? new Set();
-    const newUs = lostAckTimesUs(cluster, plan, master).filter((us) => !knownUs.has(us));
+    const lostUs = lostAckTimesUs(cluster, plan, master);
+    this.#noteReturns(plan, lostUs);
+    const newUs = lostUs.filter((us) => !knownUs.has(us));
     if (newUs.length === 0) return;
     this.#knownUs.set(plan.name, new Set([...knownUs, ...newUs]));
     const timesMs = newUs.sort((a, b) => a - b).map((us) => toMs(us - zeroUs));

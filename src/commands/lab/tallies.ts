@@ -20,9 +20,12 @@ export interface Tally {
 
 type History = readonly (SentinelSnapshot | null)[];
 
-/** The votes of the attempt that is under way at the end of `past`. */
+/** The attempt that is under way at the end of `past`. */
+const attemptOf = (past: History): History =>
+  past.slice(past.findLastIndex((each) => each === null || each.state === 'none') + 1);
+
 function votesOf(name: string, past: History): Tally[] {
-  const attempt = past.slice(past.findLastIndex((each) => each === null || each.state === 'none') + 1);
+  const attempt = attemptOf(past);
   const [first] = attempt;
   // SENTINEL FAILOVER starts an attempt without ODOWN, and needs no votes.
   if (!first?.odown) return [];
@@ -120,7 +123,9 @@ export function quorumAndMajorityAt(trace: Trace, t: number): Tally[] {
   const foremost = foremostOf(sentinels);
   if (foremost === undefined) return [];
   const { known, sdown, quorum } = foremost;
-  const agreement = { ...agreementOf(foremost), isIdle: !sdown };
+  // Replies expire while the leader is still at work.
+  const agreed = sentinels.flatMap(({ past }) => attemptOf(past)).map((each) => each!.agree);
+  const agreement = { ...agreementOf(foremost), count: Math.max(foremost.agree, ...agreed), isIdle: !sdown };
   const votes = electionOf(sentinels);
   if (votes.length > 0) return [agreement, ...votes];
   const thresholds = [{ name: 'majority', count: majority(known) }];

@@ -55,6 +55,31 @@ test('lost writes are told when run finds them, and stay when no master is left'
   expect(writesUntil(view, 60_000)).toContain(`${count} lost writes`);
 });
 
+test('writes that a paused master still has are no longer called lost once it is the only master', () => {
+  const pause = at(15, { do: 'pause', target: ['@master'], forUs: 3e6 });
+  const view = viewAt(60_000, [crash(1, 'r1'), pause, at(16, { do: 'start', target: ['r1'] })]);
+  const { lostWrites, returnedWrites } = liveStatusAt(view, 60_000);
+  expect(view.trace.document.clients[0].lost.count).toBe(0);
+  expect(lostWrites).toBeGreaterThan(0);
+  expect(returnedWrites).toBe(lostWrites);
+  expect(liveSentenceAt(view, 60_000).isHarmed).toBe(false);
+});
+
+test('an outage before the recorded part is still an outage', () => {
+  expect(liveStatusAt(viewAt(60_000, [crash(10, 'r1')]), 14_000).stopped).toHaveLength(1);
+});
+
+test('the quorum stays met until the leader has finished', () => {
+  const { trace } = viewAt(0, [at(1, { do: 'pause', target: ['r1'] })]);
+  const [tryAt, endAt] = ['+try-failover', '+failover-end'].map(
+    (name) => trace.document.events.find(({ event }) => event === name).t,
+  );
+  const counts = [];
+  for (let t = tryAt + 1; t < endAt; t += 25) counts.push(quorumAndMajorityAt(trace, t)[0]);
+  expect(counts.length).toBeGreaterThan(10);
+  expect(counts.filter(({ isIdle, count }) => !isIdle && count < 2)).toEqual([]);
+});
+
 test('each step of a failover is told once, and has its messages until the next', () => {
   const { narration, trace } = viewAt(0, [crash(1, 'r1')]);
   const rules = narration.flatMap(({ sentences }) => sentences.flatMap(({ rule }) => rule ?? []));

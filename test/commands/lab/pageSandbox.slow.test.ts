@@ -33,7 +33,7 @@ describeLab('the live sandbox in Chromium', () => {
       await page.click('.pop button:has-text("quorum")');
       return textOf(page, '.pop [aria-current] span');
     };
-    await waitForSentence(page, 'would survive a crash of r1');
+    await waitForSentence(page, 'would survive a later crash of r1');
     expect(await openQuorumMenu()).toBe('2');
     await page.click('.pop button:has-text("3")');
     await waitForSentence(page, 'quorum is now 3');

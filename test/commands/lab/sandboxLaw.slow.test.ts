@@ -92,10 +92,11 @@ function expectSameOutage({ stopped }, run, t) {
   expect(stopped[0].downtimeMs).toBeCloseTo(gaps.at(-1)[1] - gaps.at(-1)[0], 1);
   const part = breakdownOf(ended, document).parts.find(({ spans }) => spans.at(-1)[1] === t);
   if (t - part.spans.at(-1)[0] < RESOLUTION_MS) return 'just begun';
+  expect(stopped[0]).toMatchObject({ condition: part.condition, text: part.text });
   const reason = reasonOf(run);
   if (stopped[0].reason !== reason && reason !== reasonOf(runUntil(ended, t - RESOLUTION_MS)))
     return 'just begun';
-  expect(stopped[0]).toMatchObject({ condition: part.condition, text: part.text, reason });
+  expect(stopped[0].reason).toBe(reason);
   return part.condition;
 }
 
@@ -136,7 +137,10 @@ function checkLecture(steps, count) {
     const calmMs = Math.ceil(stepAt(view.narration, t).t + EVENT_SHOWN_MS);
     const askedMs = calmMs >= fromMs && liveStatusAt(view, calmMs).isCalm ? calmMs : t;
     const forecast = live.forecast(endingAt(prepared, askedMs), seed);
-    if (forecast === null) continue;
+    if (forecast === null) {
+      expect(nextCrashOfRun(endingAt(prepared, askedMs), seed)?.trial ?? null).toBeNull();
+      continue;
+    }
     const { survives, trial } = nextCrashOfRun(run.ended, seed);
     expect(forecast).toMatchObject({ survives, master: trial?.master });
     count(survives ? 'survives' : 'does not survive');

@@ -68,7 +68,7 @@ export function trackEdits(): void {
     if (input === last.input && all === last.all) return;
     before = { input, all };
     const isUndone = all.length < last.all.length;
-    const change = (isUndone ? last.all : all).at(-1);
+    const change = isUndone ? last.all.find((each) => !all.includes(each)) : all.at(-1);
     lastEdit.value = null;
     if (input !== last.input || change === undefined || (change.kind === 'entries' && !isUndone)) return;
     lastEdit.value = { change, label: labelOf(change), isUndone, atMs: now.peek() };
