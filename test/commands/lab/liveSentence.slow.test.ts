@@ -18,7 +18,7 @@ const at = (sec, verb) => ({ atUs: 1e6 * sec + 1, verb });
 const crash = (sec, ...target) => at(sec, { do: 'kill', target });
 const viewAt = (ms, entries) => new LiveRun().view(...requestAt(ms, entries));
 const writesUntil = (view, t) =>
-  lanesUntil(lanesOf(view, null, 'mymaster', 0), t)
+  lanesUntil(lanesOf(view, null, 'mymaster', 0), t, true)
     .find(({ kind }) => kind === 'writes')
     .spans.flatMap(({ text }) => text || []);
 

@@ -168,9 +168,7 @@ describe('loadDeployment', () => {
   ])('reports %s as a warning', (rule, services) => {
     const files = { 'id/sentinel.conf': `${SENTINEL_CONF}sentinel myid ${'b'.repeat(40)}\n` };
     const { notes } = load(services, files);
-    expect(notes.map(({ severity, message }) => `${severity} ${message}`).join('\n')).toMatch(
-      new RegExp(`warning .*\\(${rule}\\)`),
-    );
+    expect(notes).toContainEqual(expect.objectContaining({ severity: 'warning', rule }));
   });
 });
 

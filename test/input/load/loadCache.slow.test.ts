@@ -27,7 +27,8 @@ import { CHART } from '../helm/chart.ts';
 afterEach(() => vi.unstubAllEnvs());
 
 function copyOf(source, files = {}) {
-  const folder = writeFiles({});
+  // A load lists the parent folder, and other tests change that of the temporary folders.
+  const folder = join(writeFiles({}), 'project');
   cpSync(source, folder, { recursive: true });
   cpSync(writeFiles(files), folder, { recursive: true });
   return folder;

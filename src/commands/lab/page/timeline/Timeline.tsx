@@ -65,7 +65,9 @@ export function Timeline(): JSX.Element {
     shownLanes(master.value).map((lane) => ({ ...lane, label: shortenNames.value(lane.label) })),
   );
   const lanes = useComputed(() =>
-    isQuizOpen.value || isLecture.value ? lanesUntil(allLanes.value, now.value) : allLanes.value,
+    isQuizOpen.value || isLecture.value
+      ? lanesUntil(allLanes.value, now.value, isLecture.value)
+      : allLanes.value,
   );
   const axis = useComputed(() =>
     axisOf(

@@ -279,23 +279,23 @@ export function lanesOf(runView: RunView, original: RunView | null, master: stri
   ];
 }
 
-/** A span that is cut off loses a text that describes all of it. An outage shows its length so far. */
-function spanUntil(span: LaneSpan, kind: Lane['kind'], t: number): LaneSpan {
+/** A span that is cut off loses a text that describes all of it. In the sandbox, an outage shows its length so far. */
+function spanUntil(span: LaneSpan, kind: Lane['kind'], t: number, isLive: boolean): LaneSpan {
   if (span.to <= t) return span;
   if (kind === 'master') return { ...span, to: t };
-  const isOutage = span.look === 'gap' && 1000 * (t - span.from) > MIN_GAP_US;
+  const isOutage = isLive && span.look === 'gap' && 1000 * (t - span.from) > MIN_GAP_US;
   return { ...span, to: t, ...(isOutage ? downtimeCaptions(t - span.from) : { text: '', brief: '' }) };
 }
 
 /**
- * Removes everything after time `t`. The causes
- * are dropped and the masters are packed again, because the mere presence of a lane can reveal the outcome.
+ * Removes everything after time `t`. The causes are dropped and the masters are packed again, because the mere
+ * presence of a lane can reveal the outcome.
  */
-export function lanesUntil(lanes: readonly Lane[], t: number): Lane[] {
+export function lanesUntil(lanes: readonly Lane[], t: number, isLive: boolean): Lane[] {
   const spansUntil = ({ kind, spans }: Lane) =>
     spans
       .filter(({ from, foundAt = from }) => from < t && foundAt <= t)
-      .map((span) => spanUntil(span, kind, t));
+      .map((span) => spanUntil(span, kind, t, isLive));
   const others = lanes.filter(({ kind }) => kind !== 'master' && kind !== 'causes');
   return [
     ...packMasterLanes(lanes.filter(({ kind }) => kind === 'master').map(spansUntil)),
