@@ -16,12 +16,9 @@ test.each([
   expect(entryPoint[oldName]).toBe(entryPoint[newName]);
 });
 
-test.each([
-  'src/index.ts',
-  'src/study.ts',
-  'src/testing.ts',
-  'properties/index.ts',
-  'models/index.ts',
-])('%s lists its exports, so that none becomes public by accident', (file) => {
-  expect(readFileSync(file, 'utf8')).not.toMatch(/^export (type )?\*/m);
-});
+test.each(['src/index.ts', 'src/study.ts', 'src/testing.ts', 'properties/index.ts', 'models/index.ts'])(
+  '%s lists its exports, so that none becomes public by accident',
+  (file) => {
+    expect(readFileSync(file, 'utf8')).not.toMatch(/^export (type )?\*/m);
+  },
+);

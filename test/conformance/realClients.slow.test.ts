@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest';
 import { findLibrary } from '../../models/client/libraries/index.ts';
-import { withCluster } from '../../src/testing.ts';
 import { prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
+import { withCluster } from '../../src/testing.ts';
 import { ioredis, longestGapMs, nodeRedis, writeUntil } from '../addons/applications/testing/clients.ts';
 import { runShareOfTests } from '../support/share.ts';
 import { readRuns, scenarioOf } from './recordings.ts';

@@ -6,14 +6,10 @@ import {
   applicationFaults,
   drawableKinds,
 } from '../../../../src/addons/applications/testing/faults/applicationFaults.ts';
-import {
-  CounterexampleError,
-  forAllFaults,
-  withCluster,
-} from '../../../../src/testing.ts';
 import { loadDocumentInput } from '../../../../src/commands/lab/runResultInput.ts';
 import { recordedRunView } from '../../../../src/commands/lab/runView.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
+import { CounterexampleError, forAllFaults, withCluster } from '../../../../src/testing.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 import { ioredis } from './clients.ts';
 

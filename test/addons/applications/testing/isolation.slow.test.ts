@@ -15,8 +15,8 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { createClient, TimeoutError } from 'redis';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { withCluster } from '../../../../src/testing.ts';
 import { real } from '../../../../src/addons/applications/testing/runtime/realTimers.ts';
+import { withCluster } from '../../../../src/testing.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 import { ioredis, nodeRedis } from './clients.ts';
 

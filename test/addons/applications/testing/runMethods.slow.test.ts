@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { forAllFaults, withCluster } from '../../../../src/testing.ts';
 import { defineCluster } from '../../../../src/index.ts';
+import { forAllFaults, withCluster } from '../../../../src/testing.ts';
 import { ioredis } from './clients.ts';
 
 const target = defineCluster({ downAfter: '1s', minReplicasToWrite: 0 });

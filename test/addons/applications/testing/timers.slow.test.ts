@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { withCluster } from '../../../../src/testing.ts';
 import { real } from '../../../../src/addons/applications/testing/runtime/realTimers.ts';
+import { withCluster } from '../../../../src/testing.ts';
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -2,9 +2,9 @@ import { pathToFileURL } from 'node:url';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
-import { withCluster } from '../../../../src/testing.ts';
 import { prepareScenario } from '../../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../../src/input/load/loadScenario.ts';
+import { withCluster } from '../../../../src/testing.ts';
 import { ioredis, writeUntil } from './clients.ts';
 
 describe('targets', () => {
