@@ -59,7 +59,6 @@ function loadModules(state: RedisState, added: readonly string[], host: Host): b
 function abortStart(state: RedisState, host: Host, message: string): void {
   log(state, host, `# ${message}`);
   host.announce('fatal-config', message);
-  host.announce('exited', '1');
   state.exited = true;
   host.exit(1);
 }

@@ -43,4 +43,5 @@ duration: 100s`;
   expect(events.filter(({ event }) => event === 'fatal-config')).toMatchObject([
     { node: 'redis-1', message: "Can't handle RDB format version 14" },
   ]);
+  expect(events.filter(({ event, message }) => event === 'exited' && message === '1')).toHaveLength(1);
 });

@@ -53,3 +53,10 @@ test('forks share the keys until half of them have changed', () => {
   }
   expect(maps.size).toBe(2);
 });
+
+test('DEBUG POPULATE creates each key under one name only', () => {
+  const keyspace = keys.createKeyspace();
+  keys.populate(keyspace, 3, 10, 10);
+  const names = ['key:', 'key:0', 'key:01', 'key:1.0', 'key:-0', 'key:0x1', 'key:2', 'key:3'];
+  expect(names.filter((name) => keys.readKey(keyspace, name) !== null)).toEqual(['key:0', 'key:2']);
+});
