@@ -12,8 +12,6 @@ export interface LossPeriod {
   readonly count: number;
   /** Set in a run without an end: when a master was first found to lack these writes. */
   readonly foundAt?: number;
-  /** Set in such a run if a later master has all of them, as one that was only paused does. */
-  readonly backAt?: number | undefined;
 }
 
 /** Lost writes that are further apart, beyond the client's write interval, belong to separate periods. */

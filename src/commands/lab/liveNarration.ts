@@ -101,7 +101,8 @@ function entryStep(trace: Trace, { timeline }: Scenario, entry: TimelineEntry): 
   const next = timeline.find(({ atUs, verb }) => atUs > entry.atUs && settingChangedBy(verb) === setting);
   const doneMs = Math.min(t + COMMAND_MS, (next?.atUs ?? Infinity) / 1000);
   const [before, after] = [t - ROUNDING_MS, doneMs].map((at) => settingTextAt(trace, setting, at));
-  if (after === '') return stepOf(t, `no Sentinel is running, so ${setting.label} stays as it is`);
+  if (before === '') return stepOf(t, `no Sentinel is running, so ${setting.label} stays as it is`);
+  if (after === '') return stepOf(t, `your action: ${timelineEntryText(entry)}`);
   if (before === after) return stepOf(t, `${setting.label} is still ${after}`);
   return stepOf(t, `${setting.label} is now ${after}; it was ${before}`);
 }

@@ -62,7 +62,7 @@ export class LiveRun {
     assertFitsInLab(prepared);
     const { scenario } = prepared;
     const fromUs = Math.max(START_US, Math.floor(1000 * fromMs));
-    const { trace, conditions } = this.#fromCheckpoint(prepared, seed, fromUs, () => {
+    const { trace, losses, conditions } = this.#fromCheckpoint(prepared, seed, fromUs, () => {
       if (fromUs - this.#simulation.nowUs >= CHECKPOINT_INTERVAL_US)
         this.#addCheckpoint(this.#recordUntil(scenario, fromUs, { isShown: false }));
       return this.#recordUntil(scenario, scenario.durationUs, { isShown: true });
@@ -71,6 +71,7 @@ export class LiveRun {
       trace,
       ...analysisWithoutNarration(trace.document),
       conditions,
+      missingWrites: losses.missing,
       narration: liveNarrationOf(trace, scenario),
     };
   }

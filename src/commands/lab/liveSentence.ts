@@ -22,9 +22,9 @@ export interface LiveStatus {
   readonly stopped: readonly (UnmetCondition & { readonly client: string; readonly downtimeMs: number })[];
   readonly writing: readonly string[];
   readonly masters: readonly string[];
-  /** Every write that some master has lacked. */
+  /** The writes that the latest single master lacks. */
   readonly lostWrites: number;
-  /** Those of them that a later master has. */
+  /** The writes that it has, and that an earlier master lacked. */
   readonly returnedWrites: number;
   /** The step that has just happened. */
   readonly event: string | undefined;
@@ -46,7 +46,8 @@ const MAX_PROBLEMS = 2;
 const gapsOf = ({ document }: Trace, client: string): Trace['document']['clients'][number]['gaps'] =>
   document.clients.find(({ name }) => name === client)?.gaps ?? [];
 
-export function liveStatusAt({ trace, narration, conditions = {} }: RunView, t: number): LiveStatus {
+export function liveStatusAt(view: RunView, t: number): LiveStatus {
+  const { trace, narration, conditions = {}, missingWrites } = view;
   const writers = Object.keys(conditions).filter(
     (client) => client in trace.clients && trackEntryAt(trace.clients[client]!, t).snapshot.everyMs !== null,
   );
@@ -63,15 +64,15 @@ export function liveStatusAt({ trace, narration, conditions = {} }: RunView, t: 
   });
   const step = stepAt(narration, t);
   const isRecent = step !== undefined && t - step.t < EVENT_SHOWN_MS;
+  const missing = missingWrites === undefined ? {} : trackEntryAt(missingWrites, t).snapshot;
+  const lostWrites = Object.values(missing).reduce((sum, count) => sum + count, 0);
+  const everLost = trace.losses.reduce((sum, { count, foundAt }) => (foundAt! <= t ? sum + count : sum), 0);
   return {
     stopped,
     writing: writers.filter((name) => !stopped.some(({ client }) => client === name)),
     masters,
-    lostWrites: trace.losses.reduce((sum, { count, foundAt }) => (foundAt! <= t ? sum + count : sum), 0),
-    returnedWrites: trace.losses.reduce(
-      (sum, { count, backAt = Infinity }) => (backAt <= t ? sum + count : sum),
-      0,
-    ),
+    lostWrites,
+    returnedWrites: everLost - lostWrites,
     event: isRecent ? joinSentences(step.sentences.map(({ text }) => text)) : undefined,
     isCalm: !isRecent && stopped.length === 0 && masters.length > 0 && !hasSplitBrain(trace, masters),
   };
@@ -186,8 +187,7 @@ export function liveSentenceAt(
   forecast: CrashForecast | null = null,
 ): LiveSentence {
   const status = liveStatusAt(view, t);
-  const { returnedWrites } = status;
-  const lostWrites = status.lostWrites - returnedWrites;
+  const { lostWrites, returnedWrites } = status;
   const returned = `the master has ${pluralize(returnedWrites, 'write')} that an earlier one lacked`;
   const cost = `${pluralize(lostWrites, 'write')} ${lostWrites === 1 ? 'has' : 'have'} been lost`;
   const verdict = joinSentences([

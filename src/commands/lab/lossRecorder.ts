@@ -5,6 +5,7 @@ import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import type { LossPeriod } from '../../analysis/trace/lossPeriods.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { toMs } from '../../util/time.ts';
+import type { MissingWrites } from './runView.ts';
 import {
   lostAckTimesUs,
   masterForClient,
@@ -23,6 +24,7 @@ interface ComparedMaster {
 
 export class LossRecorder {
   readonly periods: LossPeriod[];
+  readonly missing: MissingWrites[number][];
   readonly #simulation: Simulation;
   readonly #compared: Map<string, ComparedMaster>;
   /** The times at which the writes of `periods` were acknowledged, by client. */
@@ -32,6 +34,7 @@ export class LossRecorder {
   constructor(simulation: Simulation, past: LossRecorder | null) {
     this.#simulation = simulation;
     this.periods = [...(past?.periods ?? [])];
+    this.missing = [...(past?.missing ?? [{ t: 0, snapshot: {} }])];
     this.#compared = new Map(past === null ? [] : past.#compared);
     this.#knownUs = new Map(past === null ? [] : past.#knownUs);
   }
@@ -68,22 +71,17 @@ export class LossRecorder {
     );
   }
 
-  /** `lostUs` are the times at which the writes that the master lacks now were acknowledged. */
-  #noteReturns(plan: ClientPlan, lostUs: readonly number[]): void {
-    const { zeroUs, nowUs } = this.#simulation;
-    const lostMs = lostUs.map((us) => toMs(us - zeroUs));
-    for (const [index, period] of this.periods.entries()) {
-      if (period.client !== plan.name) continue;
-      const isMissing = lostMs.some((t) => period.first <= t && t <= period.last);
-      this.periods[index] = { ...period, backAt: isMissing ? undefined : (period.backAt ?? toMs(nowUs)) };
-    }
+  #setMissing(plan: ClientPlan, count: number): void {
+    const before = this.missing.at(-1)!.snapshot;
+    if (count === (before[plan.name] ?? 0)) return;
+    this.missing.push({ t: toMs(this.#simulation.nowUs), snapshot: { ...before, [plan.name]: count } });
   }
 
   #addLosses(plan: ClientPlan, master: RedisState): void {
     const { cluster, zeroUs, nowUs } = this.#simulation;
     const knownUs = this.#knownUs.get(plan.name) ?? new Set();
     const lostUs = lostAckTimesUs(cluster, plan, master);
-    this.#noteReturns(plan, lostUs);
+    this.#setMissing(plan, lostUs.length);
     const newUs = lostUs.filter((us) => !knownUs.has(us));
     if (newUs.length === 0) return;
     this.#knownUs.set(plan.name, new Set([...knownUs, ...newUs]));

@@ -26,6 +26,9 @@ import { type PodHistory, podHistoriesOf } from './podHistories.ts';
 /** By client. An entry counts only within a gap of that client, and is null while no write is due. */
 export type ConditionTracks = Readonly<Record<string, Track<UnmetCondition | null>>>;
 
+/** How many acknowledged writes the latest single master lacks, by client. A later master may have them. */
+export type MissingWrites = Track<Readonly<Record<string, number>>>;
+
 export interface RunAnalysis {
   readonly narration: readonly NarrationStep[];
   readonly remarks: readonly string[];
@@ -38,6 +41,8 @@ export interface RunAnalysis {
   readonly outages: readonly Outage[];
   /** Set in the sandbox, in place of `outages`. */
   readonly conditions?: ConditionTracks;
+  /** Set in the sandbox. */
+  readonly missingWrites?: MissingWrites;
   readonly figures: RunMetrics;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
   readonly phases: FailoverPhases | null;

@@ -122,9 +122,10 @@ export function quorumAndMajorityAt(trace: Trace, t: number): Tally[] {
   const sentinels = all.filter((each) => epochOf(each) === Math.max(...all.map(epochOf)));
   const foremost = foremostOf(sentinels);
   if (foremost === undefined) return [];
-  const { known, sdown, quorum } = foremost;
+  const { host, known, sdown, quorum } = foremost;
   // Replies expire while the leader is still at work.
-  const agreed = sentinels.flatMap(({ past }) => attemptOf(past)).map((each) => each!.agree);
+  const attempts = sdown ? sentinels.flatMap(({ past }) => attemptOf(past)) : [];
+  const agreed = attempts.flatMap((each) => (each!.host === host ? each!.agree : []));
   const agreement = { ...agreementOf(foremost), count: Math.max(foremost.agree, ...agreed), isIdle: !sdown };
   const votes = electionOf(sentinels);
   if (votes.length > 0) return [agreement, ...votes];

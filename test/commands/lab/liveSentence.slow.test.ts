@@ -16,6 +16,7 @@ import { requestAt, sandbox } from '../../support/lecture.ts';
 
 const at = (sec, verb) => ({ atUs: 1e6 * sec + 1, verb });
 const crash = (sec, ...target) => at(sec, { do: 'kill', target });
+const start = (sec, ...target) => at(sec, { do: 'start', target });
 const viewAt = (ms, entries) => new LiveRun().view(...requestAt(ms, entries));
 const writesUntil = (view, t) =>
   lanesUntil(lanesOf(view, null, 'mymaster', 0), t, true)
@@ -57,12 +58,38 @@ test('lost writes are told when run finds them, and stay when no master is left'
 
 test('writes that a paused master still has are no longer called lost once it is the only master', () => {
   const pause = at(15, { do: 'pause', target: ['@master'], forUs: 3e6 });
-  const view = viewAt(60_000, [crash(1, 'r1'), pause, at(16, { do: 'start', target: ['r1'] })]);
+  const view = viewAt(60_000, [crash(1, 'r1'), pause, start(16, 'r1')]);
   const { lostWrites, returnedWrites } = liveStatusAt(view, 60_000);
   expect(view.trace.document.clients[0].lost.count).toBe(0);
-  expect(lostWrites).toBeGreaterThan(0);
-  expect(returnedWrites).toBe(lostWrites);
+  expect(lostWrites).toBe(0);
+  expect(returnedWrites).toBeGreaterThan(0);
   expect(liveSentenceAt(view, 60_000).isHarmed).toBe(false);
+});
+
+test('writes that return in part are counted as run counts them', () => {
+  const before = [crash(1, 'r1'), crash(12, 'r3'), crash(15, 'r2'), start(16, 'r1'), crash(17, 'r1')];
+  const view = viewAt(50_000, [...before, start(18, 'r3')]);
+  const { lostWrites, returnedWrites } = liveStatusAt(view, 50_000);
+  expect(returnedWrites).toBeGreaterThan(0);
+  expect(lostWrites).toBe(view.trace.document.clients[0].lost.count);
+});
+
+test('a later fault does not change what was said of returned writes', () => {
+  const pause = at(15, { do: 'pause', target: ['r2'], forUs: 3e6 });
+  const before = [crash(1, 'r1'), pause, start(16, 'r1'), crash(19, 'r1')];
+  const [without, withFault] = [[], [crash(40, 'r2'), start(41, 'r1')]].map((later) =>
+    liveStatusAt(viewAt(30_000, [...before, ...later]), 30_000),
+  );
+  expect(without.returnedWrites).toBeGreaterThan(0);
+  expect(withFault).toEqual(without);
+});
+
+test('no Sentinel is shown to agree that the new master is down', () => {
+  const { trace } = viewAt(0, [crash(1, 'r1'), start(7, 'r1')]);
+  const agreements = Array.from({ length: 200 }, (_, step) => quorumAndMajorityAt(trace, 50 * step)[0]);
+  expect(new Set(agreements.map(({ label }) => label)).size).toBe(2);
+  const aboutNewMaster = agreements.filter(({ label }) => label !== agreements[0].label);
+  expect(aboutNewMaster.filter(({ count }) => count > 0)).toEqual([]);
 });
 
 test('an outage before the recorded part is still an outage', () => {

@@ -5,6 +5,7 @@ import { MIN_SAMPLE_INTERVAL_US } from '../../../src/analysis/trace/recordTrace.
 import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
 import { liveStatusAt } from '../../../src/commands/lab/liveSentence.ts';
 import { EVENT_SHOWN_MS, endingAt, stepAt } from '../../../src/commands/lab/sandbox.ts';
+import { quorumAndMajorityAt } from '../../../src/commands/lab/tallies.ts';
 import { MIN_GAP_US } from '../../../src/domain/runResult/measureClient.ts';
 import { breakdownOf, STEP_MS, unmetConditionAt } from '../../../src/simulation/conditions/breakdown.ts';
 import { findClientLostWrites } from '../../../src/simulation/run/clientLostWrites.ts';
@@ -129,8 +130,12 @@ function checkLecture(steps, count) {
       for (const ackedAt of runUntil(prepared, at + 0.01).lostAt) lostAt.add(ackedAt);
     }
     for (const ackedAt of run.lostAt) lostAt.add(ackedAt);
-    expect(status.lostWrites).toBe(lostAt.size);
+    expect(status.lostWrites + status.returnedWrites).toBe(lostAt.size);
+    if (run.document.clients[0].lost !== null) expect(status.lostWrites).toBe(run.lostAt.length);
     if (lostAt.size > 0) count(lostAt.size === run.lostAt.length ? 'loss' : 'loss that run no longer shows');
+
+    const [agreement] = quorumAndMajorityAt(view.trace, t);
+    if (agreement?.isIdle) expect(agreement.count).toBe(0);
 
     if (!status.isCalm) continue;
     // The page asks once, when the calm begins.
