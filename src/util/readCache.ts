@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { type RecordedRead, repeatRead, startRecording } from './recordedReads.ts';
 import { stringifyWithMaps } from './text/jsonWithMaps.ts';
 
-/** A command loads its target several times, and the gate has two, each with its variants. */
+/** A command loads its target several times, and `--baseline` has two, each with its variants. */
 const MAX_ENTRIES = 16;
 
 interface Entry<Result> {

@@ -100,8 +100,8 @@ It never recommends a variant that test fails with the same thresholds.
 values that meet the thresholds, under those faults or else the single faults of test. --runs is
 then the number of seeds (default: 40 for a variant, 300 for a limit, or 3 whole tests).
 
-With thresholds that are not yearly, and no --vary or --fault, it finds the fewest changes that
-meet them all, and confirms those with a whole test.
+With thresholds that are not yearly, and no --vary or --fault, it finds a small set of changes
+that meets them all, and confirms it with a whole test.
 
 ${TARGETS_HELP}
 

@@ -140,7 +140,7 @@ function tableLines(
 }
 
 const TEST_NOTE =
-  'Each lasts a day. The test command adds short faults and a client on the master’s host, which can cost more.';
+  'Each lasts a day. The test command adds short faults and a master-side client, which can cost more.';
 
 const POD_NOTE =
   'Each lasts a day, unless Kubernetes repairs it. The test command adds short faults and saves a scenario of each that fails.';

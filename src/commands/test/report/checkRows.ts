@@ -102,7 +102,7 @@ export function measuringClientText(
 
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
   const threshold = thresholdOn(figure, search);
-  const limit = threshold ? ` (limit ${limitText(threshold.check.requirement!.expectation)})` : '';
+  const limit = threshold ? ` (max ${limitText(threshold.check.requirement!.expectation)})` : '';
   const text =
     figure.worst!.value === 0
       ? `none in any run${limit}`

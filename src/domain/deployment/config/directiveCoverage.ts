@@ -90,7 +90,8 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
     'it only applies with rdma-port, which is reported': 'rdma-bind rdma-completion-vector rdma-rx-size',
     'replication and Sentinel detect a dead peer with their own timeouts': 'tcp-keepalive',
     'neither replication nor Sentinel uses what it controls':
-      'unixsocketperm enable-module-command gopher-enabled shutdown-on-sigint',
+      'unixsocketperm enable-module-command gopher-enabled',
+    'a stop is simulated with SIGTERM': 'shutdown-on-sigint',
     'a long script blocks the server with any value': 'busy-reply-threshold',
     'certificates and keys are assumed to be valid': `tls-key-file-pass tls-client-key-file-pass tls-dh-params-file
       tls-auto-reload-interval`,

@@ -27,7 +27,7 @@ const renderings = createReadCache<Rendering>();
 /** A second rendering shows what is random. */
 export function renderingOf(release: ChartRelease, mayBeRandom = true): Rendering {
   return renderings(release, () => {
-    // Read what Helm reads, so that the cache, `--watch` and the gate see an edit.
+    // Read what Helm reads, so that the cache, `--watch` and `--baseline` see an edit.
     for (const file of [...filesOf(release.chart), ...release.valuesFiles]) bytesOf(file);
     const render = (): string => helmTemplate(release, () => templateTextOf(release));
     const first = render();

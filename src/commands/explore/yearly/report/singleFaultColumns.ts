@@ -37,6 +37,6 @@ export function singleFaultLegend({ variants }: Answer): string[] {
   const figures = variants[0]?.singleFaults;
   if (figures === undefined) return [];
   return [
-    `Partition: ${figures.partitionMs / 1000} s, client on the master's host. Only the yearly figures rest on assumed fault rates.`,
+    `Partition: ${figures.partitionMs / 1000} s, with a master-side client. Only the yearly figures rest on assumed fault rates.`,
   ];
 }

@@ -1,4 +1,4 @@
-/** What the rollout of a change means for the gate, in words. */
+/** What the rollout of a change means for `--baseline`, in words. */
 
 import { diagnoseCause } from '../../../../analysis/diagnosis/cause.ts';
 import { causeText } from '../../../../analysis/diagnosis/causeText.ts';
