@@ -216,7 +216,7 @@ export function readKey(keyspace: Keyspace, key: string): Value | null {
   if (value !== undefined) return value;
   if (keyspace.populatedKeys === 0 || !key.startsWith('key:')) return null;
   const index = Number(key.slice(4));
-  if (!Number.isInteger(index) || key !== `key:${index}`) return null;
+  if (!Number.isInteger(index) || key !== populatedKey(index)) return null;
   return index >= 0 && index < keyspace.populatedKeys ? `value:${index}` : null;
 }
 

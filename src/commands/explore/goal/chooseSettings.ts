@@ -1,5 +1,5 @@
 /**
- * Finds the fewest changes with which the probes pass. It repairs the checks in a fixed order, and a change may break
+ * Finds a few changes with which the probes pass. It repairs the checks in a fixed order, and a change may break
  * only later ones. So of two thresholds that pull one setting apart, the later must be met by another setting.
  */
 
