@@ -81,6 +81,7 @@ export async function adviceOf(path: string) {
   };
   // Another Cause gives the line of a timer or limit, for which `check` may have no finding.
   const { problem } = diagnosisOf([path]).cause();
+  const context = loadLintContext(path, {});
   return {
     test: await read(CAUSE_AND_FIX, 'test', path),
     ...(problem && {
@@ -95,7 +96,7 @@ export async function adviceOf(path: string) {
         place: placeOf(each.at.file, each.at.line),
         // A broken link is only a warning if writes go on, but it fails the test.
         isFatal: isError(each) || each.consequence?.breaks !== undefined,
-        hasRepair: each.repairs.length > 0,
+        hasRepair: each.repairs.some(({ plan }) => plan(context)),
         alternatives: each.fix
           .replace(/ If this Redis is a cache.*/, '')
           .split(/ (?:Or|Better:) /)
