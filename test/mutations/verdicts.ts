@@ -69,6 +69,8 @@ function settingPlacesIn(text: string): string[] {
   });
 }
 
+const hasEdit = ({ plan, needs }, context) => !!plan(context) || needs.some((each) => hasEdit(each, context));
+
 /** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
 export async function adviceOf(path: string) {
   const read = async (pattern: RegExp, ...args: string[]) => {
@@ -96,7 +98,7 @@ export async function adviceOf(path: string) {
         place: placeOf(each.at.file, each.at.line),
         // A broken link is only a warning if writes go on, but it fails the test.
         isFatal: isError(each) || each.consequence?.breaks !== undefined,
-        hasRepair: each.repairs.some(({ plan }) => plan(context)),
+        hasRepair: each.repairs.some((repair) => hasEdit(repair, context)),
         alternatives: each.fix
           .replace(/ If this Redis is a cache.*/, '')
           .split(/ (?:Or|Better:) /)

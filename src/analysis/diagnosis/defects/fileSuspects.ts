@@ -103,18 +103,14 @@ export class FileSuspects {
     return this.#selector().planOf(candidate)?.steps?.includes('new-nodes') === true;
   }
 
-  #hasEffect(edits: readonly RepairCandidate[]): boolean {
-    return edits.length > 0 && this.#selector().apply(edits).effective.length > 0;
-  }
-
   #editsOf(finding: LintFinding): readonly RepairCandidate[] {
     const { repairs } = finding;
     // Repairs that add nodes are only an alternative, so they are used only if the others have no effect.
     const edits = repairs.filter((each) => !this.#addsNodes(each));
-    if (this.#hasEffect(edits)) return edits;
-    if (finding.severity !== 'error' || this.#hasEffect(repairs)) return repairs;
-    const reverts = this.#selector().withRevertsFor([], (each) => each === finding);
-    return reverts.length > 0 ? reverts : repairs;
+    if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
+    return finding.severity === 'error'
+      ? this.#selector().withRevertsFor([], (each) => each === finding)
+      : [];
   }
 
   /** Null if the finding has no repair that can be replayed. */

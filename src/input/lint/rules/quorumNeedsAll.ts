@@ -45,6 +45,7 @@ export const quorumNeedsAll: SimulatedRule = {
               {
                 at: sentinelOptionPosition(monitors[0], 'known-sentinel'),
                 cause: staleSentinels,
+                repairs: [],
                 message: `The known-sentinel lines of ${name} raise the majority to ${majority(length + retired)}, and only ${length} Sentinels are in these files.`,
                 fix: `Remove the lines of retired Sentinels, or run ${withNames(stepsText(RESET_SENTINELS), { name })}.`,
                 consequence: { explains: lacksVotes },

@@ -64,6 +64,7 @@ export const sentinelConfigShared: SimulatedRule = {
               at: directivePosition(sameId[0]!, 'myid'),
               message: `${formatList(sameId.map(nameOf))} have the same myid.`,
               detail: `They do not discover each other, so they cannot agree on a failover.`,
+              repairs: [],
               consequence: { breaks },
               fault: faultRelyingOnSentinels(
                 groupOfSentinels(context, sameId.map(nameOf)),
