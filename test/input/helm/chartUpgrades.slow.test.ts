@@ -1,6 +1,7 @@
 /** A chart is read as a cluster would get it, and the gate sees the edits that a plain `helm template` hides. */
 import { execFileSync } from 'node:child_process';
-import { join, relative } from 'node:path';
+import { chmodSync, readFileSync } from 'node:fs';
+import { delimiter, join, relative } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { upgradeNotesOf, withUpgrades } from '../../../src/commands/test/baseline/chartUpgrade.ts';
 import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
@@ -8,7 +9,7 @@ import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/lo
 import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { hasProgram } from '../../support/programs.ts';
+import { HELM, hasProgram } from '../../support/programs.ts';
 import { CHART, PODS, SECRET } from './chart.ts';
 
 const [PODS_FILE, SECRET_FILE, VALUES_FILE] = ['templates/pods', 'templates/secret', 'values'].map(
@@ -68,6 +69,18 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(kubernetes).not.toEqual(deploymentOf({}).kubernetes);
     const withoutPlaces = (value) => JSON.stringify(value, (key, each) => (key === 'at' ? undefined : each));
     expect(withoutPlaces(deploymentOf(files).kubernetes)).toBe(withoutPlaces(kubernetes));
+  });
+
+  test.each([
+    ['equals the install', {}],
+    ['fails', { 'chart/templates/a.yaml': guarded('.Release.IsUpgrade', '{{ fail "no cluster" }}') }],
+  ])('is rendered as an upgrade only once for each revision, if that %s', async (_, files) => {
+    const bin = writeFiles({ helm: `#!/bin/sh\necho "$@" >>"$0.calls"\nexec ${HELM} "$@"\n` });
+    chmodSync(join(bin, 'helm'), 0o755);
+    vi.stubEnv('PATH', bin + delimiter + process.env.PATH);
+    onTestFinished(() => vi.unstubAllEnvs());
+    await gate(files, { ...files, [VALUES_FILE]: CHART[VALUES_FILE].replace('4700', '4000') });
+    expect(readFileSync(join(bin, 'helm.calls'), 'utf8').match(/--is-upgrade=true/g)).toHaveLength(2);
   });
 
   const mixedUp = { [VALUES_FILE]: CHART[VALUES_FILE].replace('0.{{ .Release', '0.{{ .Chart') };

@@ -24,14 +24,14 @@ interface Rendering {
 
 const renderings = createReadCache<Rendering>();
 
-/** A second rendering shows what is random. */
-export function renderingOf(release: ChartRelease, mayBeRandom = true): Rendering {
+/** A second rendering shows what is random. `mayBeRandom` gets the first. */
+export function renderingOf(release: ChartRelease, mayBeRandom = (_: string): boolean => true): Rendering {
   return renderings(release, () => {
     // Read what Helm reads, so that the cache, `--watch` and `--baseline` see an edit.
     for (const file of [...filesOf(release.chart), ...release.valuesFiles]) bytesOf(file);
     const render = (): string => helmTemplate(release, () => templateTextOf(release));
     const first = render();
-    const second = mayBeRandom ? render() : first;
+    const second = mayBeRandom(first) ? render() : first;
     const fixed = withFixedValues(first, second);
     const isRepeatable = fixed.text === withFixedValues(second, first).text;
     return { ...fixed, isRandom: first !== second, isRepeatable };
@@ -62,9 +62,10 @@ export function renderChart(release: ChartRelease, problems: Problems): Manifest
   return documents.map((document) => manifestOf(document, chart, files));
 }
 
-/** Only an upgrade is expected to draw values where the release itself draws none. */
+/** Only an upgrade that renders differently is expected to draw values where the release itself draws none. */
 export function renderVariant(release: ChartRelease, change: Partial<ChartRelease>): ManifestFile[] {
   const variant = { ...release, ...change };
-  renderingOf(variant, renderingOf(release).isRandom || 'isUpgrade' in change);
+  const { isRandom, text } = renderingOf(release);
+  renderingOf(variant, (first) => isRandom || ('isUpgrade' in change && first !== text));
   return renderChart(variant, []);
 }

@@ -183,10 +183,13 @@ const INSTALLER =
 const KNOWN_INSTALLER_KEY =
   /(?:^|\.)(?:value\w*|parameters|set|resources|metadata\.labels|\w*[aA]nnotations|interval|timeout|remediation|syncPolicy)(?:\.|$)|^(?:apiVersion|version|appVersion|description|maintainers|keywords|repositories)\b/;
 
-function installersIn(file: string): YamlNode[] {
+function yamlTextOf(file: string): string {
   const opened = readText(file);
-  if (!/\.ya?ml$/.test(file) || 'error' in opened) return [];
-  return readGoYaml(opened.text, file, []).filter((root) =>
+  return /\.ya?ml$/.test(file) && 'text' in opened ? opened.text : '';
+}
+
+function installersIn(file: string): YamlNode[] {
+  return readGoYaml(yamlTextOf(file), file, []).filter((root) =>
     INSTALLER.test(textAt(root, 'kind') ?? basename(file)),
   );
 }
@@ -196,6 +199,7 @@ const mentionsRedis = (node: YamlNode): boolean => /redis|valkey/i.test(JSON.str
 /** `files` pairs each file of the target with that of the baseline. */
 export function installerChanges(files: readonly (readonly [string, string])[]): UncheckedChange[] {
   return files.flatMap((pair) => {
+    if (yamlTextOf(pair[0]) === yamlTextOf(pair[1])) return [];
     const [nexts = [], olds = []] = pair.map((file) =>
       installersIn(file).filter((root) => basename(file).startsWith('kustomization') || mentionsRedis(root)),
     );

@@ -11,6 +11,7 @@ import {
 import { renderVariant } from '../../../../../input/helm/charts/renderChart.ts';
 import { labelsAt } from '../../../../../input/kubernetes/fields.ts';
 import { type KubernetesObject, parseManifests } from '../../../../../input/kubernetes/objects.ts';
+import { memoize } from '../../../../../util/memoize.ts';
 import { unlessInputError } from '../../../../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../../../../util/parsing/problems.ts';
 import type { Comparison, UncheckedChange } from './comparison.ts';
@@ -18,10 +19,22 @@ import { treeEditsOf } from './treeEdits.ts';
 
 export type Releases = readonly [old: ChartRelease, next: ChartRelease];
 
-function objectsOf(release: ChartRelease, change: Partial<ChartRelease>): KubernetesObject[] | null {
+/** Null if the variant does not render. */
+type Objects = readonly KubernetesObject[] | null;
+
+function parseVariant(release: ChartRelease, change: Partial<ChartRelease>): Objects {
   const manifests = unlessInputError(() => renderVariant(release, change));
   if (manifests === null) return null;
   return parseManifests(manifests, release.namespace, []).objects.filter(({ kind }) => mayMatter(kind));
+}
+
+const parsedVariantsOf = memoize((_: ChartRelease) => new Map<string, Objects>());
+
+function objectsOf(release: ChartRelease, change: Partial<ChartRelease>): Objects {
+  const parsed = parsedVariantsOf(release);
+  const key = JSON.stringify({ ...release, ...change });
+  if (!parsed.has(key)) parsed.set(key, parseVariant(release, change));
+  return parsed.get(key)!;
 }
 
 /** By a key that is the same for an edit in all variants. Null if a revision does not render. */
