@@ -95,14 +95,14 @@ export class RepairSelector {
     return added.length === 0 ? selection : this.withRepairsOf([...selection, ...added], isWanted);
   }
 
-  /** Adds reverts of the settings at which wanted findings point, where that ends all findings of their rule. */
+  /** Adds reverts of the settings at which wanted findings point, where that ends all findings of their rule and cause. */
   withRevertsFor(start: Selection, isWanted: (finding: LintFinding) => boolean): Selection {
     let selection = start;
-    for (const { rule, at } of this.base.findings().filter(isWanted)) {
+    for (const { rule, cause, at } of this.base.findings().filter(isWanted)) {
       const isReported = (each: Selection) =>
         this.revisionOf(each)
           .findings()
-          .some((finding) => finding.rule === rule && finding.severity !== 'note');
+          .some((finding) => finding.rule === rule && finding.cause === cause && finding.severity !== 'note');
       if (!isReported(selection)) continue;
       const revert = this.reverts.find((each) => {
         const place = this.planOf(each)?.at;

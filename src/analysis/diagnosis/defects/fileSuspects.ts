@@ -108,9 +108,8 @@ export class FileSuspects {
     // Repairs that add nodes are only an alternative, so they are used only if the others have no effect.
     const edits = repairs.filter((each) => !this.#addsNodes(each));
     if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
-    return finding.severity === 'error'
-      ? this.#selector().withRevertsFor([], (each) => each === finding)
-      : [];
+    if (finding.severity !== 'error' && finding.consequence === undefined) return [];
+    return this.#selector().withRevertsFor([], (each) => each === finding);
   }
 
   /** Null if the finding has no repair that can be replayed. */

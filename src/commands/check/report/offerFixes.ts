@@ -84,7 +84,7 @@ export async function offerFixes(
   if (renderedBy !== undefined) {
     const place = renderedBy === 'Helm' ? 'values' : 'variables';
     const changes = findings
-      .filter(({ repairs, severity }) => repairs.length > 0 && (severity === 'error' || !request.errorsOnly))
+      .filter(({ repairs, severity }) => severity === 'error' || (repairs.length > 0 && !request.errorsOnly))
       .flatMap((finding) => listLines('  -', `${lineText(finding.at)}: ${finding.fixWithoutRemark}`));
     print([`--fix edits nothing that ${renderedBy} renders.`]);
     if (changes.length > 0)
