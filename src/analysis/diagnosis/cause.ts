@@ -84,10 +84,11 @@ function explainFurtherHarm(
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
-  const isAlreadyStated = ({ choice, atMs }: Defect): boolean => {
+  const isAlreadyStated = ({ choice, at, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
-    return choice !== undefined && reasons.some(({ setting }) => setting === choice);
+    if (choice === undefined) return false;
+    return reasons.some(({ setting, lacksOrigin }) => setting === choice && !(lacksOrigin && at));
   };
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
 }

@@ -40,18 +40,23 @@ export const BLOCKER_RULES: readonly LintRule[] = [
   quorumNeedsAll,
 ];
 
-/** What stops the failover after a crash of the first master alone, because of this finding and the others of its rule. */
+/**
+ * What stops the failover because of this finding and the others of its rule: after a crash of the first master alone,
+ * or after the loss of a host or site whose nodes are all among `failed`.
+ */
 export function failoverObstaclesOf(
   { rule, consequence }: LintFinding,
   findings: readonly LintFinding[],
   context: LintContext,
   group: ReplicationGroup,
+  failed: readonly string[] = [],
 ): WriteObstacle['cause'][] {
   if (typeof consequence !== 'object') return [];
+  const applies = ({ master, lost }: WriteObstacle): boolean =>
+    lost.kind === 'server' ? master === group.master : lost.nodes.every((node) => failed.includes(node));
   const obstaclesWith = (defects: readonly LintFinding[]) =>
     findWriteObstacles(context, group, { isBroken: linksBrokenBy(defects) }).filter(
-      ({ cause, master, lost }) =>
-        cause !== 'min-replicas' && master === group.master && lost.kind === 'server',
+      (each) => each.cause !== 'min-replicas' && applies(each),
     );
   const before = obstaclesWith([]);
   const obstacles =

@@ -4,7 +4,7 @@ export const SENTENCE_STARTS: ReadonlySet<string> = new Set(
   because before both but by call cannot change check choose clients connect container correct data delete
   deleting detection disable do downtime drain drop during each earlier either electing enable even every exactly
   failed failing failover faults fewer fix for free freeing from full give heal however if in instead invalid
-  is it its keep kill later leave less let list loading lost lower make meanwhile memory more most mount
+  is it its keep kill later leave less let likely list loading lost lower make meanwhile memory more most mount
   move neither network never new newly no nobody nodes none not nothing of on once one only open or other
   otherwise over packets pass pause persist persistence place pod pods point port power promotion put quorum raise
   read reads reconnect recovery reduce remove repair replace replicas replication reset restart restarts

@@ -68,6 +68,43 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   },
 );
 
+const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
+
+test('the placement of the Sentinels is named only if their host has gone down', async () => {
+  const path = withDefects('two of three Sentinels on the host of a server');
+  expect(await textOf('run', path, ...faultsOf('down host-0'))).toMatch(
+    /\. Likely, .* if the host host-0 goes down .*compose\.yaml:\d+\)\. Fix Spread the Sentinels/,
+  );
+  const others = faultsOf('kill @master', 'kill sentinel-1', 'kill sentinel-2');
+  expect(await textOf('run', path, ...others)).not.toContain('if the host');
+});
+
+test('a failover under another name is blamed on that name', async () => {
+  const path = withDefects('another master name on one Sentinel');
+  expect(await textOf('run', path, ...faultsOf('kill @master for 30s'))).toContain('Fix Use one name');
+});
+
+test.each([
+  ['a warning', 1, 2, ['kill @master', 'kill sentinel-2']],
+  ['an error that hides another of its rule', 3, 3, ['kill @master']],
+])(
+  'the lines of retired Sentinels are removed in a replay, if they are %s',
+  async (_, count, quorum, faults) => {
+    const layout = soundLayout();
+    const lines = [1, 2, 3].map(
+      (n) => `sentinel known-sentinel main 172.28.0.9${n} 26379 ${`${n}`.repeat(40)}`,
+    );
+    for (const sentinel of targetsOf(layout, 0).sentinels)
+      sentinel.lines = [
+        ...sentinel.lines.map((line) => line.replace(/ 6379 2$/, ` 6379 ${quorum}`)),
+        ...lines.slice(0, count),
+      ];
+    expect(await textOf('run', FORMS.Compose(layout), ...faultsOf(...faults))).toMatch(
+      /The tested edit: Remove sentinel known-sentinel .* Replayed: /,
+    );
+  },
+);
+
 test('lost data is not blamed on a server that was never the master', async () => {
   const layout = soundLayout();
   DEFECTS['no persistence on one server'].plant(targetsOf(layout, 2));

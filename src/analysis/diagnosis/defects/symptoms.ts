@@ -15,6 +15,7 @@ import {
 import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
 import type { FinalView, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { failoverTimeout } from '../../../input/lint/rules/failoverTimeout.ts';
 import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
@@ -62,6 +63,9 @@ function symptomsOf(document: RunDocument, test: ObservedMaster): RunSymptom[] {
   const hasTimedOut = document.failovers.some(
     ({ master, outcome }) => master === name && outcome === 'replica-timeout',
   );
+  const isPromotedUnderOtherName = promotionsOf(document).some(
+    ({ master, to }) => master !== name && servers.includes(to!),
+  );
   const outdated = document.final.find(
     (view) => 'name' in view && view.name === name && heir !== null && view.master !== heir,
   );
@@ -73,6 +77,7 @@ function symptomsOf(document: RunDocument, test: ObservedMaster): RunSymptom[] {
       [rejected, [access.replicaPassword]],
       [stopped, [moduleLoadedTwice.id]],
       [hasTimedOut, [...REFUSED_COMMAND, failoverTimeout.id]],
+      [isPromotedUnderOtherName, [masterNamesDiffer]],
       [masterCount !== 1, [masterNamesDiffer, ...REFUSED_COMMAND, ...NO_CONNECTION]],
       [unlinked[0], [access.replicaRights, rdbVersion, ...NO_CONNECTION]],
       [left, [access.sentinelPassword, wrongAnnouncedAddress, ...REFUSED_COMMAND, ...NO_CONNECTION]],
@@ -101,17 +106,18 @@ const OBSTACLES = {
 
 /** The symptoms of a run, the most specific first. */
 export function symptomsOfRun({ document, prepared: { scenario }, tests }: Replay): RunSymptom[] {
-  const failed = tests.filter(
+  const failedTests = tests.filter(
     ({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false),
   );
-  if (tests.length > 0) return failed.flatMap((test) => symptomsOfTest(document, test));
+  if (tests.length > 0) return failedTests.flatMap((test) => symptomsOfTest(document, test));
   const downtime = writeDowntimeOf(document);
   const step = outageCauseOf(document, scenario);
   const lastingErrors = downtime?.isOpen ? Object.keys(downtime.client.refused) : [];
+  const failed = document.actions.filter(isFault).flatMap(({ args }) => args.map(String));
   return masterGroupsOf(scenario.deployment).flatMap((group): RunSymptom[] => {
     const heir = promotionsOf(document).findLast(({ master }) => master === group.name)?.to ?? null;
     const observed = symptomsOf(document, { ...group, heir, lastingErrors });
     if (step === null || step === 'min-replicas') return observed;
-    return [{ server: group.master, obstacle: OBSTACLES[step], defects: NO_CONNECTION }, ...observed];
+    return [{ server: group.master, obstacle: OBSTACLES[step], failed, defects: NO_CONNECTION }, ...observed];
   });
 }
