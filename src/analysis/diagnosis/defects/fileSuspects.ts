@@ -11,7 +11,7 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
-import { losesData } from '../../../input/lint/runRules.ts';
+import { breaksLinks, losesData } from '../../../input/lint/runRules.ts';
 import { lazy, memoize } from '../../../util/memoize.ts';
 import { joinSentences } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
@@ -57,10 +57,13 @@ const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => ea
 
 /**
  * True if the scenario defines its nodes without config files. It then has only the settings that its
- * timeline needs, so only lint errors count as defects, and a lack of persistence does not.
+ * timeline needs, so only errors and broken links count as defects, and a lack of persistence does not.
  */
 const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
+
+const countsInOwnTopology = (finding: LintFinding): boolean =>
+  (finding.severity === 'error' || breaksLinks(finding)) && !losesData(finding);
 
 const oneSetEach = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
 
@@ -82,7 +85,7 @@ export class FileSuspects {
     return revision
       .findings()
       .filter((each) => isReported(each) && !isAboutApplication(each, revision.context))
-      .filter((each) => !this.#isOwnTopology || (each.severity === 'error' && !losesData(each)));
+      .filter((each) => !this.#isOwnTopology || countsInOwnTopology(each));
   });
 
   readonly #plainRemedies = lazy((): Remedy[] => {
