@@ -19,8 +19,8 @@ export interface RunSymptom {
   readonly defects?: readonly (Cause | string)[];
   /** A finding also fits if it is proven to leave this obstacle to a failover. */
   readonly obstacle?: WriteObstacle['cause'];
-  /** The nodes that faults have hit, for `obstacle`. */
-  readonly failed?: readonly string[];
+  /** The nodes that were stopped during the outage, for `obstacle`. */
+  readonly stopped?: readonly string[];
   /** A finding also fits if it has this outcome. */
   readonly outcome?: BadOutcome;
 }
@@ -53,7 +53,7 @@ function fits(
   findings: readonly LintFinding[],
   context: LintContext,
 ): boolean {
-  const { server, defects = [], obstacle, failed } = symptom;
+  const { server, defects = [], obstacle, stopped } = symptom;
   const group = context.groups.find((each) => serversOf(each).some((member) => nameOf(member) === server));
   if (group !== undefined && (finding.fault?.group ?? group) !== group) return false;
   // A broken link explains a node that does not rejoin. To explain a missing failover, it needs the proof.
@@ -66,7 +66,7 @@ function fits(
     hasOutcome(finding, symptom) ||
     (obstacle !== undefined &&
       group !== undefined &&
-      failoverObstaclesOf(finding, findings, context, group, failed).includes(obstacle))
+      failoverObstaclesOf(finding, findings, context, group, stopped).includes(obstacle))
   );
 }
 

@@ -1,6 +1,6 @@
 /** Selects the findings that explain why a master can never be replaced. */
 
-import type { LintContext, ReplicationGroup } from './lintContext.ts';
+import { type LintContext, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import type { LintRule } from './rule.ts';
 import { commandRenamed } from './rules/commandRenamed.ts';
 import { masterNotFound } from './rules/masterNotFound.ts';
@@ -42,18 +42,21 @@ export const BLOCKER_RULES: readonly LintRule[] = [
 
 /**
  * What stops the failover because of this finding and the others of its rule: after a crash of the first master alone,
- * or after the loss of a host or site whose nodes are all among `failed`.
+ * or after the loss of a host or site whose nodes are exactly those of the group that are `stopped`.
  */
 export function failoverObstaclesOf(
   { rule, consequence }: LintFinding,
   findings: readonly LintFinding[],
   context: LintContext,
   group: ReplicationGroup,
-  failed: readonly string[] = [],
+  stopped: readonly string[] = [],
 ): WriteObstacle['cause'][] {
   if (typeof consequence !== 'object') return [];
-  const applies = ({ master, lost }: WriteObstacle): boolean =>
-    lost.kind === 'server' ? master === group.master : lost.nodes.every((node) => failed.includes(node));
+  const members = [...serversOf(group), ...group.monitors.map(({ sentinel }) => sentinel)].map(nameOf);
+  const applies = ({ master, lost }: WriteObstacle): boolean => {
+    if (lost.kind === 'server') return master === group.master;
+    return members.every((name) => lost.nodes.includes(name) === stopped.includes(name));
+  };
   const obstaclesWith = (defects: readonly LintFinding[]) =>
     findWriteObstacles(context, group, { isBroken: linksBrokenBy(defects) }).filter(
       (each) => each.cause !== 'min-replicas' && applies(each),

@@ -70,12 +70,12 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
 
 const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
 
-test('the placement of the Sentinels is named only if their host has gone down', async () => {
+test('the placement of the Sentinels is named only if their host, and nothing else, is down', async () => {
   const path = withDefects('two of three Sentinels on the host of a server');
   expect(await textOf('run', path, ...faultsOf('down host-0'))).toMatch(
     /\. Likely, .* if the host host-0 goes down .*compose\.yaml:\d+\)\. Fix Spread the Sentinels/,
   );
-  const others = faultsOf('kill @master', 'kill sentinel-1', 'kill sentinel-2');
+  const others = faultsOf('pause host-0 for 100ms', 'kill @master', 'kill sentinel-1', 'kill sentinel-2');
   expect(await textOf('run', path, ...others)).not.toContain('if the host');
 });
 
@@ -104,6 +104,14 @@ test.each([
     );
   },
 );
+
+test("a broken link in a scenario's own topology gets the fix of check", async () => {
+  const layout = soundLayout();
+  DEFECTS['no masterauth on the first master'].plant(targetsOf(layout, 0));
+  expect(await textOf('run', FORMS.topology(layout), ...faultsOf('kill redis-0 for 30s'))).toContain(
+    "Fix Set masterauth to the servers' password on redis-0",
+  );
+});
 
 test('lost data is not blamed on a server that was never the master', async () => {
   const layout = soundLayout();

@@ -8,6 +8,7 @@ import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { HELM, hasProgram } from '../../support/programs.ts';
 import { CHART, PODS, SECRET } from './chart.ts';
@@ -81,6 +82,15 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     onTestFinished(() => vi.unstubAllEnvs());
     await gate(files, { ...files, [VALUES_FILE]: CHART[VALUES_FILE].replace('4700', '4000') });
     expect(readFileSync(join(bin, 'helm.calls'), 'utf8').match(/--is-upgrade=true/g)).toHaveLength(2);
+  });
+
+  test('gets a list of changes from check --fix, also for an error that has no repair', async () => {
+    const pods = PODS.replace(
+      /( +)sentinel resolve-hostnames yes\n/,
+      `$&$1sentinel myid ${'a'.repeat(40)}\n`,
+    );
+    const { out } = await runCli(['check', chartWith({ [PODS_FILE]: pods }), '--fix']);
+    expect(out.replace(/\s+/g, ' ')).toMatch(/Change these in the templates .* remove myid/);
   });
 
   const mixedUp = { [VALUES_FILE]: CHART[VALUES_FILE].replace('0.{{ .Release', '0.{{ .Chart') };

@@ -15,7 +15,7 @@ import {
 import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
+import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
 import type { FinalView, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { failoverTimeout } from '../../../input/lint/rules/failoverTimeout.ts';
 import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
@@ -104,8 +104,23 @@ const OBSTACLES = {
   promotion: 'nothing-to-promote',
 } as const;
 
+/** The nodes that an action had stopped, and none had started again, in the middle of the longest outage. */
+function stoppedInOutage({ document, breakdown }: Replay): string[] {
+  const outage = breakdown();
+  if (outage === null) return [];
+  const actions = document.actions.filter(
+    (each) => each.t <= outage.fromMs + outage.ms / 2 && (endsProcess(each) || each.do === 'start'),
+  );
+  return document.final.flatMap(({ node }) => {
+    const last = actions.findLast(({ args }) => args.includes(node));
+    return last && endsProcess(last) ? node : [];
+  });
+}
+
 /** The symptoms of a run, the most specific first. */
-export function symptomsOfRun({ document, prepared: { scenario }, tests }: Replay): RunSymptom[] {
+export function symptomsOfRun(run: Replay): RunSymptom[] {
+  const { document, tests } = run;
+  const { scenario } = run.prepared;
   const failedTests = tests.filter(
     ({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false),
   );
@@ -113,11 +128,14 @@ export function symptomsOfRun({ document, prepared: { scenario }, tests }: Repla
   const downtime = writeDowntimeOf(document);
   const step = outageCauseOf(document, scenario);
   const lastingErrors = downtime?.isOpen ? Object.keys(downtime.client.refused) : [];
-  const failed = document.actions.filter(isFault).flatMap(({ args }) => args.map(String));
+  const stopped = step === null ? [] : stoppedInOutage(run);
   return masterGroupsOf(scenario.deployment).flatMap((group): RunSymptom[] => {
     const heir = promotionsOf(document).findLast(({ master }) => master === group.name)?.to ?? null;
     const observed = symptomsOf(document, { ...group, heir, lastingErrors });
     if (step === null || step === 'min-replicas') return observed;
-    return [{ server: group.master, obstacle: OBSTACLES[step], failed, defects: NO_CONNECTION }, ...observed];
+    return [
+      { server: group.master, obstacle: OBSTACLES[step], stopped, defects: NO_CONNECTION },
+      ...observed,
+    ];
   });
 }

@@ -2,7 +2,7 @@ import { serverPlacementAdvice } from '../../../domain/deployment/placementAdvic
 import { formatList } from '../../../util/text/format.ts';
 import { areAllNodesKnown, deploymentOf, nameOf, serversOf } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { findWriteObstacles } from '../writeObstacles.ts';
+import { findWriteObstacles, lacksVotes } from '../writeObstacles.ts';
 
 export const replicasOnOneMachine: SimulatedRule = {
   id: 'replicas-on-one-machine',
@@ -14,7 +14,7 @@ export const replicasOnOneMachine: SimulatedRule = {
   find: (context) =>
     context.groups.flatMap((group): SimulatedHit[] => {
       if (!areAllNodesKnown(context, 'redis')) return [];
-      const obstacles = findWriteObstacles(context, group).filter(({ cause }) => cause !== 'too-few-votes');
+      const obstacles = findWriteObstacles(context, group).filter((each) => !lacksVotes(each));
       // If the loss of one server is enough, the placement is not the cause.
       if (obstacles.length === 0 || obstacles.some(({ lost }) => lost.kind === 'server')) return [];
       const { cause, lost } = obstacles[0]!;
@@ -29,6 +29,7 @@ export const replicasOnOneMachine: SimulatedRule = {
           at: inside[0]!.node.at,
           message: `If the ${lost.kind} ${lost.name} goes down with ${formatList(inside.map(nameOf))}, ${effect}.`,
           ...(fix !== null && { fix }),
+          consequence: { explains: (obstacle) => !lacksVotes(obstacle) },
           fault: { outage: 'crash', group, nodes: lost.nodes },
         },
       ];
