@@ -7,7 +7,7 @@
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
@@ -56,11 +56,11 @@ const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate
 const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
 
 /**
- * True if the scenario defines its nodes without config files. It then has only the settings that its
+ * True if a scenario with a timeline defines its nodes without config files. It then has only the settings that the
  * timeline needs, so only errors and broken links count as defects, and a lack of persistence does not.
  */
-const isOwnTopology = ({ isDeployment, scenario }: PreparedRun): boolean =>
-  !isDeployment && scenario.deployment.redis.every(({ lines }) => lines === undefined);
+const isOwnTopology = (prepared: PreparedRun): boolean =>
+  hasTimeline(prepared) && prepared.scenario.deployment.redis.every(({ lines }) => lines === undefined);
 
 const countsInOwnTopology = (finding: LintFinding): boolean =>
   (finding.severity === 'error' || breaksLinks(finding)) && !losesData(finding);
