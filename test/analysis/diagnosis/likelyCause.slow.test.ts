@@ -79,6 +79,16 @@ test('the placement of the Sentinels is named only if their host, and nothing el
   expect(await textOf('run', path, ...others)).not.toContain('if the host');
 });
 
+test.each([
+  [true, ['down host-0']],
+  [false, ['down host-0', 'kill sentinel-2']],
+  [false, ['down host-0 for 1s', 'kill @master at 20s', 'kill redis-1 at 20s', 'pause redis-2 at 20s']],
+])('servers that share a host are blamed (%s) after %j', async (isBlamed, faults) => {
+  const text = await textOf('run', withDefects('all servers on one host'), ...faultsOf(...faults));
+  expect(text).toContain('No replica can take over');
+  expect(text.includes('if the host host-0 goes down')).toBe(isBlamed);
+});
+
 test('a failover under another name is blamed on that name', async () => {
   const path = withDefects('another master name on one Sentinel');
   expect(await textOf('run', path, ...faultsOf('kill @master for 30s'))).toContain('Fix Use one name');

@@ -22,6 +22,7 @@ import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
 import { moduleLoadedTwice } from '../../../input/lint/rules/moduleLoadedTwice.ts';
 import { networkPolicyBlocks } from '../../../input/lint/rules/networkPolicyBlocks.ts';
 import { waitTooHigh } from '../../../input/lint/rules/waitTooHigh.ts';
+import { mainGapOf } from '../../../simulation/conditions/breakdown.ts';
 import { outageCauseOf } from '../../../simulation/run/builtInChecks.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
@@ -104,12 +105,13 @@ const OBSTACLES = {
   promotion: 'nothing-to-promote',
 } as const;
 
-/** The nodes that an action had stopped, and none had started again, in the middle of the longest outage. */
-function stoppedInOutage({ document, breakdown }: Replay): string[] {
-  const outage = breakdown();
+/** The nodes that an action had stopped, and none had started again, in the middle of the main outage. */
+function stoppedInOutage(document: RunDocument): string[] {
+  const outage = mainGapOf(document, null);
   if (outage === null) return [];
+  const [fromMs, toMs] = outage.gap;
   const actions = document.actions.filter(
-    (each) => each.t <= outage.fromMs + outage.ms / 2 && (endsProcess(each) || each.do === 'start'),
+    (each) => each.t <= (fromMs + toMs) / 2 && (endsProcess(each) || each.do === 'start'),
   );
   return document.final.flatMap(({ node }) => {
     const last = actions.findLast(({ args }) => args.includes(node));
@@ -118,9 +120,7 @@ function stoppedInOutage({ document, breakdown }: Replay): string[] {
 }
 
 /** The symptoms of a run, the most specific first. */
-export function symptomsOfRun(run: Replay): RunSymptom[] {
-  const { document, tests } = run;
-  const { scenario } = run.prepared;
+export function symptomsOfRun({ document, prepared: { scenario }, tests }: Replay): RunSymptom[] {
   const failedTests = tests.filter(
     ({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false),
   );
@@ -128,7 +128,7 @@ export function symptomsOfRun(run: Replay): RunSymptom[] {
   const downtime = writeDowntimeOf(document);
   const step = outageCauseOf(document, scenario);
   const lastingErrors = downtime?.isOpen ? Object.keys(downtime.client.refused) : [];
-  const stopped = step === null ? [] : stoppedInOutage(run);
+  const stopped = stoppedInOutage(document);
   return masterGroupsOf(scenario.deployment).flatMap((group): RunSymptom[] => {
     const heir = promotionsOf(document).findLast(({ master }) => master === group.name)?.to ?? null;
     const observed = symptomsOf(document, { ...group, heir, lastingErrors });

@@ -29,7 +29,7 @@ export const replicasOnOneMachine: SimulatedRule = {
           at: inside[0]!.node.at,
           message: `If the ${lost.kind} ${lost.name} goes down with ${formatList(inside.map(nameOf))}, ${effect}.`,
           ...(fix !== null && { fix }),
-          consequence: { explains: (obstacle) => !lacksVotes(obstacle) },
+          consequence: { explains: (each) => each.cause === cause && each.lost.name === lost.name },
           fault: { outage: 'crash', group, nodes: lost.nodes },
         },
       ];
