@@ -78,7 +78,8 @@ export async function adviceOf(path: string) {
     return {
       places: [...text.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
       settingPlaces: settingPlacesIn(text),
-      text: squeezed(text),
+      // This label stands between a fix and its remark, and is no part of either.
+      text: squeezed(text).replaceAll('(notsimulated)', ''),
     };
   };
   // Another Cause gives the line of a timer or limit, for which `check` may have no finding.
