@@ -84,11 +84,13 @@ function explainFurtherHarm(
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
-  const isAlreadyStated = ({ choice, at, atMs }: Defect): boolean => {
+  const hasLines = run.prepared.scenario.deployment.redis.some(({ lines }) => lines !== undefined);
+  const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
-    if (choice === undefined) return false;
-    return reasons.some(({ setting, lacksOrigin }) => setting === choice && !(lacksOrigin && at));
+    // In a topology, a reason cannot cite the line of its setting, but a finding can.
+    if (rule !== undefined && !hasLines) return false;
+    return choice !== undefined && reasons.some(({ setting }) => setting === choice);
   };
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
 }

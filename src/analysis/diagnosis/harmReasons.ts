@@ -27,8 +27,6 @@ export interface Reason {
   readonly isSelfEvident?: true | undefined;
   /** The name of the setting that the text cites. */
   readonly setting?: string | undefined;
-  /** Set if the text cannot say where the value of `setting` comes from. */
-  readonly lacksOrigin?: boolean;
   /** The setting that governs the reason, even if the text does not cite it. */
   readonly subject?: string | undefined;
   /** The times of the events that the text names. */
@@ -67,8 +65,7 @@ function reasonOfPart({
   masterFaultAtMs,
 }: DowntimePart): Reason {
   const subject = setting?.name ?? conditionNamed(condition).settings?.[0];
-  const lacksOrigin = setting?.origin === undefined;
-  return { text: reason, setting: setting?.name, lacksOrigin, subject, eventsAtMs, masterFaultAtMs };
+  return { text: reason, setting: setting?.name, subject, eventsAtMs, masterFaultAtMs };
 }
 
 function downtimeReason(run: Replay): Reason | undefined {
