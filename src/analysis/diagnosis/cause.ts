@@ -1,5 +1,6 @@
 /** Finds the Cause of a run: its gravest harm, the action that triggered it, the reasons and the defects. */
 
+import { isTopology } from '../../domain/deployment/deployment.ts';
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
@@ -84,12 +85,11 @@ function explainFurtherHarm(
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
-  const hasLines = run.prepared.scenario.deployment.redis.some(({ lines }) => lines !== undefined);
-  const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
+  const isAlreadyStated = ({ choice, rule, at, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
     // In a topology, a reason cannot cite the line of its setting, but a finding can.
-    if (rule !== undefined && !hasLines) return false;
+    if (rule !== undefined && at?.file && isTopology(run.prepared.scenario.deployment)) return false;
     return choice !== undefined && reasons.some(({ setting }) => setting === choice);
   };
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));

@@ -2,6 +2,7 @@
 
 import { allowsDataLoss, DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import { isTopology } from '../../domain/deployment/deployment.ts';
 import { isAsLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
@@ -24,8 +25,7 @@ export function lintFailures(
     return notCheckedInRun(deployment, 'files', 'the rules of check, because the files are gone');
   if (context === null) return [];
   // A scenario's own topology has only the nodes and settings that its timeline needs, so it mostly omits persistence.
-  const omitsPersistence =
-    isOneRun && !prepared.isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
+  const omitsPersistence = isOneRun && !prepared.isDeployment && isTopology(deployment);
   const applicationAt = ({ file, line }: Position) =>
     applicationWiringsOf(context).find(({ route: { at } }) => at.file === file && at.line === line)?.name;
   return lintDeployment(context).findings.flatMap((finding): KnownFailure[] => {

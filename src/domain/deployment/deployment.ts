@@ -285,6 +285,9 @@ export interface Deployment {
   readonly notes: readonly Diagnostic[];
 }
 
+/** Only the nodes of a topology have no config files. */
+export const isTopology = ({ redis }: Deployment): boolean => redis.every(({ lines }) => lines === undefined);
+
 export const nodeIn = (
   { redis, sentinels }: Deployment,
   node: string,

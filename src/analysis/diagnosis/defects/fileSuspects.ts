@@ -5,7 +5,7 @@
  */
 
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { type Deployment, isTopology } from '../../../domain/deployment/deployment.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
@@ -60,7 +60,7 @@ const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => ea
  * timeline needs, so only errors and broken links count as defects, and a lack of persistence does not.
  */
 const isOwnTopology = (prepared: PreparedRun): boolean =>
-  hasTimeline(prepared) && prepared.scenario.deployment.redis.every(({ lines }) => lines === undefined);
+  hasTimeline(prepared) && isTopology(prepared.scenario.deployment);
 
 const countsInOwnTopology = (finding: LintFinding): boolean =>
   (finding.severity === 'error' || breaksLinks(finding)) && !losesData(finding);
