@@ -12,7 +12,7 @@ import { presentNodeAt } from '../run/addressResolution.ts';
 import { processOf, runningSentinels } from '../run/nodeRoles.ts';
 import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
-import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
+import { doesQuorumDecide, nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
@@ -46,11 +46,14 @@ export function wrongAddressReason({ sentinels: [first], master }: WriteFacts): 
 const bestConnected = ({ sentinels }: WriteFacts): SentinelFacts | undefined =>
   sentinels.toSorted((a, b) => b.reached - a.reached)[0];
 
-function votesText({ record, votesNeeded }: SentinelFacts, facts: WriteFacts): string {
+function votesText(sentinel: SentinelFacts, facts: WriteFacts): string {
+  const { record, votesNeeded } = sentinel;
+  if (doesQuorumDecide(sentinel))
+    return `with ${citeSetting('quorum', facts)}, a leader needs ${votesNeeded} votes`;
   const { members } = facts;
   const known = record.sentinelIds.length + 1;
-  const votes = `a leader needs ${pluralize(votesNeeded, 'vote')}`;
-  if (record.quorum > majority(known)) return `with ${citeSetting('quorum', facts)}, ${votes}`;
+  const least = majority(known);
+  const votes = `a leader needs ${votesNeeded > least ? 'at least ' : ''}${pluralize(least, 'vote')}`;
   if (known <= members.length) return `${votes} (a majority of ${known})`;
   return `${votes} (a majority of ${known} known Sentinels, including ${known - members.length} removed without SENTINEL RESET)`;
 }

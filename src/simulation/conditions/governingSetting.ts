@@ -2,7 +2,6 @@
 
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
-import { majority } from '../../../models/sentinel/quorum.ts';
 import { masterByName, type SentinelState } from '../../../models/sentinel/state.ts';
 import { masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
 import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
@@ -11,6 +10,7 @@ import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';
+import { doesQuorumDecide } from './sentinelFacts.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
 export interface GoverningSetting extends SourcedSetting<number> {}
@@ -46,13 +46,12 @@ function sentinelSetting(
   name: string,
   { cluster, sentinels, masterName, quorum }: WriteFacts,
 ): SourcedSetting | undefined {
-  if (sentinels.length === 0) return undefined;
   const field = masterFieldOf(name)!;
-  const ordered = sentinels.toSorted((a, b) => Number(a.record[field]) - Number(b.record[field]));
+  const deciding = field === 'quorum' ? sentinels.filter(doesQuorumDecide) : sentinels;
+  if (deciding.length === 0) return undefined;
+  const ordered = deciding.toSorted((a, b) => Number(a.record[field]) - Number(b.record[field]));
   // Detection waits for the slowest Sentinel of the quorum. For the other settings, any one Sentinel is enough.
-  const { record, name: sentinel } = ordered.slice(0, field === 'downAfterMs' ? quorum : 1).at(-1)!;
-  // A leader needs a majority, however low the quorum is.
-  if (field === 'quorum' && quorum <= majority(record.sentinelIds.length + 1)) return undefined;
+  const { name: sentinel } = ordered.slice(0, field === 'downAfterMs' ? quorum : 1).at(-1)!;
   return sentinelSettingOf(cluster, sentinel, masterName, name);
 }
 

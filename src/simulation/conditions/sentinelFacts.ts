@@ -3,7 +3,7 @@
 import { NONE, O_DOWN, RECONF_SLAVES, S_DOWN, WAIT_START } from '../../../models/sentinel/flags.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
 import { infoPeriodMs } from '../../../models/sentinel/pacing.ts';
-import { votesNeeded } from '../../../models/sentinel/quorum.ts';
+import { majority, votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { type Ineligibility, ineligibility } from '../../../models/sentinel/selection.ts';
 import { nextAttemptUs } from '../../../models/sentinel/starting.ts';
 import {
@@ -119,3 +119,9 @@ export function sentinelFactsOf(cluster: Cluster, masterName: string): SentinelF
 
 export const hasEligibleReplica = ({ replicas, attempt }: SentinelFacts): boolean =>
   attempt === 'promotion' || replicas.some(({ obstacle }) => obstacle === undefined);
+
+/** A leader needs a majority however low the quorum is, so a higher quorum matters only to one that can get a majority. */
+export function doesQuorumDecide({ record, reached, answering }: SentinelFacts): boolean {
+  const votes = majority(record.sentinelIds.length + 1);
+  return record.quorum > votes && Math.min(reached, answering) >= votes;
+}

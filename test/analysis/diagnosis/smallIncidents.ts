@@ -103,6 +103,7 @@ const SETTING_FAULTS = [
   'partition r1,app,s1 from r2,r3,s2,s3 at 2s for 45s',
   'partition r1,r2,s1,s2 from r3,s3,app at 2s for 45s',
   'crash r1,s1 at 2s for 45s',
+  'crash r1,s1,s2 at 2s for 45s',
   'restart r1 at 2s',
 ];
 
