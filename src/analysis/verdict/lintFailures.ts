@@ -2,8 +2,7 @@
 
 import { allowsDataLoss, DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
-import { isTopology } from '../../domain/deployment/deployment.ts';
-import { isAsLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded, isTopologyWithTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
@@ -24,8 +23,7 @@ export function lintFailures(
   if (context === null && isAsLoaded(prepared) && pathKind(prepared.path) === 'missing')
     return notCheckedInRun(deployment, 'files', 'the rules of check, because the files are gone');
   if (context === null) return [];
-  // A scenario's own topology has only the nodes and settings that its timeline needs, so it mostly omits persistence.
-  const omitsPersistence = isOneRun && !prepared.isDeployment && isTopology(deployment);
+  const omitsPersistence = isOneRun && isTopologyWithTimeline(prepared);
   const applicationAt = ({ file, line }: Position) =>
     applicationWiringsOf(context).find(({ route: { at } }) => at.file === file && at.line === line)?.name;
   return lintDeployment(context).findings.flatMap((finding): KnownFailure[] => {

@@ -1,4 +1,5 @@
 /** A loaded scenario that is ready to simulate. */
+import { isTopology } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
 import type { ClientPlan, Scenario } from './scenario.ts';
 
@@ -23,6 +24,10 @@ export interface PreparedRun {
 /** True if the user has chosen the faults, in a scenario or with `--fault`. */
 export const hasTimeline = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.timeline.length > 0;
+
+/** Such a scenario has only the settings that its timeline needs, so it mostly omits persistence. */
+export const isTopologyWithTimeline = (prepared: PreparedRun): boolean =>
+  hasTimeline(prepared) && isTopology(prepared.scenario.deployment);
 
 /** Wraps a scenario that was built in code, so that it can be simulated. */
 export function prepareScenario(scenario: Scenario): PreparedRun {

@@ -2,6 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { prepare, simulate } from '../../../src/index.ts';
+import { FORMS } from '../../mutations/forms.ts';
+import { soundLayout, targetsOf } from '../../mutations/layout.ts';
+import { DEFECTS } from '../../mutations/mutations.ts';
 import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -159,6 +162,17 @@ describe.each(['1', '2'])('run --runs %s', (runs) => {
     const cache = project({ flags: '', allow: ['data-loss-on-restart'] });
     const allowed = await runCli(['run', cache, '--runs', runs, '--json']);
     expect(JSON.parse(allowed.out)).toMatchObject({ verdict: 'PASS', knownFailures: [] });
+  });
+
+  test('warns of a topology without persistence, if it has no timeline', async () => {
+    const layout = soundLayout();
+    DEFECTS['no persistence on one server'].plant(targetsOf(layout, 0));
+    const options = ['--require', 'downtime within 30s', '--runs', runs, '--json'];
+    const { out } = await runCli(['run', FORMS.topology(layout), ...options]);
+    expect(JSON.parse(out)).toMatchObject({
+      verdict: 'WARN',
+      knownFailures: [{ code: 'data-loss-on-restart' }],
+    });
   });
 });
 

@@ -5,9 +5,9 @@
  */
 
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
-import { type Deployment, isTopology } from '../../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
-import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { isTopologyWithTimeline } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
@@ -55,14 +55,7 @@ const sharesRepair = (a: readonly RepairCandidate[], b: readonly RepairCandidate
 
 const isTradeOff = ({ edits = [] }: Suspect): boolean => edits.some((each) => each.isTradeOff);
 
-/**
- * True if a scenario with a timeline defines its nodes without config files. It then has only the settings that the
- * timeline needs, so only errors and broken links count as defects, and a lack of persistence does not.
- */
-const isOwnTopology = (prepared: PreparedRun): boolean =>
-  hasTimeline(prepared) && isTopology(prepared.scenario.deployment);
-
-const countsInOwnTopology = (finding: LintFinding): boolean =>
+const countsInTopologyWithTimeline = (finding: LintFinding): boolean =>
   (finding.severity === 'error' || breaksLinks(finding)) && !losesData(finding);
 
 const oneSetEach = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
@@ -70,13 +63,13 @@ const oneSetEach = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((
 export class FileSuspects {
   readonly revision: Revision;
   readonly #deployment: Deployment;
-  readonly #isOwnTopology: boolean;
+  readonly #isTopologyWithTimeline: boolean;
   readonly #selector = lazy(() => new RepairSelector(this.revision.withEditsInMemory(), true));
 
   /** The revision must be one that can be simulated. */
   constructor(revision: Revision) {
     this.revision = revision;
-    this.#isOwnTopology = isOwnTopology(revision.prepared()!);
+    this.#isTopologyWithTimeline = isTopologyWithTimeline(revision.prepared()!);
     this.#deployment = revision.prepared()!.scenario.deployment;
   }
 
@@ -85,12 +78,12 @@ export class FileSuspects {
     return revision
       .findings()
       .filter((each) => isReported(each) && !isAboutApplication(each, revision.context))
-      .filter((each) => !this.#isOwnTopology || countsInOwnTopology(each));
+      .filter((each) => !this.#isTopologyWithTimeline || countsInTopologyWithTimeline(each));
   });
 
   readonly #plainRemedies = lazy((): Remedy[] => {
     const { revision } = this;
-    return this.#isOwnTopology
+    return this.#isTopologyWithTimeline
       ? []
       : revision.read(() => plainRemediesOf(revision.context, this.#deployment));
   });
@@ -218,7 +211,7 @@ export class FileSuspects {
   /** Sets that each revert one choice of the user: a setting, or the scripts of some nodes. */
   *reverts(): Generator<Suspect[]> {
     const { revision } = this;
-    if (this.#isOwnTopology) return;
+    if (this.#isTopologyWithTimeline) return;
     const remedies = revision.read(() => revertRemediesOf(revision.context, this.#deployment));
     yield* this.#withErrors(oneSetEach(remedies.slice(0, MAX_REVERTS).map((each) => this.ofRemedy(each))));
   }
