@@ -2,7 +2,7 @@
 
 import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
-import type { Deployment } from '../domain/deployment/deployment.ts';
+import { type Deployment, isTopology } from '../domain/deployment/deployment.ts';
 import { placementOf } from '../domain/deployment/placement.ts';
 import type { KubernetesTiming } from '../domain/deployment/platforms/kubernetes.ts';
 import type { ServerVersion } from '../domain/deployment/versions/serverVersion.ts';
@@ -90,14 +90,14 @@ export function declaredPlacementOf(deployment: Deployment): Pick<Assumptions, '
 export function assumptionsOf(
   scenario: Scenario,
   // The default version is part of the format of a topology.
-  isTopology = scenario.deployment.redis[0]?.lines === undefined,
+  isFromTopology = isTopology(scenario.deployment),
 ): Assumptions {
   const { deployment, clients } = scenario;
   const nodes = [...deployment.redis, ...deployment.sentinels];
   const { hosts, isAssumed } = placementOf(deployment);
   return {
     servers: distinct(nodes.flatMap(({ server }) => server ?? [])),
-    ...(!isTopology && nodes.some(({ server }) => server === undefined) && { guessesVersion: true }),
+    ...(!isFromTopology && nodes.some(({ server }) => server === undefined) && { guessesVersion: true }),
     clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),

@@ -85,11 +85,11 @@ function explainFurtherHarm(
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
 function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
-  const isAlreadyStated = ({ choice, rule, at, atMs }: Defect): boolean => {
+  const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
     // In a topology, a reason cannot cite the line of its setting, but a finding can.
-    if (rule !== undefined && at?.file && isTopology(run.prepared.scenario.deployment)) return false;
+    if (rule !== undefined && isTopology(run.prepared.scenario.deployment)) return false;
     return choice !== undefined && reasons.some(({ setting }) => setting === choice);
   };
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));

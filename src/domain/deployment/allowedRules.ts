@@ -1,6 +1,6 @@
 /** The rules of `check` that the user allows for a whole deployment. */
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import type { Deployment, SentinelNode } from './deployment.ts';
+import { type Deployment, isTopology, type SentinelNode } from './deployment.ts';
 
 /** A rule id listed under `allow`, with its position. */
 export interface AllowedRule {
@@ -28,16 +28,16 @@ export function canDeclareCacheByComment(sentinels: readonly SentinelNode[]): bo
 /** A sentence that says how to allow the loss of earlier data, in the notation of the deployment's files. */
 export function howToAllowDataLoss(
   {
-    redis: [server],
+    redis,
     sentinels,
     kubernetes,
     containers,
   }: Pick<Deployment, 'redis' | 'sentinels' | 'kubernetes' | 'containers'>,
-  // Only the nodes of a topology have no config files.
-  isTopology = server?.lines === undefined,
+  isFromTopology = isTopology({ redis }),
 ): string {
+  const [server] = redis;
   const say = (step: string) => `If this Redis is a cache, ${step}.`;
-  if (isTopology || server === undefined) return say(`add allow: [${DATA_LOSS_RULE}] to the topology`);
+  if (isFromTopology || server === undefined) return say(`add allow: [${DATA_LOSS_RULE}] to the topology`);
   const file = server.at.file.split(/[\\/]/).at(-1)!;
   if (containers && kubernetes === undefined && /\.ya?ml$/.test(file))
     return say(`add x-sentinelsim: { allow: [${DATA_LOSS_RULE}] } to the Compose file`);

@@ -285,8 +285,12 @@ export interface Deployment {
   readonly notes: readonly Diagnostic[];
 }
 
-/** Only the nodes of a topology have no config files. */
-export const isTopology = ({ redis }: Deployment): boolean => redis.every(({ lines }) => lines === undefined);
+/**
+ * Of loaded deployments, only a topology has no config lines. Serialized clusters and the deployment of a lint
+ * context lack them too; for the latter, ask its draft.
+ */
+export const isTopology = ({ redis }: Pick<Deployment, 'redis'>): boolean =>
+  redis.every(({ lines }) => lines === undefined);
 
 export const nodeIn = (
   { redis, sentinels }: Deployment,

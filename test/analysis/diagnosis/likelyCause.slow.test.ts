@@ -126,7 +126,9 @@ test("a broken link in a scenario's own topology gets the fix of check", async (
 test('the test of a topology gives the line of a lack of persistence', async () => {
   const layout = soundLayout();
   DEFECTS['only hourly snapshots on one server'].plant(targetsOf(layout, 0));
-  expect(await textOf('test', FORMS.topology(layout))).toMatch(/Cause [^.]* \(\S+cluster\.yaml:6\)/);
+  expect(await textOf('test', FORMS.topology(layout))).toMatch(
+    /Cause [^.]*(AOF|snapshot)[^.]* \(\S+cluster\.yaml:6\)/,
+  );
 });
 
 test('lost data is not blamed on a server that was never the master', async () => {
