@@ -3,7 +3,7 @@
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { intendedWord, typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { SPELT_DURATION, withShortUnits } from '../../util/text/durations.ts';
 
 interface Condition {
@@ -138,11 +138,11 @@ function parseCondition(text: string, file: string, problems: Problems): ParsedR
     };
   const reportError = (token: Token | undefined, message: string, allowed: readonly string[]) => {
     const column = token?.column ?? text.trimEnd().length + 1;
-    const hint = token === undefined || allowed.length === 0 ? '' : typoSuggestion(token.text, allowed);
+    const isTypo = token !== undefined && intendedWord(token.text, allowed) !== null;
     addError(problems, { file, line: 1, column }, message, {
       found: token?.text ?? 'the end of the text',
       expected: `${allowed.length === 0 ? 'a threshold' : allowed.join(', ')}, as in: ${EXAMPLES}`,
-      hint: hint.startsWith('did you mean') ? hint : '',
+      hint: isTypo ? typoSuggestion(token.text, allowed) : '',
     });
     return null;
   };

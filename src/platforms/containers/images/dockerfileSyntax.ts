@@ -1,7 +1,7 @@
 /** Parses Dockerfile syntax: instructions with their positions, words, variables and here-documents. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
-import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 
 export interface Instruction {
   /** The instruction name in upper case. */
@@ -65,13 +65,13 @@ export const INSTRUCTIONS =
   );
 
 export function reportUnknownInstruction({ name, at }: Instruction, problems: Problems): void {
-  const suggestion = typoSuggestion(name, INSTRUCTIONS);
+  const isTypo = intendedWord(name, INSTRUCTIONS) !== null;
   addError(problems, at, 'the image cannot be built: unknown instruction', {
-    found: suggestion.startsWith('did you mean') ? name : '',
+    found: isTypo ? name : '',
     source: name,
     expected: 'an instruction such as FROM, COPY or RUN',
-    hint: suggestion.startsWith('did you mean')
-      ? suggestion
+    hint: isTypo
+      ? typoSuggestion(name, INSTRUCTIONS)
       : 'if this line continues the one above, end that one with \\',
   });
 }
