@@ -12,7 +12,7 @@ export function eventNames(): string[] {
 }
 
 /** True if the search term occurs in the event's name or description, ignoring case. */
-function matchesSearch(event: string, searchTerm: string): boolean {
+export function matchesSearch(event: string, searchTerm: string): boolean {
   return `${event}\n${eventDescription(event)}`.toLowerCase().includes(searchTerm.toLowerCase());
 }
 

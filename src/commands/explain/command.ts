@@ -7,7 +7,12 @@ import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { diagnose } from '../../analysis/incidents/diagnose.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
-import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
+import {
+  eventDescription,
+  eventNames,
+  glossaryText,
+  matchesSearch,
+} from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
@@ -175,14 +180,14 @@ function lookUpError(message: string, word: string, candidates: readonly string[
 }
 
 function printEvents(word: string, json: true | undefined, output: Output): void {
-  const text = glossaryText(PAGE_WIDTH, word, createPaint(output.colour).bold);
-  if (text === '') {
+  const shown = eventNames().filter((name) => matchesSearch(name, word));
+  if (shown.length === 0) {
     const events = eventNames().map((name) => name.replace(/^[+-]/, ''));
     const ruleIds = loadRules().map(({ id }) => id);
     throw lookUpError(`no event or rule matches ${word}`, word, [...events, ...ruleIds]);
   }
-  const shown = eventNames().filter((name) => text.includes(`  ${name} `));
   const meanings = Object.fromEntries(shown.map((name) => [name, eventDescription(name)]));
+  const text = glossaryText(PAGE_WIDTH, word, createPaint(output.colour).bold);
   printText(output, json ? JSON.stringify(meanings) : text);
 }
 
