@@ -1,5 +1,5 @@
 /** The layout of `--help`: what most users need comes first. */
-import { type Command, Help, type Option } from 'commander';
+import { type Command, Help, Option } from 'commander';
 import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
 import { alignColumns } from '../../util/text/columns.ts';
 
@@ -44,8 +44,15 @@ export function helpOverview(program: Command, help: Help, primary: readonly str
   ].join('\n');
 }
 
-/** Lists a command's alias flags, whose descriptions start with "same as", after all its other options. */
+/** A flag that the help describes as another spelling of `original`. */
+export class AliasOption extends Option {
+  constructor(flags: string, original: string) {
+    super(flags, `same as ${original}`);
+  }
+}
+
+/** Lists a command's alias flags after all its other options. */
 export function optionsWithAliasesLast(command: Command): Option[] {
-  const isAlias = ({ description }: Option) => Number(description.startsWith('same as --'));
+  const isAlias = (option: Option): number => Number(option instanceof AliasOption);
   return new Help().visibleOptions(command).toSorted((a, b) => isAlias(a) - isAlias(b));
 }

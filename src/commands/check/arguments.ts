@@ -6,6 +6,7 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
+import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
@@ -71,7 +72,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     .option('--yes', 'with --fix, write without asking')
     .option('--save <folder>', 'save the simulated scenarios in this folder')
     .option('--watch', 'check again whenever a file changes')
-    .option('--json', 'same as --format json')
+    .addOption(new AliasOption('--json', '--format json'))
     .addOption(new Option('--format <format>', 'output format').choices(FORMATS).default('text'))
     .addOption(
       new Option('--fail-on <severity>', 'lowest severity that fails the check')

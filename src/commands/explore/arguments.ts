@@ -11,6 +11,7 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
+import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
 import {
   integerParser,
@@ -155,7 +156,7 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
       DEFAULT_RUNS,
     )
     .option('--time <duration>', 'start no new batch of runs after this time, such as 60s', parseTimeLimitMs)
-    .addOption(new Option('--for <duration>', 'same as --time').argParser(parseTimeLimitMs).conflicts('time'))
+    .addOption(new AliasOption('--for <duration>', '--time').argParser(parseTimeLimitMs).conflicts('time'))
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--workers <n>', 'number of processes (default: one per core)', parseWorkers)
     .option('--on <address>', 'run on the workers of this queue, such as redis://host', parseQueueOption)

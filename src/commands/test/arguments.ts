@@ -12,6 +12,7 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
+import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { FAULT_HELP, settingsHelp, TARGETS_HELP, THRESHOLD_HELP } from '../../cli/options/helpTopics.ts';
 import {
   integerParser,
@@ -102,7 +103,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
       integerParser(1, LIMITS.workers),
     )
     .option('--all-properties', 'check the protocol properties, which tests the simulator itself')
-    .option('--laws', 'same as --all-properties')
+    .addOption(new AliasOption('--laws', '--all-properties'))
     .option('--property <name>', 'check only this protocol property (repeatable)', collectRepeated)
     .option('--about', 'describe the --property instead of checking it')
     .addOption(
