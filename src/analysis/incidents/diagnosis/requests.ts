@@ -16,7 +16,15 @@ interface Request {
 }
 
 export type OpenPoint = string | Request;
-export type DraftFinding = Omit<Finding<OpenPoint>, 'toChange'> & { readonly toChange: readonly Advice[] };
+export type DraftFinding = Omit<Finding<OpenPoint>, 'toChange'> & {
+  readonly toChange: readonly Advice[];
+  /** What a period means for lost writes. `withLossNote` moves it to `follows` for the report. */
+  readonly lossNote?: string;
+};
+
+export function withLossNote({ lossNote, ...draft }: DraftFinding): DraftFinding {
+  return lossNote === undefined ? draft : { ...draft, follows: [...(draft.follows ?? []), lossNote] };
+}
 
 export function ask(open: string, request: string, needs: Request['needs'], count = 1): Request {
   return { open, request, needs, count };

@@ -5,7 +5,7 @@ import { formatMs, pluralize } from '../../../util/text/format.ts';
 import { type Step, sortSteps, step } from '../../explain/explanation.ts';
 import { hasGap, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
-import type { DraftFinding } from '../diagnosis/requests.ts';
+import { type DraftFinding, withLossNote } from '../diagnosis/requests.ts';
 import { PROMOTED, spansOf } from '../history/history.ts';
 import { PARTIAL_SERVED, SERVED } from '../history/resyncs.ts';
 import { eventsOfIncident, type LogIncident } from '../logs/episodes.ts';
@@ -72,7 +72,9 @@ export class OutageAccounts {
     const main = periods.filter(({ isMinor }) => !isMinor);
     // A period says more than the bare fact of an SDOWN.
     const headline = finding.kind === 'master-down' ? main[0] : undefined;
-    const follows = [...main.flatMap((each) => each.follows ?? []), ...(finding.follows ?? [])];
+    const notesOf = (told: readonly DraftFinding[]): string[] =>
+      [...told, finding].flatMap((each) => each.follows ?? []);
+    const follows = notesOf(main.map(withLossNote));
     const steps = [
       ...settingSteps(this.#logs, master, startT, to === null && finding.until === null ? untilT : endT),
       ...periods.filter((each) => each !== headline).map(periodStep),
@@ -106,8 +108,7 @@ export class OutageAccounts {
       follows: [
         ...(delay?.follows ?? []),
         // A period knows less about lost writes than the title does.
-        ...follows.filter((text) => !(loss && /writes/i.test(text))),
-        ...(loss ? [sentence(loss.cause.meaning)] : []),
+        ...(loss ? [...notesOf(main), sentence(loss.cause.meaning)] : follows),
         ...withoutReplicaNotes(promotion, resyncs),
       ],
       ...(loss && {
@@ -122,7 +123,7 @@ export class OutageAccounts {
   rest(): { periods: DraftFinding[]; resyncs: DraftFinding[] } {
     const resyncs = [...this.#resyncs].filter(({ isFirst }) => !isFirst);
     return {
-      periods: [...this.#periods],
+      periods: [...this.#periods].map(withLossNote),
       resyncs: [...groupBy(resyncs, ({ master }) => master).values()].map(resyncFinding),
     };
   }

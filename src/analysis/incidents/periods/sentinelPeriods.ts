@@ -53,9 +53,11 @@ function partitions(logs: readonly NodeLog[], marks: readonly LoggedSpan[]): Dra
               .map((side, index) => `${formatList(side)} marked ${lost[index] || 'no server'} as down`)
               .join('; ')
           : 'They were running, so they could not reach each other, or rejected each other’s login',
-        ...(cutsMaster ? ['Writes to a master that is cut off are lost if the other side replaces it'] : []),
       ],
-      ...(cutsMaster && { causes: [nodeUnreachable.id] }),
+      ...(cutsMaster && {
+        causes: [nodeUnreachable.id],
+        lossNote: 'Writes to a master that is cut off are lost if the other side replaces it',
+      }),
       ...(!isPartition && { isMinor: true }),
     });
   });
