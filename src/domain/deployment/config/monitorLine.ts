@@ -7,18 +7,18 @@ import type { RedisNode, SentinelNode } from '../deployment.ts';
 import { resolvesHostnamesOnce } from '../versions/versions.ts';
 
 /**
- * Uses 127.0.0.1 for a master on the same machine, else its fixed address, else its hostname. Adds
- * `resolve-hostnames` advice if needed.
+ * Uses 127.0.0.1 for a master on the same machine, else its fixed address, else its hostname. `advice` is
+ * the line, with `resolve-hostnames` if that is needed.
  */
 export function suggestMonitorLine(
   { name: sentinel, config, server }: SentinelNode,
   { name, quorum }: Pick<MonitoredMaster, 'name' | 'quorum'>,
   master: RedisNode,
   addressing: Addressing,
-): string {
+): { readonly line: string; readonly advice: string } {
   const [own, other] = [sentinel, master.name].map((node) => machineOf(node, addressing.wiring));
   const address = own === other ? '127.0.0.1' : fixedAddressOf(other!, addressing);
   const line = `sentinel monitor ${name} ${address ?? master.name} ${servicePortOf(master.config)} ${quorum}`;
   const canResolve = address !== undefined || config.resolveHostnames || resolvesHostnamesOnce(server);
-  return canResolve ? line : `${line}, with sentinel resolve-hostnames yes above it`;
+  return { line, advice: canResolve ? line : `${line}, with sentinel resolve-hostnames yes above it` };
 }

@@ -141,11 +141,14 @@ function intendedMasterOf(draft: DeploymentDraft): RedisDraft | undefined {
 /** Suggests a `sentinel monitor` line that points to the master. Empty if that is not known. */
 function correctMonitorLine(
   draft: DeploymentDraft,
-  { node }: SentinelDraft,
+  { node, places }: SentinelDraft,
   monitoredMaster: MonitoredMaster,
 ): string {
   const master = intendedMasterOf(draft);
-  return master === undefined ? '' : `use ${suggestMonitorLine(node, monitoredMaster, master.node, draft)}`;
+  if (master === undefined) return '';
+  const { line, advice } = suggestMonitorLine(node, monitoredMaster, master.node, draft);
+  // With extra_hosts, the line can name the right service and still lead elsewhere.
+  return line === places.get(monitoredMaster.name)?.text ? '' : `use ${advice}`;
 }
 
 /**

@@ -5,7 +5,6 @@ import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import type { LintContext } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { readLineAt } from '../sourceLine.ts';
 import { nodesConfiguredAt } from '../startupFailures.ts';
 import { lacksVotes } from '../writeObstacles.ts';
 
@@ -35,9 +34,6 @@ export const masterNotFound: SimulatedRule = {
       .filter(({ code }) => code !== 'monitors-nothing' || !isExplained(context))
       .map((hit) => ({
         ...hit,
-        // With extra_hosts, the line can name the right service and still lead elsewhere.
-        ...(hit.fix?.startsWith(`Use ${readLineAt(hit.at).trim()}`) &&
-          readLineAt(hit.at) !== '' && { fix: undefined }),
         fault: faultRelyingOnSentinels(context.groups[0], nodesConfiguredAt(context, hit.at)),
         // The address may be that of another master, on a host outside the files.
         severity: hit.code === 'unknown-address' ? 'warning' : 'error',
