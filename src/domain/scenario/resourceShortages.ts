@@ -139,7 +139,7 @@ function maxmemoryShortage(scenario: Scenario, node: RedisNode): Found {
       certainty: 'undecided',
       at: 'maxmemory',
       message: `${name} may refuse writes with OOM: it needs ${estimateText(needed)}, and maxmemory is ${formatBytes(config.maxmemoryBytes)}.`,
-      fix: `Raise maxmemory to ${advised(needed.bytes)} on every server, or state the measured key-memory.`,
+      fix: `Raise maxmemory to at least ${advised(needed.bytes)} on every server, or state the measured key-memory.`,
     };
   if (capacity >= Math.max(1, unevictable, keys * (1 - EVICTION_TOLERANCE))) return null;
   const evicts = config.maxmemoryPolicy.startsWith('allkeys') || capacity >= Math.max(1, unevictable);
@@ -161,7 +161,7 @@ function maxmemoryShortage(scenario: Scenario, node: RedisNode): Found {
     certainty: 'certain',
     at: isBacklog ? 'repl-backlog-size' : 'maxmemory',
     message: `${name} ${outcome}${isBacklog ? ' once repl-backlog-size is filled' : ''}: it needs ${formatBytes(data + backlog)}${partsText({ data, backlog })}, and maxmemory is ${formatBytes(config.maxmemoryBytes)}.`,
-    fix: `${isBacklog ? 'Lower repl-backlog-size, or raise' : 'Raise'} maxmemory to ${advised(data + backlog)} on every server.`,
+    fix: `${isBacklog ? 'Lower repl-backlog-size, or raise' : 'Raise'} maxmemory to at least ${advised(data + backlog)} on every server.`,
   };
 }
 

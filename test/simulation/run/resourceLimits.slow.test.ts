@@ -241,3 +241,8 @@ test('a cache starts with only the data that fits its maxmemory', () => {
   expect(seen.join()).not.toMatch(/oom/i);
   expect((keys[1]! * 187) / (512 * MB)).toBeCloseTo(1, 1);
 });
+
+test('the advised maxmemory is a minimum, since another server may have more', () => {
+  const { scenario } = prepare(scenarioFile(['maxmemory 64mb'], {}, { data: '100mb' }));
+  expect(resourceShortagesOf(scenario)[0].fix).toMatch(/^Raise maxmemory to at least \d+ MB/);
+});
