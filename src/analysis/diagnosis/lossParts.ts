@@ -186,6 +186,12 @@ function discardedCopyOf({ by, trace }: LostWrite): WriteCopy | undefined {
   return trace?.copies.find(({ node }) => node === by);
 }
 
+/** Merges parts that share a row. The row begins with the first, and has the reason of the largest. */
+function mergeParts(alike: readonly LossPart[]): LossPart {
+  const { reason } = alike.toSorted((a, b) => b.count - a.count)[0]!;
+  return { ...alike[0]!, reason, count: alike.reduce((sum, { count }) => sum + count, 0) };
+}
+
 /**
  * The parts of the run's lost writes, the largest first. They add up to the headline's count. Runs a
  * simulation.
@@ -207,6 +213,6 @@ export const lossPartsOf = memoize((run: Replay): LossPart[] => {
     };
   });
   return [...groupBy(parts, (part) => partText(part)).values()]
-    .map((alike) => ({ ...alike[0]!, count: alike.reduce((sum, { count }) => sum + count, 0) }))
+    .map(mergeParts)
     .sort((a, b) => b.count - a.count);
 });

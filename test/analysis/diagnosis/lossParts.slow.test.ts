@@ -29,3 +29,7 @@ test('a master that keeps a replica is told how many it would have to need', () 
   const { reason } = lossOf('five', 'partition r1,r2,app from r3,r4,r5,s1,s2,s3,s4,s5 for 30s');
   expect(reason).toContain('r2 had them, so min-replicas-to-write 0 (the default) would have to be 2');
 });
+
+test('a replica that had only the first lost writes is not said to have had them', () => {
+  expect(lossOf('defaults', 'failover').reason).toMatch(/^with min-replicas-to-write 0 /);
+});
