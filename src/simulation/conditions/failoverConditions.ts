@@ -16,6 +16,7 @@ import {
 } from './failoverReasons.ts';
 import { citeSetting } from './governingSetting.ts';
 import { packetLossBetween } from './reachability.ts';
+import { PROMOTION_MS } from './refusedPromotion.ts';
 import type { SentinelFacts } from './sentinelFacts.ts';
 import { hasEligibleReplica } from './sentinelFacts.ts';
 import { unavailableText } from './unavailableNodes.ts';
@@ -23,9 +24,8 @@ import type { WriteCondition } from './writeCondition.ts';
 import type { WriteFacts } from './writeFacts.ts';
 import { canLead, hasLostMaster, isMarkedDown, isMissedByTooFew } from './writeFacts.ts';
 
-/** An election takes a round trip, and a promotion shows in the next INFO, which is polled every second. */
+/** An election takes a round trip. */
 const ELECTION_MS = 1000;
-const PROMOTION_MS = 2000;
 
 /** A Sentinel notices a partition only after a while, but no timer ends it. */
 const reachesReplica = ({ cluster, replicas }: WriteFacts, { name, attempt }: SentinelFacts): boolean =>

@@ -12,9 +12,10 @@ import { presentNodeAt } from '../run/addressResolution.ts';
 import { processOf, runningSentinels } from '../run/nodeRoles.ts';
 import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
+import { isPromotionRefused } from './refusedPromotion.ts';
 import { doesQuorumDecide, nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
-import type { WriteFacts } from './writeFacts.ts';
+import { hasAddressOfMaster, hasLostMaster, type WriteFacts } from './writeFacts.ts';
 
 const addressText = ({ hostname, ip, port }: Address): string => `${hostname || ip}:${port}`;
 
@@ -36,6 +37,10 @@ export function masterProblemText(facts: WriteFacts): string {
   const missing = sentinels.map(({ name }) => name).filter((name) => !reaches(cluster, name, master));
   if (missing.length > 0)
     return `${master} is cut off from ${formatList(missing)}${sinceText(facts, missing[0])}`;
+  const hasMoved = sentinels.length > 0 && !sentinels.some((each) => hasAddressOfMaster(facts, each));
+  // The reason for a lost master gives the address itself.
+  if (hasMoved && !hasLostMaster(facts))
+    return `${master} runs, but not at the address that the Sentinels use`;
   return `${master} is running`;
 }
 
@@ -125,7 +130,9 @@ export function stuckPromotionReason(facts: WriteFacts): string {
   if (selected === undefined) return `${name} is elected, but has promoted no replica`;
   const problem = unavailabilityOf(facts, selected, name);
   const why = problem === undefined ? 'does not become a master' : `is ${problem}`;
-  return `the leader has selected ${selected}, which ${why}. It gives up only after ${citeSetting('failover-timeout', facts)}`;
+  const stuck = `the leader has selected ${selected}, which ${why}`;
+  if (isPromotionRefused(facts)) return stuck;
+  return `${stuck}. It gives up only after ${citeSetting('failover-timeout', facts)}`;
 }
 
 export function undecidedElectionReason(facts: WriteFacts): string {
@@ -146,8 +153,10 @@ function lastAttemptText(facts: WriteFacts): string {
   return `${attempt} ${round.length > 1 ? 'ended in a split vote' : 'got too few votes'}: ${votesText(candidates[0]!, facts)}`;
 }
 
-export const retryReason = (facts: WriteFacts): string =>
-  `${lastAttemptText(facts)}. The next one must wait 2 × ${citeSetting('failover-timeout', facts)}`;
+export function retryReason(facts: WriteFacts): string {
+  if (isPromotionRefused(facts)) return lastAttemptText(facts);
+  return `${lastAttemptText(facts)}. The next one must wait 2 × ${citeSetting('failover-timeout', facts)}`;
+}
 
 function tiltTriggerOf({ document, nowMs }: WriteFacts, names: readonly string[]): string {
   const action = document.actions.findLast(

@@ -36,3 +36,11 @@ test.each([
     reasons: [{ setting: expect.any(String) }],
   });
 });
+
+test.each([
+  ['sentinel-1', 'quorum'],
+  ['sentinel-1,sentinel-2', undefined],
+])('with quorum 3, an outage without %s is charged to %s', (sentinels, name) => {
+  const run = diagnose([`crash redis-1,${sentinels}`], 'quorum=3').original();
+  expect(run.breakdown().parts[0].setting?.name).toBe(name);
+});

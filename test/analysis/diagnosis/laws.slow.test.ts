@@ -15,7 +15,7 @@ async function violationsOf(incident) {
   return results;
 }
 
-test.each(incidents)('$name', async (incident) => {
+test.each(incidents.map((each) => [each.name, each]))('%s', async (_, incident) => {
   const results = await violationsOf(incident);
   for (const name of Object.keys(LAWS)) if (results[name] !== null) exercised[name]++;
   expect(Object.values(results).flatMap((each) => each ?? [])).toEqual([]);

@@ -128,7 +128,7 @@ function spansAgree({ run }) {
 const STOPPING_FAULTS =
   /^(?:crash|shutdown|power loss|crash-container|delete-pod|drain|rollout|remove-node)$/;
 
-/** Precondition: the Cause says why a node is down, that one has restarted, or that a resync is only delayed. */
+/** Precondition: the Cause says why a node is down, that one has restarted or had the lost writes, or that a resync is only delayed. */
 function claimsAgree({ run, advice }) {
   const cause = causeOf(advice) ?? '';
   const events = eventsWithStartUp(run.document);
@@ -143,6 +143,10 @@ function claimsAgree({ run, advice }) {
     ...[...cause.matchAll(/(\S+) needs \w+ full resync[^.]*\. The master delays/g)].map(([text, node]) => {
       const tries = run.document.fullResyncs.filter(({ replica }) => replica === node).length;
       return unless(tries <= countOf('full-resync-done', node) + 1, `its resyncs fail: ${text}`);
+    }),
+    ...[...cause.matchAll(/(\S+) had them/g)].map(([text, node]) => {
+      const held = run.lostWrites().filter(({ trace }) => trace?.copies.some((each) => each.node === node));
+      return unless(2 * held.length >= lossPartsOf(run)[0].count, `only ${held.length}: ${text}`);
     }),
   ];
   return claims.length === 0 ? null : claims.flat();
@@ -364,6 +368,14 @@ function otherValuesOf({ name, value, onsetMs }, { lostWrites, prepared }) {
   throw new Error(`no other values of ${name}`);
 }
 
+/** A timer that runs out again and again, in an outage without an end, has a part without an end. */
+function downtimePartOf(run, condition, name) {
+  const { isOpen, parts } = run.breakdown() ?? {};
+  const last = isOpen && parts.toSorted((a, b) => a.spans.at(-1)[1] - b.spans.at(-1)[1]).at(-1);
+  if (name in TIMERS && last?.setting?.name === name && last.spans.length > 1) return Infinity;
+  return partSizesOf(run, 'downtimeMs')[condition] ?? 0;
+}
+
 /** The settings of the rows and of the Cause, each with the size of its own part in a run. */
 function chargesOf({ run, advice, figure, screen }) {
   const isLoss = LOSS_FIGURES.includes(figure);
@@ -378,7 +390,7 @@ function chargesOf({ run, advice, figure, screen }) {
       partOf: (each) =>
         isLoss
           ? sum(lossPartsOf(each).map((part) => (Math.abs(part.onsetMs - onsetMs) < 2000 ? part.count : 0)))
-          : (partSizesOf(each, 'downtimeMs')[condition] ?? 0),
+          : downtimePartOf(each, condition, setting.name),
     }));
   const main = figure === 'downtimeMs' ? mainPartOf(run.breakdown()).condition : '';
   const cited = settingsIn(causeOf(advice))
@@ -387,7 +399,7 @@ function chargesOf({ run, advice, figure, screen }) {
       name,
       value,
       figure,
-      partOf: (each) => partSizesOf(each, 'downtimeMs')[main] ?? 0,
+      partOf: (each) => downtimePartOf(each, main, name),
     }));
   return [...rows, ...cited].map((each) => ({ ...each, name: each.name.toLowerCase() }));
 }

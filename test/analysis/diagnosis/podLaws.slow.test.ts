@@ -37,3 +37,11 @@ test.each(['delete-pod redis-2', 'crash redis-2 for 5s'])(
     expect(namesAof).toEqual([true, false]);
   },
 );
+
+test('a master that the Sentinels miss at its old address is not just called running', () => {
+  const text = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
+  const changes = ['down-after-milliseconds=60000', 'dns-cache=60s'].flatMap((each) => ['--change', each]);
+  const target = writeFiles({ 'redis.yaml': text.replaceAll(/^( +)lifecycle:.*\n(?:\1 .*\n)*/gm, '') });
+  const run = replay(preparedRunOf([target, '--fault', 'delete-pod redis-0', ...changes]), 1);
+  expect(run.breakdown().parts[0].reason).toContain('redis-0 runs, but not at the address');
+});

@@ -176,6 +176,10 @@ const CONFIGS = {
   compose: { ...composeProject(), timelines: COMPOSE_TIMELINES },
   pods: { ...manifests(), timelines: POD_TIMELINES },
   'pods-without-claims': { ...manifests(withoutClaims), timelines: POD_TIMELINES },
+  'no-promotion': {
+    ...configFiles({ server: 'rename-command SLAVEOF ""\nrename-command REPLICAOF ""\n' }),
+    timelines: alone(KINDS.flatMap((kind) => [`${kind} r1`, `${kind} r1 for 100s`, `${kind} r1 for 14s`])),
+  },
 };
 
 export const SMALL_INCIDENTS = Object.entries(CONFIGS).flatMap(([config, { timelines }]) =>
