@@ -12,6 +12,8 @@ export interface PreparedRun {
   readonly isDeployment: boolean;
   /** Set if the input was a deployment, and `--fault` has replaced the built-in failover test. */
   readonly isDeploymentWithFaults?: true;
+  /** Set if the input was a scenario without a timeline, so that all actions come from `--fault`. */
+  readonly hasOnlyFaultOptions?: true;
   /** The clients for thresholds that name their fault, if those of the scenario depend on `--fault`. */
   readonly namedFaultClients?: readonly ClientPlan[];
   readonly path: string;
@@ -25,9 +27,9 @@ export interface PreparedRun {
 export const hasTimeline = ({ isDeployment, scenario }: PreparedRun): boolean =>
   !isDeployment && scenario.timeline.length > 0;
 
-/** Such a scenario has only the settings that its timeline needs, so it mostly omits persistence. */
+/** Such a scenario has only the settings that its own timeline needs, so it mostly omits persistence. */
 export const isTopologyWithTimeline = (prepared: PreparedRun): boolean =>
-  hasTimeline(prepared) && isTopology(prepared.scenario.deployment);
+  hasTimeline(prepared) && !prepared.hasOnlyFaultOptions && isTopology(prepared.scenario.deployment);
 
 /** Wraps a scenario that was built in code, so that it can be simulated. */
 export function prepareScenario(scenario: Scenario): PreparedRun {

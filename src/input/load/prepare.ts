@@ -48,6 +48,7 @@ function load(path: string, options: LoadOptions): PreparedRun {
     return {
       scenario: withLoadOptions(withFaults(loaded.scenario, fault), path, options),
       isDeployment: false,
+      ...(fault.length > 0 && loaded.scenario.timeline.length === 0 && { hasOnlyFaultOptions: true }),
       path,
       reading: options,
     };

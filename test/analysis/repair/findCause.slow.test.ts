@@ -95,7 +95,7 @@ test('says that the assumed version decides whether bind turns protected mode of
 
 test.each([
   [
-    /but yes on its peers \(cluster.yaml:1\)\. .* restarted without data .* Fix On a, set appendonly to yes [^.]*CONFIG SET first/,
+    /has no AOF[^.]* \(cluster.yaml:1\)\. .* restarted without data .* Fix Set appendonly yes on a [^.]*CONFIG SET first/,
     [],
     [],
     ['appendonly no', 'save 60 1'],

@@ -164,16 +164,19 @@ describe.each(['1', '2'])('run --runs %s', (runs) => {
     expect(JSON.parse(allowed.out)).toMatchObject({ verdict: 'PASS', knownFailures: [] });
   });
 
-  test('warns of a topology without persistence, if it has no timeline', async () => {
-    const layout = soundLayout();
-    DEFECTS['no persistence on one server'].plant(targetsOf(layout, 0));
-    const options = ['--require', 'downtime within 30s', '--runs', runs, '--json'];
-    const { out } = await runCli(['run', FORMS.topology(layout), ...options]);
-    expect(JSON.parse(out)).toMatchObject({
-      verdict: 'WARN',
-      knownFailures: [{ code: 'data-loss-on-restart' }],
-    });
-  });
+  test.each([[[]], [['--fault', 'crash @master']]])(
+    'warns of a topology without persistence or a timeline: %j',
+    async (faults) => {
+      const layout = soundLayout();
+      DEFECTS['no persistence on one server'].plant(targetsOf(layout, 0));
+      const options = [...faults, '--require', 'downtime within 30s', '--runs', runs, '--json'];
+      const { out } = await runCli(['run', FORMS.topology(layout), ...options]);
+      expect(JSON.parse(out)).toMatchObject({
+        verdict: 'WARN',
+        knownFailures: [{ code: 'data-loss-on-restart' }],
+      });
+    },
+  );
 });
 
 test('`test` is inconclusive if no run exercises the requested property', async () => {
