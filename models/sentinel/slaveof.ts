@@ -45,6 +45,11 @@ function abortsHandover({ traits }: SentinelState, { handover }: Instance): bool
   return handover === 'running' || (handover === 'none' && traits.alwaysAbortsFailover);
 }
 
+export function roleChangeRequests(to: { host: string; port: number } | null): Request[] {
+  const role: Request = { kind: 'REPLICAOF', word: 'SLAVEOF', to };
+  return [role, REWRITE, KILL_NORMAL, KILL_PUBSUB];
+}
+
 /** Makes the node a replica of `to`, or a master if that is null. */
 export function sendSlaveOf(
   state: SentinelState,
@@ -53,9 +58,8 @@ export function sendSlaveOf(
   to: Address | null,
 ): boolean {
   const target = to === null ? null : { host: announced(state, to), port: to.port };
-  const role: Request = { kind: 'REPLICAOF', word: 'SLAVEOF', to: target };
   const abort = abortsHandover(state, instance) ? [FAILOVER_ABORT] : [];
-  return sendTransaction(state, host, instance, [...abort, role, REWRITE, KILL_NORMAL, KILL_PUBSUB]);
+  return sendTransaction(state, host, instance, [...abort, ...roleChangeRequests(target)]);
 }
 
 /**

@@ -146,8 +146,15 @@ function longestFirst(samples: readonly Sample[], key: 'condition' | 'reason'): 
   return [...groupBy(samples, (each) => each[key]).values()].sort((a, b) => totalMsOf(b) - totalMsOf(a));
 }
 
-function partOf(samples: readonly Sample[], document: RunDocument): DowntimePart {
-  const { fromMs: _from, toMs: _to, untimed, ...main } = longestFirst(samples, 'reason')[0]![0]!;
+/** `lasting` is the last sample of an outage that does not end. Its setting is the one that keeps writes from resuming. */
+function partOf(
+  samples: readonly Sample[],
+  document: RunDocument,
+  lasting: Sample | undefined,
+): DowntimePart {
+  const name = lasting === samples.at(-1) ? lasting!.setting?.name : undefined;
+  const deciding = samples.filter(({ setting }) => name === undefined || setting?.name === name);
+  const { fromMs: _from, toMs: _to, untimed, ...main } = longestFirst(deciding, 'reason')[0]![0]!;
   const spans: [number, number][] = [];
   for (const { fromMs, toMs } of samples) {
     const last = spans.at(-1);
@@ -170,12 +177,14 @@ export function breakDownGap(
 ): DowntimeBreakdown {
   const plan = simulation.cluster.scenario.clients.find(({ name }) => name === client.name)!;
   const samples = sampleGap(simulation, document, plan, gap, options);
+  const isOpen = client.hasOpenOutage === true && gap === client.gaps.at(-1);
+  const lasting = isOpen ? samples.at(-1) : undefined;
   return {
     client: client.name,
     fromMs: gap[0],
     ms: gap[1] - gap[0],
-    isOpen: client.hasOpenOutage === true && gap === client.gaps.at(-1),
-    parts: longestFirst(samples, 'condition').map((each) => partOf(each, document)),
+    isOpen,
+    parts: longestFirst(samples, 'condition').map((each) => partOf(each, document, lasting)),
   };
 }
 

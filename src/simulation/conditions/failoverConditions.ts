@@ -16,7 +16,7 @@ import {
 } from './failoverReasons.ts';
 import { citeSetting } from './governingSetting.ts';
 import { packetLossBetween } from './reachability.ts';
-import { PROMOTION_MS } from './refusedPromotion.ts';
+import { refusingReplicaOf } from './refusedPromotion.ts';
 import type { SentinelFacts } from './sentinelFacts.ts';
 import { hasEligibleReplica } from './sentinelFacts.ts';
 import { unavailableText } from './unavailableNodes.ts';
@@ -24,8 +24,9 @@ import type { WriteCondition } from './writeCondition.ts';
 import type { WriteFacts } from './writeFacts.ts';
 import { canLead, hasLostMaster, isMarkedDown, isMissedByTooFew } from './writeFacts.ts';
 
-/** An election takes a round trip. */
+/** An election takes a round trip, and a promotion shows in the next INFO, which is polled every second. */
 const ELECTION_MS = 1000;
+const PROMOTION_MS = 2000;
 
 /** A Sentinel notices a partition only after a while, but no timer ends it. */
 const reachesReplica = ({ cluster, replicas }: WriteFacts, { name, attempt }: SentinelFacts): boolean =>
@@ -112,6 +113,12 @@ export const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     isUnmet: (facts) =>
       !facts.candidates.some((each) => hasEligibleReplica(each) && reachesReplica(facts, each)),
     reason: ineligibleReplicasReason,
+  },
+  {
+    name: 'refused-promotion',
+    text: 'the selected replica rejects the commands that would promote it',
+    isUnmet: (facts) => refusingReplicaOf(facts) !== undefined,
+    reason: (facts) => `the leader has selected ${refusingReplicaOf(facts)}, which rejects its commands`,
   },
   {
     name: 'stuck-promotion',

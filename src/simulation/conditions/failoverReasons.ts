@@ -12,7 +12,6 @@ import { presentNodeAt } from '../run/addressResolution.ts';
 import { processOf, runningSentinels } from '../run/nodeRoles.ts';
 import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
-import { isPromotionRefused } from './refusedPromotion.ts';
 import { doesQuorumDecide, nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
 import { hasAddressOfMaster, hasLostMaster, type WriteFacts } from './writeFacts.ts';
@@ -130,9 +129,7 @@ export function stuckPromotionReason(facts: WriteFacts): string {
   if (selected === undefined) return `${name} is elected, but has promoted no replica`;
   const problem = unavailabilityOf(facts, selected, name);
   const why = problem === undefined ? 'does not become a master' : `is ${problem}`;
-  const stuck = `the leader has selected ${selected}, which ${why}`;
-  if (isPromotionRefused(facts)) return stuck;
-  return `${stuck}. It gives up only after ${citeSetting('failover-timeout', facts)}`;
+  return `the leader has selected ${selected}, which ${why}. It gives up only after ${citeSetting('failover-timeout', facts)}`;
 }
 
 export function undecidedElectionReason(facts: WriteFacts): string {
@@ -153,10 +150,8 @@ function lastAttemptText(facts: WriteFacts): string {
   return `${attempt} ${round.length > 1 ? 'ended in a split vote' : 'got too few votes'}: ${votesText(candidates[0]!, facts)}`;
 }
 
-export function retryReason(facts: WriteFacts): string {
-  if (isPromotionRefused(facts)) return lastAttemptText(facts);
-  return `${lastAttemptText(facts)}. The next one must wait 2 × ${citeSetting('failover-timeout', facts)}`;
-}
+export const retryReason = (facts: WriteFacts): string =>
+  `${lastAttemptText(facts)}. The next one must wait 2 × ${citeSetting('failover-timeout', facts)}`;
 
 function tiltTriggerOf({ document, nowMs }: WriteFacts, names: readonly string[]): string {
   const action = document.actions.findLast(

@@ -10,7 +10,6 @@ import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';
-import { isPromotionRefused } from './refusedPromotion.ts';
 import { doesQuorumDecide } from './sentinelFacts.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
@@ -64,9 +63,8 @@ function serverSetting(name: string, { cluster, master, shortage }: WriteFacts):
   return serverSettingOf(cluster, name === 'repl-timeout' ? shortage!.awaited!.name : master, name);
 }
 
-/** Undefined for a name that stands for no single value, such as `hosts`, and if no other value would help. */
+/** Undefined for a name that stands for no single value, such as `hosts`. */
 export function governingSettingOf(name: string, facts: WriteFacts): GoverningSetting | undefined {
-  if (name === 'failover-timeout' && isPromotionRefused(facts)) return undefined;
   const setting = masterFieldOf(name) ? sentinelSetting(name, facts) : serverSetting(name, facts);
   return setting && { ...setting, value: Number(setting.value) };
 }

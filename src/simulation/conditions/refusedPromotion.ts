@@ -1,28 +1,38 @@
-/** Tells a promotion that cannot succeed, as with a renamed SLAVEOF, from one that is slow or disturbed. */
-import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
+/** Tells a promotion that cannot succeed from one that is slow or disturbed. */
+import { defaultLimits, logIn, refuseByLimits } from '../../../models/acl/access.ts';
+import type { RedisState } from '../../../models/redis/state.ts';
+import { requestByName } from '../../../models/renaming.ts';
+import { mapCommand } from '../../../models/sentinel/outbox.ts';
+import { roleChangeRequests } from '../../../models/sentinel/slaveof.ts';
 import { runningRedis } from '../run/nodeRoles.ts';
-import { isResponsive, reaches } from './reachability.ts';
+import type { SentinelFacts } from './sentinelFacts.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
-/** A promotion shows in the next INFO, which is polled every second. */
-export const PROMOTION_MS = 2000;
+/** True if a command of the promotion is renamed, or denied to the Sentinel's user. */
+function refusesPromotion({ commandNames, config }: RedisState, { state, record }: SentinelFacts): boolean {
+  const login = logIn(config, { kind: 'AUTH', user: record.authUser || null, password: record.authPass });
+  const limits = 'limits' in login ? login.limits : defaultLimits(config);
+  return [...roleChangeRequests(null), { kind: 'EXEC' } as const].some((request) => {
+    const sent = mapCommand(state, record, request);
+    const understood = commandNames === null ? sent : requestByName(commandNames, sent);
+    if (understood.kind !== request.kind) return true;
+    return limits !== null && refuseByLimits(limits, understood) !== null;
+  });
+}
 
-/**
- * True if the last selected replica stays one, although it answers and has had the time, and the run promotes none
- * later. No value of failover-timeout helps then.
- */
-export function isPromotionRefused({ cluster, document, masterName, nowMs }: WriteFacts): boolean {
+/** The replica that the last attempt has selected in vain, if it would refuse every possible leader. */
+export function refusingReplicaOf({
+  cluster,
+  document,
+  masterName,
+  nowMs,
+  candidates,
+}: WriteFacts): string | undefined {
   const attempt = document.failovers.findLast(
-    ({ master, to, tryAt }) => master === masterName && to !== null && tryAt <= nowMs,
+    ({ master, selectedAt }) => master === masterName && selectedAt !== null && selectedAt <= nowMs,
   );
-  if (attempt === undefined) return false;
-  const { leader, to, tryAt, abortedAt } = attempt;
-  if (promotionsOf(document).some((each) => each.master === masterName && each.tryAt >= tryAt)) return false;
-  if ((abortedAt ?? document.durationMs) - tryAt <= PROMOTION_MS) return false;
-  if (document.actions.some((each) => isFault(each) && each.t > tryAt && each.t <= nowMs)) return false;
-  const selected = runningRedis(cluster).find(({ name }) => name === to);
-  if (selected === undefined || selected.state.load !== null || selected.state.config.replicaof === null)
-    return false;
-  return isResponsive(cluster, selected.name) && reaches(cluster, leader, selected.name);
+  if (attempt === undefined || attempt.promotedAt !== null) return undefined;
+  const selected = runningRedis(cluster).find(({ name }) => name === attempt.to);
+  if (selected === undefined || selected.state.config.replicaof === null) return undefined;
+  return candidates.every((each) => refusesPromotion(selected.state, each)) ? selected.name : undefined;
 }

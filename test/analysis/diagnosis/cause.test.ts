@@ -44,3 +44,20 @@ test.each([
   const run = diagnose([`crash redis-1,${sentinels}`], 'quorum=3').original();
   expect(run.breakdown().parts[0].setting?.name).toBe(name);
 });
+
+test('an outage without an end is charged to the quorum if a majority has returned', () => {
+  const run = diagnose(['crash redis-1,sentinel-1', 'crash sentinel-2 for 150s'], 'quorum=3').original();
+  expect(run.breakdown().parts[0].setting.name).toBe('quorum');
+});
+
+test('a promotion that a power loss disturbs is charged to failover-timeout', () => {
+  const [{ to, selectedAt }] = diagnose(['crash redis-1']).original().document.failovers;
+  const run = diagnose([
+    'crash redis-1 for 25s',
+    `down ${to} at ${Math.ceil(selectedAt)}ms for 2s`,
+  ]).original();
+  expect(run.breakdown().parts[0]).toMatchObject({
+    condition: 'stuck-promotion',
+    setting: { name: 'failover-timeout' },
+  });
+});

@@ -178,7 +178,13 @@ const CONFIGS = {
   'pods-without-claims': { ...manifests(withoutClaims), timelines: POD_TIMELINES },
   'no-promotion': {
     ...configFiles({ server: 'rename-command SLAVEOF ""\nrename-command REPLICAOF ""\n' }),
-    timelines: alone(KINDS.flatMap((kind) => [`${kind} r1`, `${kind} r1 for 100s`, `${kind} r1 for 14s`])),
+    timelines: [
+      ...alone(KINDS.flatMap((kind) => [`${kind} r1`, `${kind} r1 for 100s`, `${kind} r1 for 14s`])),
+      ...pairsOf(
+        ['crash r1'],
+        faultsOf(['crash'], ['r2 at 10s for 1s', 'r3 at 10s for 1s', 's1 at 10s for 1s']),
+      ),
+    ],
   },
 };
 
