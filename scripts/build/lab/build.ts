@@ -44,6 +44,7 @@ export const nodeShims: Plugin = {
     onResolve({ filter: /\/renderedTargets\.ts$/ }, () => shim('renderedTargets'));
     onResolve({ filter: /\/readCache\.ts$/ }, () => shim('readCache'));
     onResolve({ filter: /\/loadShell\.ts$/ }, () => shim('loadShell'));
+    onResolve({ filter: /\/heapGuard\.ts$/ }, () => shim('heapGuard'));
   },
 };
 
