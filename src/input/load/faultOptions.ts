@@ -6,6 +6,7 @@ import { canEnd } from '../../domain/scenario/actionSyntax.ts';
 import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { completeEntry } from '../../domain/scenario/faultSyntax.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import {
   asDerived,
@@ -139,5 +140,23 @@ export function withOnlyFaults(test: Scenario, faults: readonly string[]): Scena
   return {
     ...scenario,
     clients: [...clients, ...beside].map((each) => ({ ...each, fromUs: EARLY_WRITES_FROM_US })),
+  };
+}
+
+/** The faults join the timeline of a scenario, and replace the failover test of a deployment. */
+export function withFaultOptions(prepared: PreparedRun, faults: readonly string[]): PreparedRun {
+  if (faults.length === 0) return prepared;
+  const { scenario, isDeployment } = prepared;
+  if (isDeployment)
+    return {
+      ...prepared,
+      scenario: withOnlyFaults(scenario, faults),
+      isDeployment: false,
+      isDeploymentWithFaults: true,
+    };
+  return {
+    ...prepared,
+    scenario: withFaults(scenario, faults),
+    ...(scenario.timeline.length === 0 && { hasOnlyFaultOptions: true }),
   };
 }

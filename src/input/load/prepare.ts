@@ -8,7 +8,7 @@ import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { resolveExample } from '../../util/parsing/examples.ts';
 import { rememberPasswordsIn, withIsolatedSecrets } from '../../util/text/knownPasswords.ts';
 import { readAllowSettings } from '../lint/readAllowed.ts';
-import { withFaults, withOnlyFaults } from './faultOptions.ts';
+import { withFaultOptions } from './faultOptions.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { loadScenarioOrDeployment } from './loadScenario.ts';
 
@@ -44,20 +44,16 @@ export function prepare(target: string, options: LoadOptions = {}): PreparedRun 
 function load(path: string, options: LoadOptions): PreparedRun {
   const { fault = [] } = options;
   const loaded = loadScenarioOrDeployment(path, options);
-  if (loaded.kind === 'scenario')
-    return {
-      scenario: withLoadOptions(withFaults(loaded.scenario, fault), path, options),
-      isDeployment: false,
-      ...(fault.length > 0 && loaded.scenario.timeline.length === 0 && { hasOnlyFaultOptions: true }),
-      path,
-      reading: options,
-    };
+  if (loaded.kind === 'scenario') {
+    const prepared = withFaultOptions(
+      { scenario: loaded.scenario, isDeployment: false, path, reading: options },
+      fault,
+    );
+    return { ...prepared, scenario: withLoadOptions(prepared.scenario, path, options) };
+  }
   const scenario = deploymentScenarioOf(loaded.deployment);
-  return {
-    scenario: fault.length === 0 ? scenario : withOnlyFaults(scenario, fault),
-    isDeployment: fault.length === 0,
-    ...(fault.length > 0 && { isDeploymentWithFaults: true }),
-    path: loaded.path,
-    reading: loaded.options,
-  };
+  return withFaultOptions(
+    { scenario, isDeployment: true, path: loaded.path, reading: loaded.options },
+    fault,
+  );
 }

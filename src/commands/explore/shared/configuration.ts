@@ -2,7 +2,7 @@
 
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { withFaults, withOnlyFaults } from '../../../input/load/faultOptions.ts';
+import { withFaultOptions } from '../../../input/load/faultOptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
@@ -63,11 +63,7 @@ export function prepareConfiguration(
   const { source, settings } = configuration;
   const fault = faultsIn(configuration, faults);
   try {
-    const loaded = load(source, settings);
-    if (fault.length === 0) return loaded;
-    if (!loaded.isDeployment) return { ...loaded, scenario: withFaults(loaded.scenario, fault) };
-    const scenario = withOnlyFaults(loaded.scenario, fault);
-    return { ...loaded, isDeployment: false, isDeploymentWithFaults: true, scenario };
+    return withFaultOptions(load(source, settings), fault);
   } catch (error) {
     if (!isInputError(error)) throw error;
     throw toInputError(
