@@ -5,6 +5,7 @@ import {
   disagreementReason,
   ineligibleReplicasReason,
   notMonitoredReason,
+  refusedPromotionReason,
   retryReason,
   silentPeersReason,
   stuckPromotionReason,
@@ -16,7 +17,7 @@ import {
 } from './failoverReasons.ts';
 import { citeSetting } from './governingSetting.ts';
 import { packetLossBetween } from './reachability.ts';
-import { refusingReplicaOf } from './refusedPromotion.ts';
+import { refusedAttemptOf } from './refusedPromotion.ts';
 import type { SentinelFacts } from './sentinelFacts.ts';
 import { hasEligibleReplica } from './sentinelFacts.ts';
 import { unavailableText } from './unavailableNodes.ts';
@@ -117,8 +118,8 @@ export const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
   {
     name: 'refused-promotion',
     text: 'the selected replica rejects the commands that would promote it',
-    isUnmet: (facts) => refusingReplicaOf(facts) !== undefined,
-    reason: (facts) => `the leader has selected ${refusingReplicaOf(facts)}, which rejects its commands`,
+    isUnmet: (facts) => refusedAttemptOf(facts) !== undefined,
+    reason: refusedPromotionReason,
   },
   {
     name: 'stuck-promotion',

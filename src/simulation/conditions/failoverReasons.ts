@@ -12,6 +12,7 @@ import { presentNodeAt } from '../run/addressResolution.ts';
 import { processOf, runningSentinels } from '../run/nodeRoles.ts';
 import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
+import { refusedAttemptOf } from './refusedPromotion.ts';
 import { doesQuorumDecide, nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
 import { hasAddressOfMaster, hasLostMaster, type WriteFacts } from './writeFacts.ts';
@@ -120,6 +121,11 @@ export function ineligibleReplicasReason(facts: WriteFacts): string {
     return INELIGIBLE[entry.obstacle!];
   };
   return `no replica can be promoted: ${statesText(replicas, (name) => unavailabilityOf(facts, name, sentinel) ?? stateOf(name))}`;
+}
+
+export function refusedPromotionReason(facts: WriteFacts): string {
+  const { tryAt, to } = refusedAttemptOf(facts)!;
+  return `the attempt at ${citeTime(facts, tryAt)} selected ${to}, which rejects the leader's commands`;
 }
 
 export function stuckPromotionReason(facts: WriteFacts): string {

@@ -3,10 +3,12 @@ import { defaultLimits, logIn, refuseByLimits } from '../../../models/acl/access
 import type { RedisState } from '../../../models/redis/state.ts';
 import { requestByName } from '../../../models/renaming.ts';
 import { mapCommand } from '../../../models/sentinel/outbox.ts';
+import { compareCandidates } from '../../../models/sentinel/selection.ts';
 import { roleChangeRequests } from '../../../models/sentinel/slaveof.ts';
+import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { runningRedis } from '../run/nodeRoles.ts';
-import type { SentinelFacts } from './sentinelFacts.ts';
-import type { WriteFacts } from './writeFacts.ts';
+import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
+import { isMarkedDown, type WriteFacts } from './writeFacts.ts';
 
 /** True if a command of the promotion is renamed, or denied to the Sentinel's user. */
 function refusesPromotion({ commandNames, config }: RedisState, { state, record }: SentinelFacts): boolean {
@@ -20,19 +22,29 @@ function refusesPromotion({ commandNames, config }: RedisState, { state, record 
   });
 }
 
-/** The replica that the last attempt has selected in vain, if it would refuse every possible leader. */
-export function refusingReplicaOf({
-  cluster,
-  document,
-  masterName,
-  nowMs,
-  candidates,
-}: WriteFacts): string | undefined {
+/** The replica that the Sentinel would select now. */
+function nextChoiceOf(
+  { cluster }: WriteFacts,
+  { name, state, record, replicas }: SentinelFacts,
+): string | undefined {
+  const [best] = record.replicaIds
+    .filter((_, index) => replicas[index]!.obstacle === undefined)
+    .map((id) => state.instances[id]!)
+    .sort(compareCandidates);
+  return best && nodeOfInstance(cluster, name, best.address);
+}
+
+/** The last attempt, if its replica refuses the promotion, and so would the next choice of every possible leader. */
+export function refusedAttemptOf(facts: WriteFacts): RunFailover | undefined {
+  const { cluster, document, masterName, nowMs, candidates } = facts;
   const attempt = document.failovers.findLast(
     ({ master, selectedAt }) => master === masterName && selectedAt !== null && selectedAt <= nowMs,
   );
-  if (attempt === undefined || attempt.promotedAt !== null) return undefined;
-  const selected = runningRedis(cluster).find(({ name }) => name === attempt.to);
-  if (selected === undefined || selected.state.config.replicaof === null) return undefined;
-  return candidates.every((each) => refusesPromotion(selected.state, each)) ? selected.name : undefined;
+  if (attempt === undefined || attempt.promotedAt !== null || !isMarkedDown(facts)) return undefined;
+  const isRefused = (sentinel: SentinelFacts): boolean =>
+    [attempt.to, nextChoiceOf(facts, sentinel)].every((replica) => {
+      const server = runningRedis(cluster).find(({ name }) => name === replica)?.state;
+      return server?.config.replicaof != null && refusesPromotion(server, sentinel);
+    });
+  return candidates.every(isRefused) ? attempt : undefined;
 }

@@ -15,6 +15,13 @@ export function configFiles({ server = '', sentinel = SHORT_TIMERS, count = 3 })
   return { files, target: 's.yaml' };
 }
 
+/** Only r2, which the Sentinels prefer, cannot be promoted. */
+export function oneRefusingReplica() {
+  const { files, target } = configFiles({});
+  files['d/r2.conf'] += 'replica-priority 1\nrename-command SLAVEOF ""\n';
+  return { files, target };
+}
+
 /** Each start gives a server its first role again, and a Sentinel its first file. */
 export function composeProject() {
   const serviceOf = (name, host, command, mount = '') =>

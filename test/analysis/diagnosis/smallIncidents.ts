@@ -1,7 +1,13 @@
 /** The small incidents: a few deployments, each under single faults and pairs. */
 import { join } from 'node:path';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { composeProject, configFiles, manifests, withoutClaims } from './smallDeployments.ts';
+import {
+  composeProject,
+  configFiles,
+  manifests,
+  oneRefusingReplica,
+  withoutClaims,
+} from './smallDeployments.ts';
 
 /** A fault that outlasts a timer hides it, and so does a master that returns. So these lie on both sides of each. */
 const LENGTHS = [' for 3s', ' for 14s', ' for 45s', ' for 100s', ''];
@@ -184,6 +190,14 @@ const CONFIGS = {
         ['crash r1'],
         faultsOf(['crash'], ['r2 at 10s for 1s', 'r3 at 10s for 1s', 's1 at 10s for 1s']),
       ),
+    ],
+  },
+  'one-refusal': {
+    ...oneRefusingReplica(),
+    timelines: [
+      ['crash r1'],
+      ...pairsOf(['crash r1'], faultsOf(KINDS, ['r2 at 8s', 'r3 at 8s'])),
+      ['failover', 'command r2 CONFIG SET replica-priority 0 at 30s', 'crash r1 at 60s'],
     ],
   },
 };
