@@ -45,9 +45,12 @@ function abortsHandover({ traits }: SentinelState, { handover }: Instance): bool
   return handover === 'running' || (handover === 'none' && traits.alwaysAbortsFailover);
 }
 
-export function roleChangeRequests(to: { host: string; port: number } | null): Request[] {
-  const role: Request = { kind: 'REPLICAOF', word: 'SLAVEOF', to };
-  return [role, REWRITE, KILL_NORMAL, KILL_PUBSUB];
+/** The commands between MULTI and EXEC that change the role of the node. */
+export function roleChangeRequests(state: SentinelState, instance: Instance, to: Address | null): Request[] {
+  const target = to === null ? null : { host: announced(state, to), port: to.port };
+  const role: Request = { kind: 'REPLICAOF', word: 'SLAVEOF', to: target };
+  const abort = abortsHandover(state, instance) ? [FAILOVER_ABORT] : [];
+  return [...abort, role, REWRITE, KILL_NORMAL, KILL_PUBSUB];
 }
 
 /** Makes the node a replica of `to`, or a master if that is null. */
@@ -57,9 +60,7 @@ export function sendSlaveOf(
   instance: Instance,
   to: Address | null,
 ): boolean {
-  const target = to === null ? null : { host: announced(state, to), port: to.port };
-  const abort = abortsHandover(state, instance) ? [FAILOVER_ABORT] : [];
-  return sendTransaction(state, host, instance, [...abort, ...roleChangeRequests(target)]);
+  return sendTransaction(state, host, instance, roleChangeRequests(state, instance, to));
 }
 
 /**

@@ -25,7 +25,7 @@ export interface DowntimePart {
   readonly ms: number;
   /** When it applied, in ms after time zero. */
   readonly spans: readonly Gap[];
-  /** Why the condition was not met, for most of that time. */
+  /** Why the condition was not met, for most of that time. If the part does not end, for most of its last setting's time. */
   readonly reason: string;
   readonly setting?: GoverningSetting;
   /** The times of the events that `reason` names. */

@@ -69,7 +69,7 @@ export function tooFewSentinelsReason(facts: WriteFacts): string {
   const absent = unavailableText(facts, members, best?.name);
   if (best === undefined)
     return absent ? `no Sentinel runs: ${absent}` : `no Sentinel monitors ${masterName || 'it'}`;
-  const shortfall = `${votesText(best, facts)}, but can get only ${best.reached}`;
+  const shortfall = `${votesText(best, facts)}, but can get only ${Math.min(best.reached, best.answering)}`;
   return absent ? `${shortfall}: ${absent}` : shortfall;
 }
 
@@ -124,8 +124,7 @@ export function ineligibleReplicasReason(facts: WriteFacts): string {
 }
 
 export function refusedPromotionReason(facts: WriteFacts): string {
-  const { tryAt, to } = refusedAttemptOf(facts)!;
-  return `the attempt at ${citeTime(facts, tryAt)} selected ${to}, which rejects the leader's commands`;
+  return `the leader selected ${refusedAttemptOf(facts)!.to}, which rejects its commands`;
 }
 
 export function stuckPromotionReason(facts: WriteFacts): string {

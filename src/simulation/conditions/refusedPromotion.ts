@@ -1,50 +1,59 @@
 /** Tells a promotion that cannot succeed from one that is slow or disturbed. */
 import { defaultLimits, logIn, refuseByLimits } from '../../../models/acl/access.ts';
+import type { Request } from '../../../models/commands.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { requestByName } from '../../../models/renaming.ts';
 import { mapCommand } from '../../../models/sentinel/outbox.ts';
 import { compareCandidates } from '../../../models/sentinel/selection.ts';
 import { roleChangeRequests } from '../../../models/sentinel/slaveof.ts';
+import type { Instance } from '../../../models/sentinel/state.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { runningRedis } from '../run/nodeRoles.ts';
 import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { isMarkedDown, type WriteFacts } from './writeFacts.ts';
 
-/** True if a command of the promotion is renamed, or denied to the Sentinel's user. */
-function refusesPromotion({ commandNames, config }: RedisState, { state, record }: SentinelFacts): boolean {
+/** True if a command that the promotion needs is renamed, or denied to the Sentinel's user. */
+function refusesPromotion(
+  { commandNames, config }: RedisState,
+  { state, record }: SentinelFacts,
+  replica: Instance,
+): boolean {
   const login = logIn(config, { kind: 'AUTH', user: record.authUser || null, password: record.authPass });
   const limits = 'limits' in login ? login.limits : defaultLimits(config);
-  return [...roleChangeRequests(null), { kind: 'EXEC' } as const].some((request) => {
+  const refuses = (request: Request): boolean => {
     const sent = mapCommand(state, record, request);
     const understood = commandNames === null ? sent : requestByName(commandNames, sent);
     if (understood.kind !== request.kind) return true;
     return limits !== null && refuseByLimits(limits, understood) !== null;
-  });
+  };
+  const requests = roleChangeRequests(state, replica, null);
+  // Without MULTI, each command runs on its own.
+  if (refuses({ kind: 'MULTI' })) return requests.some((each) => each.kind === 'REPLICAOF' && refuses(each));
+  return requests.some(refuses) || refuses({ kind: 'EXEC' });
 }
 
-/** The replica that the Sentinel would select now. */
-function nextChoiceOf(
-  { cluster }: WriteFacts,
-  { name, state, record, replicas }: SentinelFacts,
-): string | undefined {
-  const [best] = record.replicaIds
+/** True if the replica `selected` refuses this Sentinel, and so does the one that it would select now. */
+function isRefused({ cluster }: WriteFacts, sentinel: SentinelFacts, selected: string | null): boolean {
+  const { name, state, record, replicas } = sentinel;
+  const nodeOf = ({ address }: Instance): string | undefined => nodeOfInstance(cluster, name, address);
+  const instances = record.replicaIds.map((id) => state.instances[id]!);
+  const [next] = instances
     .filter((_, index) => replicas[index]!.obstacle === undefined)
-    .map((id) => state.instances[id]!)
     .sort(compareCandidates);
-  return best && nodeOfInstance(cluster, name, best.address);
+  return [instances.find((each) => nodeOf(each) === selected), next].every((replica) => {
+    if (replica === undefined) return false;
+    const server = runningRedis(cluster).find((each) => each.name === nodeOf(replica))?.state;
+    return server?.config.replicaof != null && refusesPromotion(server, sentinel, replica);
+  });
 }
 
 /** The last attempt, if its replica refuses the promotion, and so would the next choice of every possible leader. */
 export function refusedAttemptOf(facts: WriteFacts): RunFailover | undefined {
-  const { cluster, document, masterName, nowMs, candidates } = facts;
+  const { document, masterName, nowMs, candidates } = facts;
   const attempt = document.failovers.findLast(
     ({ master, selectedAt }) => master === masterName && selectedAt !== null && selectedAt <= nowMs,
   );
-  if (attempt === undefined || attempt.promotedAt !== null || !isMarkedDown(facts)) return undefined;
-  const isRefused = (sentinel: SentinelFacts): boolean =>
-    [attempt.to, nextChoiceOf(facts, sentinel)].every((replica) => {
-      const server = runningRedis(cluster).find(({ name }) => name === replica)?.state;
-      return server?.config.replicaof != null && refusesPromotion(server, sentinel);
-    });
-  return candidates.every(isRefused) ? attempt : undefined;
+  if (attempt === undefined || (attempt.promotedAt ?? Infinity) <= nowMs || !isMarkedDown(facts))
+    return undefined;
+  return candidates.every((each) => isRefused(facts, each, attempt.to)) ? attempt : undefined;
 }

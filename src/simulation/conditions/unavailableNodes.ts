@@ -7,7 +7,7 @@ import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp, type RunDocument, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatList, formatRoughTime } from '../../util/text/format.ts';
+import { formatList, formatRoughTime, withoutFullStop } from '../../util/text/format.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf, runningRedis } from '../run/nodeRoles.ts';
 import { isResponsive, reaches } from './reachability.ts';
@@ -32,7 +32,7 @@ export function citeTime({ citedMs }: RunInstant, atMs: number): string {
 
 /** Undefined for an event that ends no process. */
 function exitReasonOf({ event, message }: RunEvent): string | undefined {
-  if (event === 'fatal-config') return `exits at the start: ${message.split('\n')[0]!.replace(/\.$/, '')}`;
+  if (event === 'fatal-config') return `exits at the start: ${withoutFullStop(message.split('\n')[0]!)}`;
   if (event === 'oom-killed') return 'OOM-killed at its memory limit';
   if (event === 'probe-failed') return `stopped by a failed probe of ${message}`;
   if (event === 'pod-waiting') return `its pod waits: ${message}`;

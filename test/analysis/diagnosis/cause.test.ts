@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { diagnoseCause } from '../../../src/analysis/diagnosis/cause.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { figureOfExpectation } from '../../../src/analysis/search/checkAdvice.ts';
-import { diagnose } from '../../support/diagnosis.ts';
+import { diagnose, diagnosisOf } from '../../support/diagnosis.ts';
 
 test.each([
   ['crash redis-1 at 9s', 'downtimeMs'],
@@ -60,4 +60,9 @@ test('a promotion that a power loss disturbs is charged to failover-timeout', ()
     condition: 'stuck-promotion',
     setting: { name: 'failover-timeout' },
   });
+});
+
+test('a Sentinel that does not answer counts for no vote', () => {
+  const args = ['examples/causes/peer-rights.yaml', '--change', 'quorum=3', '--fault', 'crash s1 at 0s'];
+  expect(diagnosisOf(args).original().breakdown().parts[0].reason).toMatch(/2 votes .* can get only 1/);
 });

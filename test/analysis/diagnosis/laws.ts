@@ -128,7 +128,7 @@ function spansAgree({ run }) {
 const STOPPING_FAULTS =
   /^(?:crash|shutdown|power loss|crash-container|delete-pod|drain|rollout|remove-node)$/;
 
-/** Precondition: the Cause says why a node is down, that one has restarted or had the lost writes, or that a resync is only delayed. */
+/** Precondition: the Cause says why a node is down, that one has restarted or had the lost writes, that a resync is only delayed, or that votes are missing. */
 function claimsAgree({ run, advice }) {
   const cause = causeOf(advice) ?? '';
   const events = eventsWithStartUp(run.document);
@@ -144,10 +144,13 @@ function claimsAgree({ run, advice }) {
       const tries = run.document.fullResyncs.filter(({ replica }) => replica === node).length;
       return unless(tries <= countOf('full-resync-done', node) + 1, `its resyncs fail: ${text}`);
     }),
-    ...[...cause.matchAll(/(\S+) had them/g)].map(([text, node]) => {
+    ...(/((?:[^\s,]+(?:, | and ))*\S+) had them/.exec(cause)?.[1].split(/, | and /) ?? []).map((node) => {
       const held = run.lostWrites().filter(({ trace }) => trace?.copies.some((each) => each.node === node));
-      return unless(2 * held.length >= lossPartsOf(run)[0].count, `only ${held.length}: ${text}`);
+      return unless(2 * held.length >= lossPartsOf(run)[0].count, `${node} had only ${held.length}`);
     }),
+    ...[...cause.matchAll(/needs (?:at least )?(\d+) votes[^.:]*, but can get only (\d+)/g)].map(
+      ([text, needed, got]) => unless(Number(got) < Number(needed), `that is enough: ${text}`),
+    ),
   ];
   return claims.length === 0 ? null : claims.flat();
 }
@@ -368,12 +371,18 @@ function otherValuesOf({ name, value, onsetMs }, { lostWrites, prepared }) {
   throw new Error(`no other values of ${name}`);
 }
 
-/** A timer that runs out again and again, in an outage without an end, has a part without an end. */
-function downtimePartOf(run, condition, name) {
+/** True if the timer runs out again and again, in an outage without an end. */
+function repeatsForEver(run, name) {
   const { isOpen, parts } = run.breakdown() ?? {};
   const last = isOpen && parts.toSorted((a, b) => a.spans.at(-1)[1] - b.spans.at(-1)[1]).at(-1);
-  if (name in TIMERS && last?.setting?.name === name && last.spans.length > 1) return Infinity;
-  return partSizesOf(run, 'downtimeMs')[condition] ?? 0;
+  return name in TIMERS && last?.setting?.name === name && last.spans.length > 1;
+}
+
+/** The size of a part in a replay. If its timer repeats for ever in `run`, only an end of the outage lessens it. */
+function downtimePartOf(run, condition, name) {
+  if (repeatsForEver(run, name)) return (each) => (each.breakdown()?.isOpen ? Infinity : 0);
+  return (each) =>
+    repeatsForEver(each, name) ? Infinity : (partSizesOf(each, 'downtimeMs')[condition] ?? 0);
 }
 
 /** The settings of the rows and of the Cause, each with the size of its own part in a run. */
@@ -390,7 +399,7 @@ function chargesOf({ run, advice, figure, screen }) {
       partOf: (each) =>
         isLoss
           ? sum(lossPartsOf(each).map((part) => (Math.abs(part.onsetMs - onsetMs) < 2000 ? part.count : 0)))
-          : downtimePartOf(each, condition, setting.name),
+          : downtimePartOf(run, condition, setting.name)(each),
     }));
   const main = figure === 'downtimeMs' ? mainPartOf(run.breakdown()).condition : '';
   const cited = settingsIn(causeOf(advice))
@@ -399,7 +408,7 @@ function chargesOf({ run, advice, figure, screen }) {
       name,
       value,
       figure,
-      partOf: (each) => downtimePartOf(each, main, name),
+      partOf: downtimePartOf(run, main, name),
     }));
   return [...rows, ...cited].map((each) => ({ ...each, name: each.name.toLowerCase() }));
 }

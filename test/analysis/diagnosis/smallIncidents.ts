@@ -147,6 +147,17 @@ const POD_TIMELINES = restartsOf(
 const FENCED = 'min-replicas-to-write 1\nmin-replicas-max-lag 10\n';
 const LOAD = ['data=20mb', 'load=1mb/s'];
 
+const denying = (rules) => configFiles({ server: `user default on nopass ~* &* +@all ${rules}\n` });
+
+/** An operator promotes a replica during the first attempt, or after it. */
+const DENIED_TIMELINES = [
+  ['crash r1'],
+  ...pairsOf(
+    ['crash r1'],
+    ['r2', 'r3'].flatMap((node) => [20, 35].map((at) => `command ${node} REPLICAOF NO ONE at ${at}s`)),
+  ),
+];
+
 /** `changes` are values of `--change`. */
 const CONFIGS = {
   defaults: { ...configFiles({ sentinel: '' }), timelines: [...timelinesOf(0), ...ODD_TIMELINES] },
@@ -191,6 +202,13 @@ const CONFIGS = {
         faultsOf(['crash'], ['r2 at 10s for 1s', 'r3 at 10s for 1s', 's1 at 10s for 1s']),
       ),
     ],
+  },
+  'denied-promotion': { ...denying('-slaveof'), timelines: DENIED_TIMELINES },
+  'denied-transaction': { ...denying('-multi -config'), timelines: DENIED_TIMELINES },
+  'denied-abort': {
+    ...denying('-failover'),
+    changes: ['server=valkey:9.0.0'],
+    timelines: DENIED_TIMELINES,
   },
   'one-refusal': {
     ...oneRefusingReplica(),
