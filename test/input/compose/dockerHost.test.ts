@@ -82,3 +82,17 @@ test.each([
   });
   expect(notCheckedOf(prepare(folder).scenario.deployment).map(({ code }) => code)).toEqual(codes);
 });
+
+test.each([
+  ['sentinel monitor m r1 6379 1', false],
+  ['SENTINEL  monitor "m" r1 6379 1', false],
+  ['sentinel monitor m 172.17.0.1 6379 1', true],
+])('if extra_hosts hides the master, the hint for "%s" has another monitor line: %s', (line, hasLine) => {
+  const s = { ...sentinel('s'), extra_hosts: ['r1:host-gateway'] };
+  const folder = writeFiles({
+    'compose.yaml': stringify({ services: { r1: { image }, s } }),
+    's/s.conf': `sentinel resolve-hostnames yes\n${line}\n`,
+  });
+  const notes = prepare(folder).scenario.deployment.notes.filter(({ at }) => at.line === 2);
+  expect(notes.map(({ hint }) => hint.includes('sentinel monitor m r1'))).toEqual([hasLine]);
+});

@@ -148,7 +148,8 @@ function correctMonitorLine(
   if (master === undefined) return '';
   const { line, advice } = suggestMonitorLine(node, monitoredMaster, master.node, draft);
   // With extra_hosts, the line can name the right service and still lead elsewhere.
-  return line === places.get(monitoredMaster.name)?.text ? '' : `use ${advice}`;
+  const written = places.get(monitoredMaster.name)?.words.map(({ text }) => text) ?? [];
+  return line.toLowerCase() === written.join(' ').toLowerCase() ? '' : `use ${advice}`;
 }
 
 /**
