@@ -1,4 +1,4 @@
-/** Ends work with a message before the heap is full, because V8 then aborts the process. Does nothing in a browser. */
+/** Ends work with a message before the heap is full, because V8 then aborts the process. Does nothing without Node's `v8` module. */
 import { EnvironmentError } from './environmentError.ts';
 
 const MIB = 1_048_576;

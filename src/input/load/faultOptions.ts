@@ -23,6 +23,7 @@ import {
 } from '../../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../../util/parsing/problems.ts';
 import { parseDuration } from '../../util/text/durations.ts';
+import { capitalize } from '../../util/text/format.ts';
 import { maskKnownPasswords, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { actionOf, readWords } from './faultText/actionForms.ts';
@@ -86,10 +87,9 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
     if (correction !== undefined) return `write ${shellCommand([correction])}`;
     const example = examples.find(works);
     if (example === undefined) return hint;
-    return [hint, `a form that works is ${shellCommand([example])}`]
-      .filter(Boolean)
-      .join('; ')
-      .replace('?; a', '? A');
+    const form = `a form that works is ${shellCommand([example])}`;
+    if (hint === '') return form;
+    return hint.endsWith('?') ? `${hint} ${capitalize(form)}` : `${hint}; ${form}`;
   };
   // Further errors are mostly about the other words of the same mistake.
   const first = read.diagnostics[0]!;
@@ -153,6 +153,7 @@ export function withFaultOptions(prepared: PreparedRun, faults: readonly string[
       scenario: withOnlyFaults(scenario, faults),
       isDeployment: false,
       isDeploymentWithFaults: true,
+      hasOnlyFaultOptions: true,
     };
   return {
     ...prepared,
