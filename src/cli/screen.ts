@@ -12,7 +12,7 @@ import {
 import { firstOfEach } from '../util/sorted.ts';
 import { divisionsOf, paragraphOf, type Sentence } from '../util/text/clauses.ts';
 import { escapeLine } from '../util/text/escapes.ts';
-import { pluralize } from '../util/text/format.ts';
+import { pluralize, withoutFullStop } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
@@ -124,7 +124,7 @@ function orderOf({
     return { lead: [startFailure.text], paragraphs: [other === startFailure.text ? '' : other, ...details] };
   }
   if (verdict === 'WARN' && first !== undefined && isApplicationFailure(first)) {
-    const placed = `${first.text.replace(/\.$/, '')} (${linesText([first.at!])}).`;
+    const placed = `${withoutFullStop(first.text)} (${linesText([first.at!])}).`;
     return { lead: [placed], paragraphs: [paragraphOf(own), ...further, ...details] };
   }
   const paragraphs = [further.join(' '), ...details];

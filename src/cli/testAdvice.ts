@@ -19,7 +19,14 @@ import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { isSameLine } from '../util/parsing/diagnostic.ts';
 import { fileStart } from '../util/parsing/problems.ts';
-import { asLowerBound, capitalize, formatList, joinSentences, pluralize } from '../util/text/format.ts';
+import {
+  asLowerBound,
+  capitalize,
+  formatList,
+  joinSentences,
+  pluralize,
+  withoutFullStop,
+} from '../util/text/format.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
 import { fileText, placeText } from './positionText.ts';
 
@@ -86,7 +93,7 @@ function remainingFixText({ suspect, objection, timelineFix }: FailureAdvice, pl
   const own = suspect ? defectsFixText(suspect) : '';
   if (own !== '') return asSentence(joinSentences([own, objection && `But in the whole test, ${objection}`]));
   if (timelineFix !== undefined) return asSentence(triedFixText(timelineFix));
-  return placementFix === undefined ? '' : asSentence(notSimulated(placementFix.replace(/\.$/, '')));
+  return placementFix === undefined ? '' : asSentence(notSimulated(withoutFullStop(placementFix)));
 }
 
 /** The defects whose fix, as `check` gives it, has other words than the edits that have removed them. */
@@ -173,7 +180,7 @@ export function causeAndFixOfFailure({
   application,
 }: KnownFailure): CauseAndFix {
   const place = at && !cause && !application ? placeText(at) : '';
-  return { cause, fixes: [{ text: fix && place ? fix.replace(/\.$/, '') + place : fix }], replay };
+  return { cause, fixes: [{ text: fix && place ? withoutFullStop(fix) + place : fix }], replay };
 }
 
 /** The advice on the known failure of the headline. Advice on any other begins with that failure. */

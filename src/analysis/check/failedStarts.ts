@@ -8,6 +8,7 @@ import { readScenarioSource } from '../../input/load/scenarioSource.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { type Diagnostic, InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { lintDeployment } from './findings.ts';
 import { loadLintContext } from './loadLintContext.ts';
 import { buildSimulatedDeployment } from './simulatedDeployment.ts';
@@ -29,7 +30,7 @@ function withoutFailedNodes(path: string, options: LoadOptions): PreparedRun | n
   for (const finding of lintDeployment(context).findings) {
     const { rule, at, message, fix, causedBy } = finding;
     if (causedBy === undefined && (isStartError(finding) || rule.id === 'no-sentinel'))
-      addWarning(notes, at, message.replace(/\.$/, ''), { hint: fix, rule: rule.id, code: 'never-starts' });
+      addWarning(notes, at, withoutFullStop(message), { hint: fix, rule: rule.id, code: 'never-starts' });
   }
   if (notes.length === 0) return null;
   const scenario = failoverTestScenario({ ...simulated, notes });

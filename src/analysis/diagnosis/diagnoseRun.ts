@@ -9,6 +9,7 @@ import type { RunResult } from '../../simulation/run/simulate.ts';
 import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
 import { lazy } from '../../util/memoize.ts';
 import { isSameLine } from '../../util/parsing/diagnostic.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover, PermanentProblem } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/figures.ts';
@@ -69,7 +70,7 @@ function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boo
  */
 function withFixOf(cause: RunCause, problem: PermanentProblem): PermanentProblem {
   const isOwn = cause.defects.some(({ at }) => at !== undefined && isSameLine(at, problem.at));
-  if (!isOwn) return { ...problem, fix: `${notSimulated(problem.fix.replace(/\.$/, ''))}.` };
+  if (!isOwn) return { ...problem, fix: `${notSimulated(withoutFullStop(problem.fix))}.` };
   const fix = `${defectsFixText(cause)}.`;
   return cureOf(cause) === undefined ? { ...problem, fix } : { ...problem, fix, isFixConfirmed: true };
 }

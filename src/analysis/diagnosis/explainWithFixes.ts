@@ -14,6 +14,7 @@ import {
   capitalizeWord,
   formatDowntime,
   joinSentences,
+  withoutFullStop,
 } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES, NEXT_CRASH_FIGURES } from '../explain/figures.ts';
@@ -33,7 +34,7 @@ function failedStartFindings({ scenario }: PreparedRun): Finding[] {
     ...CAUSE_DEFAULTS,
     outcome: 'cannot-start',
     subject: at!.file,
-    title: text.slice(0, -1) + placeSuffix(at!),
+    title: withoutFullStop(text) + placeSuffix(at!),
     toChange: [],
   }));
 }
@@ -115,7 +116,10 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
 /** Attaches the Cause and each fix to the finding that describes its harm. */
 function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
   const { harm, version, fixes } = advice;
-  const existingFixes = findings.flatMap(({ toChange, lasting }) => [...toChange, lasting?.fix.slice(0, -1)]);
+  const existingFixes = findings.flatMap(({ toChange, lasting }) => [
+    ...toChange,
+    lasting && withoutFullStop(lasting.fix),
+  ]);
   const ranked = rankFindings(findings, durationMs);
   const explained = harm && findingAbout({ aim: harm.figure }, ranked, original);
   return findings.map((finding) => {

@@ -28,6 +28,8 @@ export interface Step {
   /** The numbers behind the text, by name. Names end with the unit. */
   readonly numbers: Readonly<Record<string, number>>;
   readonly importance: Importance;
+  /** The event of the run that the step tells. Not every such step has it. */
+  readonly event?: string;
 }
 
 /**
@@ -252,7 +254,7 @@ export function step(
   at: number | null,
   node: string | null,
   what: string,
-  rest: Partial<Pick<Step, 'because' | 'rule' | 'numbers' | 'importance'>> = {},
+  rest: Partial<Pick<Step, 'because' | 'rule' | 'numbers' | 'importance' | 'event'>> = {},
 ): Step {
   return {
     at,
@@ -262,6 +264,7 @@ export function step(
     rule: rest.rule ?? null,
     numbers: rest.numbers ?? {},
     importance: rest.importance ?? 'low',
+    ...(rest.event && { event: rest.event }),
   };
 }
 

@@ -30,7 +30,8 @@ interface Outage {
   readonly host: string;
   readonly from: number;
   readonly until: number | null;
-  readonly description: string;
+  /** The node's states in order, such as `was paused`. Empty if it was only marked as down. */
+  readonly states: readonly string[];
   readonly faultUntil: number | null;
 }
 
@@ -45,7 +46,7 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
   const outages = [
     ...faultOutages(evidence, master),
     ...stateOutages(evidence, master),
-    ...sdowns.map(({ host, from, until }) => createOutage(host, from, until, '')),
+    ...sdowns.map(({ host, from, until }) => createOutage(host, from, until)),
   ];
   outages.sort((a, b) => a.from - b.from);
   // A pod that is back at a new address can stay silent for a Sentinel, which marks it as down only later.
@@ -53,19 +54,19 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
   const silenceAfterRestartMs = hasNewAddresses ? (downAfterOf(evidence, master) ?? 0) : 0;
   const merged: Outage[] = [];
   for (const outage of outages) {
-    const gapMs = MERGE_GAP_MS + (outage.description === '' ? silenceAfterRestartMs : 0);
+    const gapMs = MERGE_GAP_MS + (outage.states.length === 0 ? silenceAfterRestartMs : 0);
     const index = merged.findIndex(
       ({ host, until }) => host === outage.host && (until === null || outage.from <= until + gapMs),
     );
     if (index < 0) merged.push(outage);
     else merged[index] = mergeOutages(merged[index]!, outage);
   }
-  return merged.map(({ host, from, until, description, faultUntil }) => ({
+  return merged.map(({ host, from, until, states, faultUntil }) => ({
     master,
     host,
     from,
     until,
-    description,
+    description: states.join(', then '),
     faultUntil,
     actions: actionsOn(evidence, host, from, until ?? evidence.document.durationMs),
     sdowns: sdowns.filter(
@@ -76,16 +77,13 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
 
 function mergeOutages(a: Outage, b: Outage): Outage {
   const until = latest(a.until, b.until);
-  if (b.description === '') return { ...a, until };
-  if (a.description === '') {
-    const description =
-      b.from - a.from < MERGE_GAP_MS ? b.description : `was marked as down, then ${b.description}`;
-    return { ...a, until, description, faultUntil: b.faultUntil };
+  if (b.states.length === 0) return { ...a, until };
+  if (a.states.length === 0) {
+    const states = b.from - a.from < MERGE_GAP_MS ? b.states : ['was marked as down', ...b.states];
+    return { ...a, until, states, faultUntil: b.faultUntil };
   }
-  const description = a.description.endsWith(b.description)
-    ? a.description
-    : `${a.description}, then ${b.description}`;
-  return { ...a, until, description, faultUntil: latest(a.faultUntil, b.faultUntil) };
+  const states = [...a.states, ...b.states].filter((each, index, all) => each !== all[index - 1]);
+  return { ...a, until, states, faultUntil: latest(a.faultUntil, b.faultUntil) };
 }
 
 /** Returns the later of two end times, where null stands for the end of the run. */
@@ -130,8 +128,8 @@ function nextReadyAt({ context }: Evidence, node: string, from: number): number 
   return context.byEvent.get('ready')?.find((event) => event.node === node && event.t >= from)?.t ?? null;
 }
 
-function createOutage(host: string, from: number, until: number | null, description: string): Outage {
-  return { host, from, until, description, faultUntil: until };
+function createOutage(host: string, from: number, until: number | null, ...states: string[]): Outage {
+  return { host, from, until, states, faultUntil: until };
 }
 
 function faultDescription(action: RunAction, host: string, condition: string): string {

@@ -118,6 +118,7 @@ function syncSteps(evidence: Evidence, node: string, from: number, until: number
         step(t, eventNode, `rejects a partial resync, so ${node} needs a full resync`, {
           because: text,
           rule: 'R-PSYNC-1',
+          event,
         }),
       );
     } else if (eventNode !== node) continue;

@@ -1,7 +1,9 @@
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
-import { formatList, formatTime } from '../../util/text/format.ts';
+import { formatList, formatRoughTime, formatTime } from '../../util/text/format.ts';
 import type { Evidence } from './evidence.ts';
 import type { RunPrediction } from './explanation.ts';
+
+const afterEndText = (ms: number): string => `in the ${formatRoughTime(ms)} after the end`;
 
 /**
  * Predicts the next failover of a master. Null if only a run result is available, without a simulation.
@@ -30,7 +32,7 @@ export function predictFailover(
       : []),
     ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${formatTime(attempt.tryAt)}`] : []),
     success === undefined
-      ? `no ${attempt === undefined ? 'failover starts' : 'replica is promoted'} by ${formatTime(later.durationMs)}`
+      ? `no ${attempt === undefined ? 'failover starts' : 'replica is promoted'} ${afterEndText(later.durationMs - durationMs)}`
       : `${success.leader} reports ${success.to} as master at ${formatTime(success.promotedAt!)}`,
   ];
   return {
@@ -57,7 +59,7 @@ export function predictNextWrite(evidence: Evidence, client: string): RunPredict
   const { durationMs: until } = later.document;
   const what =
     span.to === null
-      ? `no write is acknowledged by ${formatTime(until)}`
+      ? `no write is acknowledged ${afterEndText(until - durationMs)}`
       : `the next write is acknowledged at ${formatTime(span.to)}`;
   return { until, moments: { write: span.to }, text: `without intervention, ${what}` };
 }

@@ -14,9 +14,16 @@ import { adviceText, reworded } from './diagnosis/advice.ts';
 import { combined, type Facts, type RuleFinding } from './diagnosis/fact.ts';
 import { checkInvariants } from './diagnosis/invariants.ts';
 import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
-import { answerTo, assumptionsAbout, questionOf } from './diagnosis/question.ts';
+import { answerTo, assumptionsAbout, questionOf, type Report } from './diagnosis/question.ts';
 import { replyFacts } from './diagnosis/replyFacts.ts';
-import { type DraftFinding, isSupplied, type OpenPoint, pointText } from './diagnosis/requests.ts';
+import {
+  type DraftFinding,
+  diagnosisAskedBy,
+  isRequest,
+  isSupplied,
+  type OpenPoint,
+  pointText,
+} from './diagnosis/requests.ts';
 import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
 import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
@@ -71,9 +78,9 @@ function concluded(
   drafts: readonly DraftFinding[],
   durationMs: number,
   isAnswered: (point: OpenPoint) => boolean,
-): Pick<Explanation, 'findings' | 'question'> {
+): Pick<Report, 'findings' | 'question' | 'asked'> {
   const textOf = (point: OpenPoint) =>
-    typeof point !== 'string' && isAnswered(point) ? point.open : pointText(point);
+    isRequest(point) && isAnswered(point) ? point.open : pointText(point);
   const answered = new Set(drafts.flatMap(({ unknown }) => unknown.filter(isAnswered).map(textOf)));
   const all = drafts.map((draft) => ({
     ...draft,
@@ -82,9 +89,11 @@ function concluded(
   }));
   const findings = withoutRepeatedCauses(all, durationMs);
   const ranked = rankFindings(findings, durationMs);
+  const question = questionOf(ranked, answered);
   return {
     findings: [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])],
-    question: questionOf(ranked, answered),
+    question,
+    asked: diagnosisAskedBy(question, drafts),
   };
 }
 
@@ -111,7 +120,7 @@ export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
     if (answer !== null) answers.push(answer);
     assumptions.push(...assumptionsAbout(each, answer));
   }
-  const explanation = diagnoseWith(evidence, answers);
+  const { asked: _, ...explanation } = diagnoseWith(evidence, answers);
   const { replies } = explanation;
   return {
     ...explanation,
@@ -122,7 +131,7 @@ export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
 function diagnoseWith(
   { run, states = [], ruleFindings }: IncidentEvidence,
   answers: readonly Facts[],
-): Explanation {
+): Report {
   const view = run === undefined ? null : logViewOf(withoutMixedHistory(run));
   const logs = view === null ? [] : nodeLogsOf(view.logs);
   const matches = matchSignatures(logs);
@@ -160,7 +169,7 @@ function diagnoseWith(
   }));
   const isAnswered = (point: OpenPoint) =>
     allFacts.answeredNotes!.includes(pointText(point)) ||
-    (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], allFacts));
+    (isRequest(point) && isSupplied(point, states, view?.logs.nodes ?? [], allFacts));
   const replies = replyCoverageOf(states);
   if (view === null || evidence === null)
     return {

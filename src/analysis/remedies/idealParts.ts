@@ -22,7 +22,7 @@ import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatBytes, formatList } from '../../util/text/format.ts';
+import { formatBytes, formatList, withoutFullStop } from '../../util/text/format.ts';
 import { proxyPartsOf } from './proxyRemedies.ts';
 import type { IdealWorld, Remedy } from './remedies.ts';
 
@@ -338,7 +338,7 @@ export function networkPartsOf(deployment: Deployment): Remedy[] {
   const dns = partOf('dns', {
     cause: `the hostname of a ${pods ? 'replaced pod is missing or outdated for a while' : 'stopped container does not resolve'}`,
     at,
-    text: (pods ? POD_ADDRESS_ADVICE : CONTAINER_ADDRESS_ADVICE).slice(0, -1),
+    text: withoutFullStop(pods ? POD_ADDRESS_ADVICE : CONTAINER_ADDRESS_ADVICE),
     condition: 'if every hostname always resolves',
     rules: ['name-vanishes'],
     apply: (each) => withIdeal(each, { names: true }),
@@ -347,7 +347,7 @@ export function networkPartsOf(deployment: Deployment): Remedy[] {
   const addresses = partOf('addresses', {
     cause: 'a replaced pod has a new IP address, and the other nodes keep its old one',
     at,
-    text: POD_ADDRESS_ADVICE.slice(0, -1),
+    text: withoutFullStop(POD_ADDRESS_ADVICE),
     condition: 'if pods keep their IP addresses',
     rules: ['stale-addresses', 'saved-addresses'],
     apply: (each) => withIdeal(each, { addresses: true }),
@@ -383,7 +383,7 @@ export function workloadPartsOf(findings: readonly LintFinding[]): Remedy[] {
         partOf(id, {
           cause: defectOf(finding),
           at: finding.at,
-          text: finding.fix.replace(/\.$/, ''),
+          text: withoutFullStop(finding.fix),
           condition,
           rules: [ruleId],
           ...(id === 'wait' && { settings: /^WAIT$/ }),

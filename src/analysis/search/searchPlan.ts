@@ -11,7 +11,7 @@ import type { Requirement } from '../../experiment/requirements/evaluateRequirem
 import type { SingleFaultPlan } from '../../experiment/runner/singleFaults.ts';
 import { BUILT_IN_CHECKS } from '../../simulation/run/builtInChecks.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { capitalize } from '../../util/text/format.ts';
+import { capitalize, withoutFullStop } from '../../util/text/format.ts';
 
 /** Random faults added to the user's deployment or scenario. */
 export interface RandomFaultSpace {
@@ -110,6 +110,6 @@ export function checksOf({
 export function titleOf({ name, statement, requirement }: Check): string {
   if (requirement !== null) return name;
   return (
-    BUILT_IN_CHECKS.find((check) => check.name === name)?.title ?? capitalize(statement).replace(/\.$/, '')
+    BUILT_IN_CHECKS.find((check) => check.name === name)?.title ?? withoutFullStop(capitalize(statement))
   );
 }

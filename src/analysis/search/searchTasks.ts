@@ -19,6 +19,7 @@ import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { memoize } from '../../util/memoize.ts';
+import type { Clauses } from '../../util/text/clauses.ts';
 import { withExpectedOutages } from './expectedOutages.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import {
@@ -61,6 +62,7 @@ export interface Counterexample {
    * value.
    */
   readonly violation: string | null;
+  readonly clauses?: Clauses | undefined;
   readonly violatedAtMs?: number | undefined;
   /** Number of successful shrinking steps. Null if shrinking was skipped. */
   readonly shrinks: number | null;
@@ -185,9 +187,18 @@ function verdictsAt(plan: EvaluablePlan, index: number): Pick<JudgedRun, 'run' |
 
 function unshrunk(plan: EvaluablePlan, { index, checkIndex }: ShrinkTask): Counterexample {
   const { run, verdicts } = verdictsAt(plan, index);
-  const { violation, violatedAtMs } = verdicts[checkIndex]!;
+  const { violation, clauses, violatedAtMs } = verdicts[checkIndex]!;
   const shrinks = plan.space.kind === 'single' || isNamedFaultRun(index) ? 0 : null;
-  return { checkIndex, index, shrinks, violation, violatedAtMs, seed: run.seed, prepared: run.prepared };
+  return {
+    checkIndex,
+    index,
+    shrinks,
+    violation,
+    clauses,
+    violatedAtMs,
+    seed: run.seed,
+    prepared: run.prepared,
+  };
 }
 
 /** One single fault often fails several checks, which then share its runs with other seeds. */
@@ -206,10 +217,17 @@ function judgeOf(fullPlan: EvaluablePlan, { checkIndex, minValue }: ShrinkTask):
   const plan = withOnlyCheck(fullPlan, checkIndex);
   const stopsEarly = plan.requirements[0]?.appliesToEveryRun ? allowsEarlyStop(plan) : mayStopEarly(fullPlan);
   return cachedJudge((run) => {
-    const { violation, violatedAtMs, value = -Infinity } = judgeDrawnRun(run, plan, stopsEarly).verdicts[0]!;
+    const {
+      violation,
+      clauses,
+      violatedAtMs,
+      value = -Infinity,
+    } = judgeDrawnRun(run, plan, stopsEarly).verdicts[0]!;
     if (minValue !== null) return value >= minValue ? { violation: '' } : null;
     // The text of a built-in check states how long the cluster has had to recover, which an earlier end must not change.
-    return violation === null ? null : { violation, violatedAtMs, isTextExact: plan.questions.length > 0 };
+    return violation === null
+      ? null
+      : { violation, clauses, violatedAtMs, isTextExact: plan.questions.length > 0 };
   });
 }
 
@@ -260,9 +278,9 @@ function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
   const drawn = details.counterexample?.[0];
   if (drawn === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
   const run = shrunkRunOf(drawn, judge, plan, task);
-  const { violation = null, violatedAtMs } = minValue === null ? judge(run)! : {};
+  const { violation = null, clauses, violatedAtMs } = minValue === null ? judge(run)! : {};
   const { prepared, seed } = run;
-  const found = { checkIndex, index, shrinks: details.numShrinks, violation, violatedAtMs, seed };
+  const found = { checkIndex, index, shrinks: details.numShrinks, violation, clauses, violatedAtMs, seed };
   return counted({ ...found, prepared: withEventTimes(prepared, seed), saved: prepared.scenario }, run);
 }
 

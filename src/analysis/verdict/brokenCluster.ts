@@ -2,6 +2,7 @@
 
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { type Clauses, clausesText } from '../../util/text/clauses.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 
@@ -12,7 +13,7 @@ export function brokenClusterClauses({ space }: SearchPlan): Clauses | null {
   if (space.kind === 'clusters') return null;
   const { scenario } = space.base;
   const [failedStart] = startFailuresOf(scenario.deployment);
-  if (failedStart !== undefined) return { main: failedStart.text.slice(0, -1) };
+  if (failedStart !== undefined) return { main: withoutFullStop(failedStart.text) };
   const detail = problemWithoutFaults(scenario);
   return detail === null ? null : { main: BROKEN_CLUSTER, detail };
 }

@@ -14,7 +14,7 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
-import { formatBytes, pluralize } from '../../util/text/format.ts';
+import { formatBytes, pluralize, withoutFullStop } from '../../util/text/format.ts';
 
 /** What the timeline has caused, which no forecast covers. */
 function observedTexts(
@@ -45,7 +45,7 @@ function lineOf({ node, at }: Shortage): Position | undefined {
 
 export function shortageText(shortage: Shortage): string {
   const at = lineOf(shortage);
-  return at === undefined ? shortage.message : `${shortage.message.slice(0, -1)}${placeSuffix(at)}.`;
+  return at === undefined ? shortage.message : `${withoutFullStop(shortage.message)}${placeSuffix(at)}.`;
 }
 
 function isAllowed({ deployment }: Scenario, shortage: Shortage): boolean {

@@ -126,14 +126,8 @@ export function failureClauses(
     return { what: unmet, main: unmet + when, detail: violation };
   const broken = check.name === 'keeps-data' ? null : brokenClusterClauses(plan);
   if (broken !== null) return { what: broken.main, ...broken };
-  const { main, detail } = violationClauses(violation);
+  const { main, detail } = counterexample!.clauses ?? { main: violation };
   return { what: main, main: main + when, detail };
-}
-
-/** A built-in check's violation is `what: detail`. */
-export function violationClauses(violation: string): Clauses {
-  const [main = '', ...detail] = violation.split(': ');
-  return { main, detail: detail.join(': ') };
 }
 
 export const failureText = (finding: SearchFinding, plan: SearchPlan): string =>

@@ -11,6 +11,7 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import { remarkOutsideCheck } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { LIVE_RULES } from '../check/snapshotRules.ts';
 
@@ -36,7 +37,7 @@ export function lintFailures(
     const text =
       severity === 'error'
         ? `check reports the error ${rule.id}: ${statement}`
-        : `${statement.replace(/\.$/, '')} (${rule.id}).`;
+        : `${withoutFullStop(statement)} (${rule.id}).`;
     // Only loading knows whether a start error stops a node, or another service.
     const failure: KnownFailure = {
       source: 'check',

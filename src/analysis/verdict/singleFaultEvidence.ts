@@ -4,6 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
+import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
 import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
@@ -18,7 +19,6 @@ import type { Clauses } from '../../util/text/clauses.ts';
 import { formatList } from '../../util/text/format.ts';
 import { builtInChecksOf, judgeCase, turnsFor } from '../search/judgeRun.ts';
 import { neededCases } from '../search/neededCases.ts';
-import { violationClauses } from './faultSummary.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
@@ -26,9 +26,12 @@ export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly scriptAssumptions?: readonly string[];
 }
 
-function failureOf({ kind, nodes, master, isAfterFailover }: SingleFaultCase, violation: string): Clauses {
+function failureOf(
+  { kind, nodes, master, isAfterFailover }: SingleFaultCase,
+  { violation, clauses }: PropertyVerdict,
+): Clauses {
   const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
-  const { main, detail } = violationClauses(violation);
+  const { main, detail } = clauses ?? { main: violation! };
   return { main: `sentinelsim test fails (${fault}), because ${main}`, detail };
 }
 
@@ -57,9 +60,8 @@ export function trySingleFaults(
       outcomes.set(index, run.outcome);
       scriptAssumptions.push(...run.scriptAssumptions);
       ineffectiveActions.push(...(run.document.ineffectiveActions ?? []));
-      const violation = run.verdicts.find((each) => each.violation)?.violation;
-      if (violation)
-        return { failure: failureOf(faultCase, violation), untriedMasters: [], scriptAssumptions };
+      const failed = run.verdicts.find((each) => each.violation);
+      if (failed) return { failure: failureOf(faultCase, failed), untriedMasters: [], scriptAssumptions };
     }
     if (!repeats) break;
   }

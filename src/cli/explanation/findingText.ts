@@ -2,7 +2,7 @@
 
 import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { capitalizeAdvice } from '../../util/text/format.ts';
+import { capitalizeAdvice, withoutFullStop } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
@@ -41,7 +41,7 @@ export function notesOf({
       ? []
       : [
           ...notes('Cause:', [`${lasting.why} (${lineText(lasting.at)})`]),
-          ...notes('Fix:', [lasting.fix.replace(/\.$/, '')]),
+          ...notes('Fix:', [withoutFullStop(lasting.fix)]),
         ]),
 
     ...notes('Follows:', follows),

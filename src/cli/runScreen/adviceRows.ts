@@ -16,7 +16,13 @@ import {
   partText,
   partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
-import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import {
+  formatDowntime,
+  formatNumber,
+  formatRoughTime,
+  pluralize,
+  withoutFullStop,
+} from '../../util/text/format.ts';
 import { afterLines } from '../afterRow.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
@@ -55,7 +61,7 @@ export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAn
     ...defectFixesOf(advice).map((text) => ({ text })),
     ...shown.filter(({ isImmediate }) => !isImmediate).map(instructionOf),
   ];
-  if (placementFix !== undefined) lasting.push({ text: notSimulated(placementFix.replace(/\.$/, '')) });
+  if (placementFix !== undefined) lasting.push({ text: notSimulated(withoutFullStop(placementFix)) });
   else if (failedTries > 0)
     lasting.push({
       text: `None was found in ${pluralize(failedTries, 'replay')} with other settings or actions`,

@@ -18,7 +18,7 @@ import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { addRightsText, missingFailoverRights } from '../../input/lint/failoverRights.ts';
-import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
+import { formatDowntime, formatList, pluralize, withoutFullStop } from '../../util/text/format.ts';
 import {
   laggingReplicaPromotedNote,
   latePromotionNote,
@@ -149,7 +149,7 @@ function formerAddressNote(context: EventContext): RunNote | null {
     if (users.length === 0) continue;
     return defectNote(
       `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there.`,
-      POD_ADDRESS_ADVICE.slice(0, -1),
+      withoutFullStop(POD_ADDRESS_ADVICE),
     );
   }
   return null;

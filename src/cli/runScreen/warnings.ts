@@ -7,7 +7,7 @@ import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { isSameLine, lineText } from '../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../util/parsing/problems.ts';
-import { capitalizeAdvice } from '../../util/text/format.ts';
+import { capitalizeAdvice, withoutFullStop } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -29,7 +29,7 @@ export function isLoadNote(diagnostic: Diagnostic): boolean {
 }
 
 function sentenceOf({ message, at }: Diagnostic): string {
-  return `${message.replace(/\.$/, '')} (${lineText(at)}).`;
+  return `${withoutFullStop(message)} (${lineText(at)}).`;
 }
 
 function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): boolean {
@@ -91,7 +91,7 @@ export function configWarningsOf(
     .map((note) =>
       [
         sentenceOf(note),
-        ...(isVerbose && note.hint !== '' ? [`Fix: ${capitalizeAdvice(note.hint).replace(/\.$/, '')}.`] : []),
+        ...(isVerbose && note.hint !== '' ? [`Fix: ${withoutFullStop(capitalizeAdvice(note.hint))}.`] : []),
         ...(note.rule === 'min-replicas-master-only' ? [MIN_REPLICAS_TRADE_OFF] : []),
       ].join(' '),
     );

@@ -1,16 +1,10 @@
 /** Turns the explanation of a run into the lab's narration: a chronological list of steps. */
 import { actionStep } from '../../analysis/explain/downDetectionSteps.ts';
-import {
-  type Explanation,
-  type RunPrediction,
-  type Step,
-  step,
-  stepSentence,
-} from '../../analysis/explain/explanation.ts';
+import { type Explanation, type Step, step, stepSentence } from '../../analysis/explain/explanation.ts';
 import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { formatList, formatRoughTime, formatTime } from '../../util/text/format.ts';
+import { formatList } from '../../util/text/format.ts';
 import { describeDomainAction, nodeNamesOf } from './failureDomains.ts';
 import type { MessageSelector } from './lessonSteps.ts';
 
@@ -94,12 +88,9 @@ export function narrationOf(
  * Returns remarks about the run as a whole: what would happen after its end, and which settings would change
  * the outcome.
  */
-export function remarksOf({ findings }: Explanation, endMs: number): string[] {
-  // The timeline stops at the end of the run, so a later time would have no place on it.
-  const outlook = ({ text, until }: RunPrediction) =>
-    text.replaceAll(`by ${formatTime(until)}`, `for at least another ${formatRoughTime(until - endMs)}`);
+export function remarksOf({ findings }: Explanation): string[] {
   return findings.flatMap(({ subject, ahead, toChange }) => [
-    ...(ahead === null ? [] : [`Outlook for ${subject}, after the run: ${outlook(ahead)}`]),
+    ...(ahead === null ? [] : [`Outlook for ${subject}, after the run: ${ahead.text}`]),
     ...toChange,
   ]);
 }

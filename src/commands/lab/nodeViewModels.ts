@@ -11,6 +11,8 @@ export interface NodeViewModel {
   readonly detail: string;
   /** A short label for the compact layout. */
   readonly brief: string;
+  /** For a card in which `brief` does not fit. */
+  readonly briefest?: string | undefined;
   readonly tone: Tone;
   /** A Sentinel's epoch, while it matters. */
   readonly epoch?: { readonly number: number; readonly text: string; readonly votedFor?: string } | undefined;
@@ -192,6 +194,7 @@ function masterViewModel(
       head: 'master',
       ...REFUSALS[snapshot.refuses],
       brief: 'rejects writes',
+      briefest: 'rejects',
       tone: 'good',
     };
   if (showsLaterLoss && isLosingWrites(trace, name, t))
@@ -201,6 +204,7 @@ function masterViewModel(
       detail: 'its writes will be lost',
       predicate: 'accepts writes that will be lost',
       brief: 'loses writes',
+      briefest: 'loses',
       tone: 'bad',
     };
   const isUsed = Object.values(trace.clients).some((track) => {
@@ -283,13 +287,29 @@ const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], 
 function sentinelLabels(
   snapshot: SentinelSnapshot,
   silentMs: number,
-): Texts & Pick<NodeViewModel, 'brief' | 'tone'> {
+): Texts & Pick<NodeViewModel, 'brief' | 'briefest' | 'tone'> {
   const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
-  const labels = (texts: string | Texts, brief: string, tone: Tone = 'plain') => ({
+  const labels = (texts: string | Texts, brief: string, tone: Tone = 'plain', briefest?: string) => ({
     ...(typeof texts === 'string' ? { detail: texts } : texts),
     brief,
+    briefest,
     tone,
   });
+  const reporting = (master: string) =>
+    labels(`reports ${master} as master`, `reports ${master}`, 'plain', `→ ${master}`);
+  const suspecting = (texts: string | Texts, brief: string) =>
+    vote
+      ? labels(texts, `voted for ${vote.candidate}`, 'bad', `for ${vote.candidate}`)
+      : labels(texts, brief, 'bad');
+  const waiting = (verb: string, what: string, briefest: string) => {
+    const time = formatRoughTime(silentMs);
+    return labels(
+      withVerb(verb, `${what} from ${host} for ${time}`),
+      `${briefest} ${time}`,
+      'plain',
+      briefest,
+    );
+  };
   const withQuorum = (text: string): Texts => ({
     detail: `ODOWN: ${text}`,
     predicate: `has reached the quorum (ODOWN): ${text}`,
@@ -299,24 +319,15 @@ function sentinelLabels(
   if (state === 'wait_start' && odown) return labels(withQuorum('requests votes'), 'candidate');
   const stateLabels = FAILOVER_STATE_LABELS[state];
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
-  if (state !== 'none')
-    return labels(`reports ${snapshot.reportedHost} as master`, `reports ${snapshot.reportedHost}`);
-  const voted = vote && `voted for ${vote.candidate}`;
-  if (odown) return labels(withQuorum(`${agree} of ${known} agree`), voted ?? 'ODOWN', 'bad');
-  if (sdown) return labels(`marks ${host} as down (SDOWN)`, voted ?? 'SDOWN', 'bad');
+  if (state !== 'none') return reporting(snapshot.reportedHost);
+  if (odown) return suspecting(withQuorum(`${agree} of ${known} agree`), 'ODOWN');
+  if (sdown) return suspecting(`marks ${host} as down (SDOWN)`, 'SDOWN');
   if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
-    return labels(
-      withVerb('receives', `only errors from ${host} for ${formatRoughTime(silentMs)}`),
-      `errors ${formatRoughTime(silentMs)}`,
-    );
-  if (silentMs > MIN_SHOWN_SILENCE_MS)
-    return labels(
-      withVerb('has', `no reply from ${host} for ${formatRoughTime(silentMs)}`),
-      `no reply ${formatRoughTime(silentMs)}`,
-    );
+    return waiting('receives', 'only errors', 'errors');
+  if (silentMs > MIN_SHOWN_SILENCE_MS) return waiting('has', 'no reply', 'no reply');
   if (known === 1 && snapshot.discovered?.replicas.length === 0)
     return labels(`knows only the master, ${host}`, `knows only ${host}`);
-  return labels(`reports ${host} as master`, `reports ${host}`);
+  return reporting(host);
 }
 
 /** Returns a client's view model, based on the outcome of its latest attempts. */

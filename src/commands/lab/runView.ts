@@ -79,7 +79,7 @@ export function analyzeRun(
       scenario: prepared.scenario,
       actions: document.actions,
     }),
-    remarks: remarksOf(explanation, document.durationMs),
+    remarks: remarksOf(explanation),
   };
 }
 
@@ -106,7 +106,7 @@ export function recordedRunView(recording: ExplainedRecording): RunView {
     },
     ...analysisWithoutNarration(document, Number.NEGATIVE_INFINITY),
     narration: narrationOf(explanation, Number.NEGATIVE_INFINITY),
-    remarks: remarksOf(explanation, document.durationMs),
+    remarks: remarksOf(explanation),
   };
 }
 

@@ -7,6 +7,7 @@ import type { SearchFinding } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { createLabInput } from '../lab/createLabInput.ts';
 import type { LabInput } from '../lab/labInput.ts';
 import { reportedRunIndexes } from './report/testReport.ts';
@@ -17,7 +18,7 @@ const LEAD_IN_MS = 500;
 function counterexampleInput({ finding, counterexample, file }: SavedCounterexample): LabInput {
   const [cause] = findRelevantCauses(finding.check, counterexample);
   const { name, statement, requirement } = finding.check;
-  const subject = requirement === null ? statement.replace(/\.$/, '') : name;
+  const subject = requirement === null ? withoutFullStop(statement) : name;
   const kind = finding.verdict === 'falsified' ? 'failing run' : 'worst run';
   checkMasking(counterexample.prepared, counterexample.seed);
   const base = createLabInput(file === null ? counterexample.prepared : prepare(file), counterexample.seed);

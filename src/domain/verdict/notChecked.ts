@@ -4,6 +4,7 @@ import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
@@ -69,7 +70,7 @@ export function placeSuffix({ file, line }: Position): string {
 
 /** One sentence that names the line. */
 export function notCheckedText({ at, message }: Pick<Diagnostic, 'at' | 'message'>): string {
-  return `Not checked${placeSuffix(at)}: ${message.replace(/\.$/, '')}.`;
+  return `Not checked${placeSuffix(at)}: ${withoutFullStop(message)}.`;
 }
 
 /** What only a run can show to be unchecked. Empty if the user allows the item. */

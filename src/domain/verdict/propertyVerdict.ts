@@ -1,9 +1,12 @@
+import type { Clauses } from '../../util/text/clauses.ts';
 import type { BadOutcome } from './outcomes.ts';
 
 /** The result of checking one property on one run. `witnessed` is true if the run exercised the property. */
 export interface PropertyVerdict {
   /** Description of the violation. Null if the property holds or was not exercised. */
   readonly violation: string | null;
+  /** The parts of `violation`, for a built-in check. */
+  readonly clauses?: Clauses;
   /** When a protocol property was violated, in ms after time zero. */
   readonly violatedAtMs?: number;
   /** Set if this violation is worse than others of its check, so that a report prefers it. */

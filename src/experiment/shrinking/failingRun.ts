@@ -2,10 +2,12 @@
 
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
+import type { Clauses } from '../../util/text/clauses.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 
 export interface Failure {
   readonly violation: string;
+  readonly clauses?: Clauses | undefined;
   /** Left out, or the end of the run, if the check judges the finished run. */
   readonly violatedAtMs?: number | undefined;
   /** With other numbers, `violation` would describe another failure. */

@@ -52,11 +52,9 @@ function replicaCommands(replica: RedisNode, master: RedisNode): readonly Requir
 
 const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';
 const NO_PROMOTION = 'cannot promote a replica';
-/**
- * The commands that a Sentinel needs, most important first. Sentinel sends MULTI and the commands after it as
- * one transaction, which runs only if all are allowed.
- */
-const SENTINEL_COMMANDS: readonly RequiredCommand[] = [
+
+/** The commands with which a Sentinel monitors a server, most important first. */
+const MONITORING_COMMANDS: readonly RequiredCommand[] = [
   { request: { kind: 'PING' }, rule: '+ping', consequence: 'mark a healthy server as down' },
   { request: { kind: 'INFO', sections: [] }, rule: '+info', consequence: 'cannot discover replicas' },
   {
@@ -69,6 +67,10 @@ const SENTINEL_COMMANDS: readonly RequiredCommand[] = [
     rule: `+publish &${HELLO_CHANNEL}`,
     consequence: NO_DISCOVERY,
   },
+];
+
+/** Sentinel sends these as one transaction, which runs only if all are allowed. */
+const PROMOTION_COMMANDS: readonly RequiredCommand[] = [
   { request: { kind: 'MULTI' }, rule: '+multi', consequence: NO_PROMOTION },
   { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
   {
@@ -98,15 +100,15 @@ export const COORDINATED_COMMANDS: readonly Omit<RequiredCommand, 'consequence'>
   { request: { kind: 'CLIENT UNPAUSE' }, rule: '+client|unpause' },
 ];
 
-function sentinelCommandsOf({ server }: SentinelNode): readonly RequiredCommand[] {
+/** The commands of the transaction with which this Sentinel promotes a replica. */
+export function promotionCommandsOf({ server }: SentinelNode): readonly RequiredCommand[] {
   return serverHas(server, 'alwaysAbortsFailover')
-    ? [...SENTINEL_COMMANDS, ABORT_COMMAND]
-    : SENTINEL_COMMANDS;
+    ? [...PROMOTION_COMMANDS, ABORT_COMMAND]
+    : PROMOTION_COMMANDS;
 }
 
-/** The commands of the transaction with which this Sentinel promotes a replica. */
-export function promotionCommandsOf(sentinel: SentinelNode): readonly RequiredCommand[] {
-  return sentinelCommandsOf(sentinel).filter(({ consequence }) => consequence.startsWith(NO_PROMOTION));
+function sentinelCommandsOf(sentinel: SentinelNode): readonly RequiredCommand[] {
+  return [...MONITORING_COMMANDS, ...promotionCommandsOf(sentinel)];
 }
 
 /** The ACL rule without which a Sentinel gets neither a peer's opinion of the master nor its vote. */

@@ -7,6 +7,7 @@ import { describeTradeOff } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addError, addWarning } from '../../util/parsing/problems.ts';
+import { withoutFullStop } from '../../util/text/format.ts';
 import { type ComposeContext, createLintContext } from './lintContext.ts';
 import type { LintRule } from './rule.ts';
 import { commandRenamed } from './rules/commandRenamed.ts';
@@ -70,7 +71,7 @@ export function reportLoadTimeFindings(
     if (severity === 'note') continue;
     const hint = [fix, ...advice.slice(0, 1).map(describeTradeOff)].join(' ');
     const add = finding.preventsSimulation ? addError : addWarning;
-    add(draft.problems, at, message.replace(/\.$/, ''), {
+    add(draft.problems, at, withoutFullStop(message), {
       hint,
       rule: rule.id,
       code: finding.stoppedNodes ? 'never-starts' : 'lint-finding',

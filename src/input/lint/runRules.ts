@@ -3,7 +3,7 @@
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { decapitalizeWord } from '../../util/text/format.ts';
+import { decapitalizeWord, withoutFullStop } from '../../util/text/format.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
 import { nameOf } from './lintContext.ts';
@@ -75,7 +75,7 @@ type Proof = (fault: FindingFault, hit: Hit) => boolean;
 
 /** The statement of a finding as a clause, as other commands quote it. */
 export const defectOf = ({ statement }: Pick<LintFinding, 'statement'>): string =>
-  decapitalizeWord(statement.replace(/\.$/, ''));
+  decapitalizeWord(withoutFullStop(statement));
 
 export const losesData = ({ rule, consequence }: LintFinding): boolean =>
   rule.id === DATA_LOSS_RULE || consequence === 'loses-data';

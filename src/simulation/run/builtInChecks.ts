@@ -22,6 +22,7 @@ import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { longFaultMs, toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { clausesText } from '../../util/text/clauses.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { hasExtraMaster, healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
@@ -59,6 +60,12 @@ export interface BuiltInCheck {
 }
 
 const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
+const HOLDS: PropertyVerdict = { violation: null, witnessed: true };
+
+function violated(main: string, detail: string): PropertyVerdict {
+  const clauses = { main, detail };
+  return { violation: clausesText(clauses), clauses, witnessed: true };
+}
 
 export const ENDS_PROCESS = /^(SHUTDOWN|SENTINEL SIMULATE-FAILURE)\b/i;
 
@@ -175,8 +182,7 @@ function checkFailover(facts: RunFacts): PropertyVerdict {
   const isPromoted = run.failovers.some(({ promotedAt }) => promotedAt !== null && promotedAt < overAt);
   const isFailoverMissing = outage !== undefined && !isPromoted && isMasterHit(facts);
   return {
-    violation: isFailoverMissing ? `no failover happens: ${outageText(outage, facts)}` : null,
-    witnessed: true,
+    ...(isFailoverMissing ? violated('no failover happens', outageText(outage, facts)) : HOLDS),
     value: downtime.ms,
     ...(downtime.isOpen && { isOpen: true }),
   };
@@ -215,11 +221,11 @@ function checkWritesContinue(facts: RunFacts): PropertyVerdict {
   const { scenario, writers } = facts;
   if (writers.length === 0) return NOT_APPLICABLE;
   const outage = findLastingOutage(facts);
-  if (outage === undefined) return { violation: null, witnessed: true };
+  if (outage === undefined) return HOLDS;
   const proxy = proxyNamed(scenario.deployment, planOf(outage.client, scenario).connect);
   const path = proxy === undefined ? '' : ` through HAProxy (${proxy.name})`;
   const refusal = lacksReplicas(outage) ? 'min-replicas-to-write is not met (NOREPLICAS), and ' : '';
-  return { violation: `writes${path} stop: ${refusal}${outageText(outage, facts)}`, witnessed: true };
+  return violated(`writes${path} stop`, refusal + outageText(outage, facts));
 }
 
 /** The step of a failover that did not succeed, or the setting that made the master refuse writes. */
@@ -249,17 +255,17 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
   if (loop.length > 0 && problem !== null) {
     const { replica, cause } = loop.at(-1)!;
     const detail = `${loop.length} full resyncs of ${replica}, because ${FULL_RESYNC_REASONS[cause]}`;
-    return { violation: `a resync starts over for ever: ${detail}`, witnessed: true };
+    return violated('a resync starts over for ever', detail);
   }
   if (problem !== null) {
+    const detail = `even ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`;
     return {
-      violation: `the cluster does not recover: even ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`,
+      ...violated('the cluster does not recover', detail),
       ...(hasExtraMaster(run, facts.scenario.deployment) && { outcome: 'two-masters' as const }),
-      witnessed: true,
     };
   }
   // Most of the time that a rolling update takes is no recovery.
-  if (run.actions.some((action) => action.do === 'rollout')) return { violation: null, witnessed: true };
+  if (run.actions.some((action) => action.do === 'rollout')) return HOLDS;
   const value = inSyncAtMs(run) - endMs;
   return { violation: null, witnessed: true, ...(value > 0 && { value }) };
 }
@@ -274,15 +280,13 @@ export function timeToSyncOf(run: CheckedRun, scenario: Scenario): { ms: number;
 
 function checkDataKept({ run, scenario, faultAt }: RunFacts): PropertyVerdict {
   const missing = missingKeysText(run, keysAtTimeZeroOf(scenario));
-  if (missing !== null) return { violation: `data is lost: ${missing}`, witnessed: true };
+  if (missing !== null) return violated('data is lost', missing);
   const hasEarlyWrites = run.clients.some(
     (client) => client.acked > 0 && planOf(client, scenario).fromUs / 1000 < faultAt - STORED_AFTER_MS,
   );
   if (!hasEarlyWrites || run.clients.every(({ lost }) => lost === null)) return NOT_APPLICABLE;
-  const violation = hasLostEarlierWrites(run.clients, faultAt)
-    ? 'data is lost: the final master lacks keys that were written well before the fault'
-    : null;
-  return { violation, witnessed: true };
+  if (!hasLostEarlierWrites(run.clients, faultAt)) return HOLDS;
+  return violated('data is lost', 'the final master lacks keys that were written well before the fault');
 }
 
 export const BUILT_IN_CHECKS: readonly BuiltInCheck[] = [

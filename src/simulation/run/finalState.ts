@@ -4,7 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { podEventText } from '../../domain/runResult/podEvents.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
-import { formatList, pluralize } from '../../util/text/format.ts';
+import { formatList, pluralize, withoutFullStop } from '../../util/text/format.ts';
 import type { ClusterState, HealthProblem } from './clusterHealth.ts';
 import { healthProblemsOf } from './clusterHealth.ts';
 
@@ -14,7 +14,7 @@ const WAITING_EVENTS: ReadonlySet<string> = new Set(['pod-waiting', 'container-b
 function describeMissingNode(missing: string, events: RunDocument['events'], deployment: Deployment): string {
   const refusal = events.findLast(({ node, event }) => node === missing && event === 'fatal-config');
   if (refusal !== undefined)
-    return `${missing} is not running (it refuses to start: ${refusal.message.replace(/\.$/, '')})`;
+    return `${missing} is not running (it refuses to start: ${withoutFullStop(refusal.message)})`;
   const nodes = podOfNode(deployment, missing)?.nodes ?? [];
   const reason = events.findLast(({ node, event }) => nodes.includes(node) && WAITING_EVENTS.has(event));
   return `${missing} is not running${reason === undefined ? '' : ` (${podEventText(reason)})`}`;

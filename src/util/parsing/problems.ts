@@ -1,5 +1,6 @@
 /** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 
+import { withoutFullStop } from '../text/format.ts';
 import { MASK, maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
 import { type Diagnostic, type DiagnosticCode, InputError, type Position } from './diagnostic.ts';
 import { findLookalike } from './lookalikes.ts';
@@ -91,10 +92,9 @@ export function addError(
   if (cause === null) add(problems, 'error', at, message, details);
   else {
     const { hint = '' } = details;
-    // A spelling suggestion would look the same as the text that was found.
-    const otherHint =
-      hint === '' || hint.startsWith('did you mean') ? '' : `; if that is not enough, ${hint}`;
-    const withCause = `${message.replace(/\.$/, '')}${CAUSE_PREFIX}${cause.name}`;
+    // A question suggests a spelling, which would look the same as the text that was found.
+    const otherHint = hint === '' || hint.endsWith('?') ? '' : `; if that is not enough, ${hint}`;
+    const withCause = `${withoutFullStop(message)}${CAUSE_PREFIX}${cause.name}`;
     add(problems, 'error', at, withCause, { ...details, hint: cause.fix + otherHint });
   }
 }

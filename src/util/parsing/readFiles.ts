@@ -14,6 +14,17 @@ import type { Position } from './diagnostic.ts';
 import { recognizeBinary, recognizeNul } from './notText.ts';
 import { addError, fileStart, type Problems, toInputError } from './problems.ts';
 
+interface ReadFailure {
+  readonly error: string;
+  readonly hint: string;
+  /** Why the file cannot be opened, such as `Permission denied`. */
+  readonly reason?: string;
+  /** Set for a pipe, a socket or a device. */
+  readonly isSpecialFile?: true;
+  /** Set if the file can be opened, but is too large or not text. */
+  readonly isRefused?: true;
+}
+
 /** A file's text, or a one-sentence error with a hint. */
 export type FileReadResult =
   | {
@@ -22,9 +33,7 @@ export type FileReadResult =
       /** For a file that a script generated: returns the source position that produced a line. */
       readonly placeOf?: (line: string) => Position;
     }
-  | {
-      readonly error: string;
-      readonly hint: string;
+  | (ReadFailure & {
       /**
        * The file that the user probably intended. Callers may read it instead, to report its problems in the
        * same pass.
@@ -32,16 +41,12 @@ export type FileReadResult =
       readonly meant?: string;
       /** Whether the path is a folder instead of a file. */
       readonly isFolder?: boolean;
-      /** Set if the file can be opened, but is too large or not text. */
-      readonly isRefused?: true;
       /** Set if the real program may well have the file. `error` is then a clause that says why it is unknown. */
       readonly isUnknown?: true;
-    };
+    });
 
 /** Like `FileReadResult`, but with undecoded bytes. */
-export type BytesReadResult =
-  | { readonly bytes: Uint8Array }
-  | { readonly error: string; readonly hint: string; readonly isRefused?: true };
+export type BytesReadResult = { readonly bytes: Uint8Array } | ReadFailure;
 
 const MIB = 1_048_576;
 
@@ -221,6 +226,10 @@ export function readBytes(file: string, maxBytes: number): BytesReadResult {
   return readContent(file, maxBytes, isTracking);
 }
 
+function cannotRead(reason: string, hint: string): ReadFailure {
+  return { error: `cannot read the file: ${reason}`, reason, hint };
+}
+
 const readContent = recorded(
   'content',
   (file: string, maxBytes: number, isTracked: boolean): BytesReadResult => {
@@ -231,11 +240,11 @@ const readContent = recorded(
     if (isTracked) onAccess?.(file, 'content');
     try {
       const stat = statSync(file);
-      if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'pass a file' };
+      if (stat.isDirectory()) return cannotRead('Is a directory', 'pass a file');
       // Opening a pipe can block, and a device may never end.
       if (!stat.isFile()) {
         const hint = 'pass a file; save the output of a pipe to a file first';
-        return { error: 'cannot read the file: not a regular file', hint };
+        return { ...cannotRead('not a regular file', hint), isSpecialFile: true };
       }
       if (stat.size > maxBytes) {
         const hint = `use a file of at most ${Math.floor(maxBytes / MIB)} MiB`;
@@ -244,10 +253,7 @@ const readContent = recorded(
       const content = readFileSync(file);
       return { bytes: isTracked ? rememberRead(file, content) : content };
     } catch (error) {
-      return {
-        error: `cannot read the file: ${errnoMessage(error)}`,
-        hint: similarFileHint(file, isTracked),
-      };
+      return cannotRead(errnoMessage(error), similarFileHint(file, isTracked));
     }
   },
 );

@@ -82,6 +82,8 @@ export function spellCount(value: number): string {
 /** Starts a sentence with a capital letter. */
 export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
+export const withoutFullStop = (text: string): string => text.replace(/\.$/, '');
+
 const firstWordOf = (text: string): string => /^([a-z]+),? /.exec(text)?.[1] ?? '';
 
 /** Starts a clause with a capital letter, unless its first word may be a name, such as `primary`. */

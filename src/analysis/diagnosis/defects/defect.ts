@@ -8,7 +8,7 @@ import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { defectOf, losesData, remarkOutsideCheck } from '../../../input/lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
-import { formatList, joinSentences } from '../../../util/text/format.ts';
+import { formatList, joinSentences, withoutFullStop } from '../../../util/text/format.ts';
 import type { Effect } from '../../explain/figures.ts';
 import { effectsText } from '../../explain/figures.ts';
 import { notSimulated } from '../../explain/fixText.ts';
@@ -78,12 +78,13 @@ export const cureOf = ({ evidence }: FoundDefects): Cure | undefined =>
   typeof evidence === 'object' ? evidence : undefined;
 
 export function defectOfFinding(finding: LintFinding): Defect {
+  const remark = remarkOutsideCheck(finding);
   return {
     cause: defectOf(finding),
     at: finding.at,
-    fix: finding.fixWithoutRemark.replace(/\.$/, ''),
+    fix: withoutFullStop(finding.fixWithoutRemark),
     isFixGeneral: !finding.isFixedByRepairs,
-    remark: remarkOutsideCheck(finding)?.replace(/\.$/, ''),
+    remark: remark && withoutFullStop(remark),
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,
@@ -134,6 +135,6 @@ export function defectsFixText(found: FoundDefects): string {
   if (evidence === 'insufficient')
     return joinSentences([...fixes, 'Replays do not show that this alone is enough', ...remarks]);
   const moves = defects.flatMap(({ move }) => move ?? []);
-  const tradeOff = moves.length === 0 ? undefined : briefTradeOff(...moves).slice(0, -1);
+  const tradeOff = moves.length === 0 ? undefined : withoutFullStop(briefTradeOff(...moves));
   return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff, ...remarks]);
 }

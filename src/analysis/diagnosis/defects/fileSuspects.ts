@@ -13,7 +13,7 @@ import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { breaksLinks, losesData } from '../../../input/lint/runRules.ts';
 import { lazy, memoize } from '../../../util/memoize.ts';
-import { joinSentences } from '../../../util/text/format.ts';
+import { joinSentences, withoutFullStop } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
 import {
   limitPartsOf,
@@ -134,7 +134,7 @@ export class FileSuspects {
     const findings = this.revision
       .findings()
       .filter((each) => isReported(each) && ideal?.rules.includes(each.rule.id));
-    const own = { cause, at, fix: repairSentence(remedy).slice(0, -1) };
+    const own = { cause, at, fix: withoutFullStop(repairSentence(remedy)) };
     const defect = {
       ...(findings.length > 0 ? defectOfFinding(findings[0]!) : own),
       ideal,

@@ -15,6 +15,7 @@ import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { FAILOVER_CONDITIONS } from '../../../simulation/conditions/failoverConditions.ts';
 import { isSameLine } from '../../../util/parsing/diagnostic.ts';
+import { withoutFullStop } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
 import type { PermanentProblem } from '../../explain/explanation.ts';
 import { LOSS_FIGURES } from '../../explain/figures.ts';
@@ -53,7 +54,7 @@ function defectsOfProblem(
   // `revision` is the user's files with edits in memory. If those have removed the finding, it is no defect.
   if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
   const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
-  const advice = finding === undefined ? { fix: fix.replace(/\.$/, '') } : defectOfFinding(finding);
+  const advice = finding === undefined ? { fix: withoutFullStop(fix) } : defectOfFinding(finding);
   return [proven({ ...advice, cause: why, at, rule }, finding)];
 }
 

@@ -7,7 +7,7 @@ import { hasTimeline, type PreparedRun } from '../../../domain/scenario/prepared
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { lazy } from '../../../util/memoize.ts';
-import { formatDowntime } from '../../../util/text/format.ts';
+import { formatDowntime, withoutFullStop } from '../../../util/text/format.ts';
 import type { TriedFix } from '../../explain/explanation.ts';
 import {
   clearlyImproves,
@@ -83,7 +83,7 @@ const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] =>
 
 function costOf({ tradeOff, moves = [] }: Fix): string | undefined {
   if (tradeOff !== undefined) return `Trade-off: ${tradeOff}`;
-  return moves.length > 0 ? briefTradeOff(...moves).slice(0, -1) : undefined;
+  return moves.length > 0 ? withoutFullStop(briefTradeOff(...moves)) : undefined;
 }
 
 function triedFixOf({ fix, run, before, after, aim, limit, stopsWrites }: Trial): TriedFix {

@@ -1,6 +1,7 @@
 /** A fix that changes a role stays marked until the report is concluded, because doubtful evidence removes it. */
 import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
 import type { ManualRepair } from '../../../domain/causes/manualRepairs.ts';
+import { withoutFullStop } from '../../../util/text/format.ts';
 
 export type Advice = string | { readonly text: string; readonly changesRole: true };
 
@@ -14,7 +15,7 @@ export function reworded(advice: Advice, reword: (text: string) => string): Advi
 
 /** Fills in the names, and drops the full stop. */
 export function adviceWith(repair: ManualRepair | undefined, text: string, names?: CauseNames): Advice {
-  const filled = withNames(text, names).replace(/\.$/, '');
+  const filled = withoutFullStop(withNames(text, names));
   return repair?.changesRole ? { text: filled, changesRole: true } : filled;
 }
 

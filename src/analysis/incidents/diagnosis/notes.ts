@@ -4,11 +4,12 @@ import { type Cause, type CauseNames, withNames } from '../../../domain/causes/c
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
-import { formatList, formatNumber } from '../../../util/text/format.ts';
+import { formatList, formatNumber, withoutFullStop } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explain/explanation.ts';
 import { type Advice, adviceFor, reworded } from './advice.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
+import type { OpenPoint } from './requests.ts';
 
 /** Texts are sentences without a full stop. */
 export interface SymptomNotes {
@@ -19,13 +20,14 @@ export interface SymptomNotes {
   /** Whether its cause has a finding of its own. */
   readonly isToldElsewhere: boolean;
   /** The facts that decided it. */
+  readonly facts: readonly Fact[];
   readonly steps: readonly Step[];
   readonly follows: readonly string[];
   readonly fixes: readonly Advice[];
-  readonly unknown: readonly string[];
+  readonly unknown: readonly OpenPoint[];
 }
 
-export const sentence = (text: string, names: CauseNames = {}) => withNames(text, names).replace(/\.$/, '');
+export const sentence = (text: string, names: CauseNames = {}) => withoutFullStop(withNames(text, names));
 
 /** Splits `host:port` at its last colon, because an IPv6 address has several. */
 export function splitAddress(address: string): { readonly host: string; readonly port: string } {
@@ -117,6 +119,7 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
   const base = {
     candidateTitles: causes.map(({ title }) => title),
     isToldElsewhere: isConfirmed && facts.some(({ cause }) => cause !== undefined),
+    facts,
     steps: stepsOf(evaluation),
     diagnosis: {
       symptom: evaluation.id,
@@ -160,7 +163,7 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
         (fix) => `${withNames(conditionOf(cause, evaluation), names)} ${fix}`,
       ),
     ),
-    unknown: [`${open}. ${settle}`],
+    unknown: [{ text: `${open}. ${settle}`, diagnosis: base.diagnosis }],
   };
 }
 

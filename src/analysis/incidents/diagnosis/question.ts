@@ -1,18 +1,18 @@
 /** Chooses the one question of a report. */
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { BareAnswer } from '../../../domain/liveState/liveState.ts';
-import type { Explanation, Finding } from '../../explain/explanation.ts';
+import type { Diagnosis, Explanation, Finding } from '../../explain/explanation.ts';
 import type { Facts } from './fact.ts';
+
+/** `asked` is the diagnosis whose question the report asks, if any. */
+export type Report = Explanation & { readonly asked: Diagnosis | undefined };
 
 /** What a file adds as the answer to the question of a report. Null if it cannot be that answer. */
 export function answerTo(
-  { findings, question: note }: Explanation,
+  { question: note, asked: diagnosis }: Report,
   { file, kind }: BareAnswer,
 ): Facts | null {
   if (!note) return null;
-  const diagnosis = findings
-    .map((each) => each.diagnosis)
-    .find((each) => each?.question && note.includes(each.question));
   const question = diagnosis?.questionId;
   // Source code has too many forms to be recognised, unlike the other answers.
   if (kind === 'unread' && question !== 'client settings') return null;

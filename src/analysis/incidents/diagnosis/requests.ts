@@ -2,7 +2,7 @@
 
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
 import type { ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
-import type { Finding } from '../../explain/explanation.ts';
+import type { Diagnosis, Finding } from '../../explain/explanation.ts';
 import type { Advice } from './advice.ts';
 import type { Facts } from './fact.ts';
 
@@ -15,14 +15,23 @@ interface Request {
   readonly count: number;
 }
 
-export type OpenPoint = string | Request;
+/** A note that asks the question of a diagnosis. */
+interface QuestionNote {
+  readonly text: string;
+  readonly diagnosis: Diagnosis;
+}
+
+export type OpenPoint = string | Request | QuestionNote;
 export type DraftFinding = Omit<Finding<OpenPoint>, 'toChange'> & {
   readonly toChange: readonly Advice[];
-  /** What a period means for lost writes. `withLossNote` moves it to `follows` for the report. */
+  /** What a period means for lost writes. */
   readonly lossNote?: string;
+  /** The servers of a period with two masters. */
+  readonly masters?: readonly string[];
 };
 
-export function withLossNote({ lossNote, ...draft }: DraftFinding): DraftFinding {
+/** Moves `lossNote` to `follows`, and drops the other data that no report has. */
+export function asReported({ lossNote, masters: _, ...draft }: DraftFinding): DraftFinding {
   return lossNote === undefined ? draft : { ...draft, follows: [...(draft.follows ?? []), lossNote] };
 }
 
@@ -30,8 +39,23 @@ export function ask(open: string, request: string, needs: Request['needs'], coun
   return { open, request, needs, count };
 }
 
-export const pointText = (point: OpenPoint): string =>
-  typeof point === 'string' ? point : `${point.open}. ${point.request} would settle it`;
+export const isRequest = (point: OpenPoint): point is Request =>
+  typeof point !== 'string' && 'needs' in point;
+
+export function pointText(point: OpenPoint): string {
+  if (typeof point === 'string') return point;
+  return isRequest(point) ? `${point.open}. ${point.request} would settle it` : point.text;
+}
+
+/** The diagnosis whose question `note` asks, if any. */
+export function diagnosisAskedBy(
+  note: string | null,
+  drafts: readonly DraftFinding[],
+): Diagnosis | undefined {
+  return drafts
+    .flatMap(({ unknown }) => unknown.filter((point) => typeof point !== 'string' && 'diagnosis' in point))
+    .find(({ text }) => text === note)?.diagnosis;
+}
 
 /** `nodes` includes those that logs only mention. */
 export function isSupplied(

@@ -131,7 +131,7 @@ const WORDINGS: Readonly<Record<string, (event: RunEvent, view: LogView) => Word
 export function eventStep(view: LogView, each: RunEvent): Step | null {
   if (!Object.hasOwn(WORDINGS, each.event)) return null;
   const [what, importance, rule = null] = WORDINGS[each.event]!(each, view);
-  return step(each.t, writerOf(view, each.node), what, { importance, rule });
+  return step(each.t, writerOf(view, each.node), what, { importance, rule, event: each.event });
 }
 
 /** A log with gaps may have had more. */

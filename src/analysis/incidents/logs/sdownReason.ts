@@ -3,7 +3,7 @@
 import { capitalize } from '../../../util/text/format.ts';
 import { type Step, sortSteps } from '../../explain/explanation.ts';
 import type { Facts } from '../diagnosis/fact.ts';
-import { symptomNotes } from '../diagnosis/notes.ts';
+import { factStep, symptomNotes } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { LogIncident } from './episodes.ts';
 import { eventStep } from './eventSteps.ts';
@@ -29,13 +29,13 @@ export function withReasonForSdown(
   );
   const { diagnosis, verdict, steps, follows, fixes, candidateTitles } = notes;
   // A shutdown that a failover makes up for is routine, so it is a step and no finding.
-  if (diagnosis.facts.some(({ kind }) => kind === 'shut-down') && diagnosis.isConfirmed) {
-    const shutdowns = steps.filter(({ what }) => what.startsWith('begins to shut down'));
-    const isRepeated = ({ at, node, what }: Step) =>
-      what.includes('shut down') && shutdowns.some((each) => each.at === at && each.node === node);
+  const shutdown = notes.facts.find(({ kind }) => kind === 'shut-down');
+  if (shutdown !== undefined && diagnosis.isConfirmed) {
+    const isRepeated = ({ at, node, event }: Step) =>
+      event === 'shutdown-requested' && at === shutdown.t && node === shutdown.node;
     const own = finding.steps.filter((each) => !isRepeated(each));
     const because = 'another program stopped it, which is no crash';
-    const all = sortSteps([...shutdowns.map((each) => ({ ...each, because })), ...own]);
+    const all = sortSteps([{ ...factStep(shutdown), because }, ...own]);
     return [{ diagnosis, ...finding, steps: all }];
   }
   if (notes.isToldElsewhere) return [{ diagnosis, ...finding }];
@@ -65,7 +65,7 @@ export function withReasonForSdown(
       ? ''
       : `. ${capitalize(candidateTitles.join('; or '))}; or it gave Sentinel only errors`;
   const request = diagnosis.question === null ? '' : `. To settle it, add ${diagnosis.question}`;
-  const why = `why ${host} was marked as down${remaining}${request}`;
+  const why = { text: `why ${host} was marked as down${remaining}${request}`, diagnosis };
   const unknown = finding.kind === 'failover' ? [why, ...finding.unknown] : [...finding.unknown, why];
   const hasEnded = ['log-ends', 'port-closed'].every((kind) =>
     diagnosis.facts.some((each) => each.kind === kind),

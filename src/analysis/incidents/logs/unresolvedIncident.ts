@@ -274,7 +274,10 @@ function withQuorumDiagnosis(
   return [
     {
       ...diagnosed,
-      unknown: [`${unknown}. To find the reason, add ${diagnosis.question}`, ...finding.unknown],
+      unknown: [
+        { text: `${unknown}. To find the reason, add ${diagnosis.question}`, diagnosis },
+        ...finding.unknown,
+      ],
     },
   ];
 }

@@ -5,7 +5,7 @@ import { formatMs, pluralize } from '../../../util/text/format.ts';
 import { type Step, sortSteps, step } from '../../explain/explanation.ts';
 import { hasGap, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
-import { type DraftFinding, withLossNote } from '../diagnosis/requests.ts';
+import { asReported, type DraftFinding } from '../diagnosis/requests.ts';
 import { PROMOTED, spansOf } from '../history/history.ts';
 import { PARTIAL_SERVED, SERVED } from '../history/resyncs.ts';
 import { eventsOfIncident, type LogIncident } from '../logs/episodes.ts';
@@ -23,12 +23,18 @@ const MAX_RESYNC_STEPS = 10;
 /** The leader redirects the first replica within this time after a promotion. */
 const RECONFIGURATION_MS = 5000;
 
+/** The step of a resync tells these. */
+const RESYNC_EVENTS = ['partial-resync-refused', 'full-resync-done'];
+
+/** An event that repeats has its count in the text. */
+const isSame = (a: Step, b: Step): boolean =>
+  a.at === b.at && a.node === b.node && (a.what === b.what || (a.event !== undefined && a.event === b.event));
+
 /** A step that tells an event more fully takes the place of the plain one. */
 function withSteps(steps: readonly Step[], added: readonly Step[]): Step[] {
-  const isSame = (a: Step, b: Step) => a.at === b.at && a.node === b.node && a.what.startsWith(b.what);
   const hasResync = added.some(({ rule }) => rule === 'R-PSYNC-1');
   const kept = steps
-    .filter(({ what }) => !(hasResync && /^(?:rejects a partial|completes a full) resync/.test(what)))
+    .filter(({ event = '' }) => !(hasResync && RESYNC_EVENTS.includes(event)))
     // The confirmation of a promotion is routine, and would displace what went wrong.
     .map((each): Step => (each.rule === 'S-PERIOD-3' ? { ...each, importance: 'medium' } : each))
     .map((each) => ({ ...each, ...added.find((other) => isSame(each, other)), what: each.what }));
@@ -74,7 +80,7 @@ export class OutageAccounts {
     const headline = finding.kind === 'master-down' ? main[0] : undefined;
     const notesOf = (told: readonly DraftFinding[]): string[] =>
       [...told, finding].flatMap((each) => each.follows ?? []);
-    const follows = notesOf(main.map(withLossNote));
+    const follows = notesOf(main.map(asReported));
     const steps = [
       ...settingSteps(this.#logs, master, startT, to === null && finding.until === null ? untilT : endT),
       ...periods.filter((each) => each !== headline).map(periodStep),
@@ -123,7 +129,7 @@ export class OutageAccounts {
   rest(): { periods: DraftFinding[]; resyncs: DraftFinding[] } {
     const resyncs = [...this.#resyncs].filter(({ isFirst }) => !isFirst);
     return {
-      periods: [...this.#periods].map(withLossNote),
+      periods: [...this.#periods].map(asReported),
       resyncs: [...groupBy(resyncs, ({ master }) => master).values()].map(resyncFinding),
     };
   }
@@ -135,12 +141,10 @@ export class OutageAccounts {
   }
 
   #takePeriods({ master, host, to, startT, endT }: LogIncident, untilT: number): DraftFinding[] {
-    const periods = [...this.#periods].filter(({ kind, subject, at, until, steps }) => {
+    const periods = [...this.#periods].filter(({ kind, subject, at, until, masters }) => {
       // A period that outlasts a failover is still a problem, and keeps its finding.
       if (kind !== 'period' || (to !== null && until === null) || (until ?? Infinity) < startT) return false;
-      const isOfBothMasters = steps.every(
-        ({ node, what }) => what === 'is a master' && [host, to].includes(node),
-      );
+      const isOfBothMasters = masters?.every((node) => [host, to].includes(node));
       return isOfBothMasters ? at < untilT : subject === master && at <= endT;
     });
     for (const each of periods) this.#periods.delete(each);

@@ -108,6 +108,7 @@ function twoMasters(pair: readonly NodeLog[], sinceT: number): DraftFinding[] {
         : 'Writes to the one that becomes a replica may be lost';
       return periodFinding(period, {
         title: `Two masters: ${formatList(nodesOf(period.spans))} both had that role${lengthOf(period)}`,
+        masters: nodesOf(period.spans),
         lossNote: isKept
           ? `${sync!.node} then needed only a partial resync, so it discarded no writes`
           : loss,

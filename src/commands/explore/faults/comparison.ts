@@ -4,7 +4,7 @@ import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { MINOR_LOSS_WRITES } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { formatList, formatNumber, pluralize, withoutFullStop } from '../../../util/text/format.ts';
 import type { FaultVariant, RunFigure, VariantFigure } from '../shared/faultAnswer.ts';
 import { compareRuns } from './typicalRuns.ts';
 import { namesOf, plainNameOf } from './variantNames.ts';
@@ -162,7 +162,7 @@ export function otherEndingSentences(variants: readonly FaultVariant[]): string[
 export function rejectionSentences(variants: readonly FaultVariant[]): string[] {
   const affected = variants.filter(({ rejectedCommands }) => rejectedCommands?.length);
   return [...groupBy(affected, ({ rejectedCommands }) => rejectedCommands![0]!)].map(
-    ([text, alike]) => `With ${namesOf(alike, variants)}, ${text.replace(/\.$/, '')}.`,
+    ([text, alike]) => `With ${namesOf(alike, variants)}, ${withoutFullStop(text)}.`,
   );
 }
 

@@ -63,16 +63,14 @@ function failureOf({ results, unmetFindings: [finding] }: Trial): string | null 
       ? `"${check.name}" cannot be measured in ${summary.runs - tally.witnesses} of ${pluralize(summary.runs, 'run')}`
       : `the run ends ${summary.unfinishedPart}`;
   if (check.requirement === null || atPercentile !== null) return failureText(finding, plan);
-  const { noun } = metricOf(finding);
   const splitVotes = plan.space.kind === 'single' ? 0 : summary.reached['split-vote'];
   const note =
     splitVotes === 0 ? '' : ` (a split vote in ${splitVotes} of ${pluralize(summary.runs, 'run')})`;
-  const observed = counterexample.violation!.replace(/^observed /, '');
   const when =
     plan.space.kind === 'single' && !check.requirement.faults
       ? ` when ${counterexampleSummary(counterexample, plan)}`
       : ` with seed ${counterexample.seed}`;
-  return `"${check.name}" is not met${when}: ${noun ? observed.replace(/^\d+/, (count) => pluralize(Number(count), noun)) : observed}${note}`;
+  return `"${check.name}" is not met${when}: ${counterexample.violation}${note}`;
 }
 
 function maskedSettingsOf({ configuration }: Trial): RequestedSetting[] {

@@ -29,7 +29,13 @@ import { instructionFor } from '../../../input/lint/repairs/instruction.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
-import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  formatDowntime,
+  formatList,
+  pluralize,
+  withoutFullStop,
+} from '../../../util/text/format.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
 import { failureOfFiles, isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
@@ -200,7 +206,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
   const changes = result.changes.filter(({ name }) => name !== 'client');
   const edits: Edit[] = [
     ...repaired.repairs.map((each) => ({
-      text: repairSentence(each).slice(0, -1),
+      text: withoutFullStop(repairSentence(each)),
       at: [each.at],
       move: each.move,
     })),

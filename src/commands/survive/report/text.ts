@@ -7,7 +7,7 @@ import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli
 import { knownAdviceLines } from '../../../cli/testAdvice.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { withExampleNames } from '../../../util/text/exampleNames.ts';
-import { pluralize } from '../../../util/text/format.ts';
+import { pluralize, withoutFullStop } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import {
@@ -107,7 +107,7 @@ function causeAndFixOfSurvival(survival: Survival): CauseAndFix {
   const row = fatalRowOf(survival);
   const why = row?.why?.();
   return {
-    cause: row && why ? `${why.replace(/\.$/, '')} (failure: ${row.name})` : undefined,
+    cause: row && why ? `${withoutFullStop(why)} (failure: ${row.name})` : undefined,
     fixes: curesSingleFailure(survival) ? [{ text: suggestionText(survival)! }] : [],
   };
 }

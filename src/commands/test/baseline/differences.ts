@@ -31,7 +31,7 @@ import {
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
-import { asLowerBound, capitalize } from '../../../util/text/format.ts';
+import { asLowerBound, capitalize, withoutFullStop } from '../../../util/text/format.ts';
 import { losingClientsText, measuringClientText } from '../report/checkRows.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
@@ -168,7 +168,7 @@ function reported(failure: KnownFailure, status: Difference['status']): Differen
     status,
     before: status === 'still-fails' ? 'reported' : '-',
     after: 'reported',
-    text: at && status === 'newly-fails' ? `${text.replace(/\.$/, '')} (${linesText([at])}).` : text,
+    text: at && status === 'newly-fails' ? `${withoutFullStop(text)} (${linesText([at])}).` : text,
   };
 }
 

@@ -27,7 +27,7 @@ import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.t
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { formatDowntime, joinSentences } from '../../../util/text/format.ts';
+import { formatDowntime, joinSentences, withoutFullStop } from '../../../util/text/format.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type ChangedLines, changedText } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
@@ -138,7 +138,7 @@ function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix
   return {
     ...(edit ? { cause: editText(edit, sides.changedLines) } : onlyChangeOf(sides)),
     statedDefect: defectOf(finding) + placeText(finding.at),
-    fixes: [{ text: notSimulated(finding.fixWithoutRemark.replace(/\.$/, '')) }],
+    fixes: [{ text: notSimulated(withoutFullStop(finding.fixWithoutRemark)) }],
   };
 }
 

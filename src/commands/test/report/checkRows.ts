@@ -40,8 +40,8 @@ function worstText({ check, worst }: SearchFinding): string {
     : `${asLowerBound(show(worst.value), worst.isOpen)} in the worst run`;
 }
 
-const whenText = ({ counterexample }: SearchFinding, plan: SearchPlan): string =>
-  counterexample === null ? '' : `, when ${counterexampleSummary(counterexample, plan)}`;
+const whenText = ({ counterexample }: SearchFinding, plan: SearchPlan, lead = 'when'): string =>
+  counterexample === null ? '' : `, ${lead} ${counterexampleSummary(counterexample, plan)}`;
 
 /** The threshold that fits in the row of a figure, because it limits the same value. */
 function thresholdOn(figure: SearchFinding, { findings }: SearchSummary): SearchFinding | undefined {
@@ -159,10 +159,10 @@ export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): 
   const shown = failed.filter(
     ({ check, tally }) => check.name !== 'writes-go-on' || tally.violations !== runsWithoutFailover,
   );
-  const faults = shown.map((each) => whenText(each, plan));
+  const faults = shown.map((each) => whenText(each, plan, 'such as when'));
   return shown.map((finding, index) => {
     const [label, text] = failureOf(finding);
-    const fault = faults[index] === faults[0] ? '' : faults[index]!.replace(', ', ', such as ');
+    const fault = faults[index] === faults[0] ? '' : faults[index]!;
     const whose = measuringClientText(finding.check, finding.atPercentile ?? finding.worst, plan);
     return { mark: '✗', label, texts: [text + whose + fault] };
   });

@@ -19,6 +19,7 @@ import {
   formatExactMs,
   formatList,
   formatNumber,
+  formatTimeRange,
   pluralize,
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -101,12 +102,17 @@ function observeElections({ figures: { elections, splitVotes }, exercised }: Sea
     : ['·', `${counts}; leaders per epoch not checked`];
 }
 
+function rangeText([fromMs, toMs]: readonly [number, number]): string {
+  const [from, to] = [durationCell(fromMs), durationCell(toMs)];
+  if (from === to) return to;
+  return fromMs >= 100 && toMs < 60_000 ? formatTimeRange(fromMs, toMs) : `${from} to ${to}`;
+}
+
 function observeFailoverTime({ figures: { detectionMs, promotionMs } }: SearchSummary): Observation {
   if (promotionMs === null) return ['·', 'no failover followed a single fault'];
-  const detection =
-    detectionMs === null ? '' : `detection ${[...new Set(detectionMs.map(durationCell))].join(' to ')}, `;
+  const detection = detectionMs === null ? '' : `detection ${rangeText(detectionMs)}, `;
   const promotion = `slowest promotion took ${durationCell(promotionMs[1])}`;
-  return ['✓', detection.replace(' s to ', ' to ') + promotion, promotion];
+  return ['✓', detection + promotion, promotion];
 }
 
 const SUBJECTS: Readonly<Record<OutageCause, Subject>> = {

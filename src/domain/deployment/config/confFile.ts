@@ -165,13 +165,12 @@ export function parseLines(
 
 function reportCannotOpen(path: string, opened: FileReadResult, at: Position, problems: Problems): void {
   if (!('error' in opened)) return;
-  const { error, hint, isFolder, isRefused } = opened;
+  const { error, reason = error, hint, isFolder, isRefused, isSpecialFile } = opened;
   if (opened.isUnknown) {
     addLimit(problems, at, 'the configuration', error, { found: path, hint });
     return;
   }
-  const reason = error.replace('cannot read the file: ', '');
-  if (isRefused === true || reason === 'not a regular file') {
+  if (isRefused || isSpecialFile) {
     addError(problems, at, `cannot read ${path}: ${reason}`, {
       code: isRefused && 'no-deployment',
       hint,

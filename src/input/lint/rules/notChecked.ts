@@ -5,7 +5,7 @@ import { addVersionNotes } from '../../../domain/deployment/versions/versionNote
 import { needsValue } from '../../../domain/verdict/notChecked.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { uniqueDiagnostics } from '../../../util/parsing/problems.ts';
-import { capitalizeWord } from '../../../util/text/format.ts';
+import { capitalizeWord, withoutFullStop } from '../../../util/text/format.ts';
 import { deploymentOf, type LintContext } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
 import { uncheckedContainersOf } from '../uncheckedContainers.ts';
@@ -40,7 +40,7 @@ export const notChecked: StaticRule = {
       return {
         at,
         allowId,
-        message: `${capitalizeWord(message.replace(/\.$/, ''))}.`,
+        message: `${capitalizeWord(withoutFullStop(message))}.`,
         fix: hint === '' ? accept : `${accept} Or ${hint}`,
       };
     }),

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
 import { diagnoseIncident } from '../../../../src/analysis/incidents/diagnose.ts';
+import { pointText } from '../../../../src/analysis/incidents/diagnosis/requests.ts';
 import { stateFindings } from '../../../../src/analysis/incidents/liveState/stateFindings.ts';
 import { KNOWN_CAUSES } from '../../../../src/domain/causes/allCauses.ts';
 
@@ -157,7 +158,10 @@ test.each([
   ['(error) DENIED Redis is running in protected mode', 'error', /protected-mode/],
   ['(error) NOAUTH Authentication required.', 'warning', /this client had not logged in/],
 ])('reply %#', (text, severity, pattern) => {
-  const findings = stateFindings(stateOf(text));
+  const findings = stateFindings(stateOf(text)).map((each) => ({
+    ...each,
+    unknown: each.unknown?.map(pointText) ?? [],
+  }));
   const { title, shown, follows, unknown, fixes, causes } = findings[0];
   expect(JSON.stringify([title, shown, follows, unknown, fixes, causes])).toMatch(pattern);
   expect(findings[0].severity).toBe(severity);

@@ -49,7 +49,7 @@ function sideNoteOf(name: string): string {
 
 function labelsOf(
   { place: { name, kind }, layout: { isCompact } }: NodeProps,
-  { head, detail, brief, tone, epoch }: NodeViewModel,
+  { head, detail, brief, briefest = brief, tone, epoch }: NodeViewModel,
 ): Label[] {
   const look = tone === 'bad' ? 'bad' : 'plain';
   const title = (text: string, shortest = text): Label => ({
@@ -57,7 +57,7 @@ function labelsOf(
     look: 'title',
   });
   const status = (...texts: string[]): Label => ({
-    texts: [...texts, brief, brief.replace(/^voted | (?:writes|[\d.]+ \w+)$/, '').replace(/^reports /, '→ ')],
+    texts: [...texts, brief, briefest],
     look,
   });
   if (epoch !== undefined) {
