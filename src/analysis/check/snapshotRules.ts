@@ -10,6 +10,7 @@ import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice } from '../../util/text/format.ts';
 import { adviceText } from '../incidents/diagnosis/advice.ts';
 import { shortList } from '../incidents/diagnosis/notes.ts';
+import { pointText } from '../incidents/diagnosis/requests.ts';
 import type { StateFinding } from '../incidents/liveState/stateFinding.ts';
 import { stateFindings } from '../incidents/liveState/stateFindings.ts';
 import { LINT_RULES } from './checkRules.ts';
@@ -24,7 +25,7 @@ function hitOf(
   const sentences = [
     [...facts, ...(shown.length > MAX_SHOWN ? ['and more'] : [])].join('; '),
     ...follows,
-    ...unknown.map((text) => `Unknown: ${text}`),
+    ...unknown.map((point) => `Unknown: ${pointText(point)}`),
   ];
   const steps = fixes.map(adviceText).map(capitalizeAdvice);
   return {

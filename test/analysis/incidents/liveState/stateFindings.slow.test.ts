@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
+import { LIVE_RULES } from '../../../../src/analysis/check/snapshotRules.ts';
 import { diagnoseIncident } from '../../../../src/analysis/incidents/diagnose.ts';
 import { pointText } from '../../../../src/analysis/incidents/diagnosis/requests.ts';
 import { stateFindings } from '../../../../src/analysis/incidents/liveState/stateFindings.ts';
@@ -170,6 +171,9 @@ test.each([
   );
   for (const cause of findings.flatMap((each) => each.causes ?? []))
     expect(KNOWN_CAUSES.map((each) => each.id)).toContain(cause);
+  const hits = LIVE_RULES.flatMap(({ find }) => find({ draft: { snapshot: stateOf(text), file: '.' } }));
+  for (const note of findings.flatMap((each) => each.unknown))
+    expect(hits.map(({ detail }) => detail).join()).toContain(note);
 });
 
 test.each([
