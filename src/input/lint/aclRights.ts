@@ -20,10 +20,12 @@ import type { BrokenLinks } from './writeObstacles.ts';
  * A command that a replica or Sentinel must run, the ACL rules that allow it, and the consequence if it is
  * denied.
  */
-interface RequiredCommand {
+export interface RequiredCommand {
   readonly request: Request;
   readonly rule: string;
   readonly consequence: string;
+  /** Set if a failover works without it. */
+  readonly isWarning?: true;
 }
 
 const REPLICA_COMMANDS: readonly RequiredCommand[] = [
@@ -69,15 +71,23 @@ const MONITORING_COMMANDS: readonly RequiredCommand[] = [
   },
 ];
 
-/** Sentinel sends these as one transaction, which runs only if all are allowed. */
+/**
+ * Sentinel sends these as one transaction, which runs only if all are allowed. Without MULTI each runs on its own,
+ * and SLAVEOF is enough. So the first that is denied decides the consequence.
+ */
 const PROMOTION_COMMANDS: readonly RequiredCommand[] = [
-  { request: { kind: 'MULTI' }, rule: '+multi', consequence: NO_PROMOTION },
-  { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
   {
     request: { kind: 'REPLICAOF', word: 'SLAVEOF', to: null },
     rule: '+slaveof',
     consequence: NO_PROMOTION,
   },
+  {
+    request: { kind: 'MULTI' },
+    rule: '+multi',
+    consequence: 'can promote a replica, but its commands run one by one, and any that is denied is skipped',
+    isWarning: true,
+  },
+  { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
   { request: { kind: 'CONFIG REWRITE' }, rule: '+config|rewrite', consequence: NO_PROMOTION },
   {
     request: { kind: 'CLIENT KILL', type: 'normal', skipMe: true },
@@ -150,12 +160,12 @@ function permissionHits(
   fallbackPosition: Position,
 ): readonly Hit[] {
   const { limits } = session ?? { limits: null };
-  const missing = commands.flatMap(({ request, rule, consequence }) => {
+  const missing = commands.flatMap(({ request, rule, consequence, isWarning }) => {
     const refusal = limits === null ? null : refuseByLimits(limits, request);
     if (refusal === null) return [];
     // If the command itself is allowed, only the channel permission is missing.
     const missingRules = rule.split(' ').filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
-    return [{ missingRules, consequence }];
+    return [{ missingRules, consequence, isWarning }];
   });
   if (missing.length === 0) return [];
   const name = user === '' ? DEFAULT_USER : user;
@@ -167,6 +177,7 @@ function permissionHits(
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
       message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}.`,
       detail: `They ${missing[0]!.consequence}.${version}`,
+      ...(missing[0]!.isWarning && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
       fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
@@ -224,9 +235,10 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Hit[] 
     ),
   );
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
+  const sentinelHit = sentinelHits.find(({ severity }) => severity !== 'warning') ?? sentinelHits[0];
   return [
     ...replicaHits.slice(0, 1).map((hit) => ({ ...hit, cause: replicaRights })),
-    ...sentinelHits.slice(0, 1).map((hit) => ({ cause: sentinelRights, ...hit })),
+    ...(sentinelHit === undefined ? [] : [{ cause: sentinelRights, ...sentinelHit }]),
   ];
 }
 

@@ -1,5 +1,11 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { prepare, simulate } from '../../../src/index.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const ALL_PERMISSIONS = '~* &* +@all';
 const SENTINEL_PERMISSIONS =
@@ -142,3 +148,16 @@ describe('missing ACL permissions, reported at the user line', () => {
     expect(first).toMatch(/^"user c .*Replicas log in to r1 as c.*They cannot sync/);
   });
 });
+
+test.each(['', '-multi', '-exec', '-slaveof', '-config', '-multi -exec -config', '-multi -slaveof'])(
+  'with the ACL rules "%s" for Sentinels, check has an error exactly if the failover fails',
+  async (rules) => {
+    const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8').replaceAll('-slaveof', rules);
+    const target = join(writeFiles({ 's.yaml': text }), 's.yaml');
+    const { findings } = JSON.parse((await runCli(['check', target, '--json'])).out);
+    const hasError = findings.some(
+      ({ message, severity }) => /lacks \+/.test(message) && severity === 'error',
+    );
+    expect(hasError).toBe(promotionsOf(simulate(prepare(target), 1).document).length === 0);
+  },
+);
