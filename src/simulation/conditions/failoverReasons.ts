@@ -14,7 +14,7 @@ import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
 import { refusedAttemptOf } from './refusedPromotion.ts';
 import { doesQuorumDecide, nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
-import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
+import { citeTime, statesText, unavailabilityOf } from './unavailableNodes.ts';
 import { hasAddressOfMaster, hasLostMaster, type WriteFacts } from './writeFacts.ts';
 
 const addressText = ({ hostname, ip, port }: Address): string => `${hostname || ip}:${port}`;
@@ -49,7 +49,10 @@ export function wrongAddressReason({ sentinels: [first], master }: WriteFacts): 
 }
 
 const bestConnected = ({ sentinels }: WriteFacts): SentinelFacts | undefined =>
-  sentinels.toSorted((a, b) => b.reached - a.reached)[0];
+  sentinels.toSorted((a, b) => b.votes - a.votes || b.reached - a.reached)[0];
+
+const silentPeersOf = ({ cluster }: WriteFacts, { name, silentPeers }: SentinelFacts): string[] =>
+  silentPeers.map(({ address }) => nodeOfInstance(cluster, name, address) ?? addressText(address));
 
 function votesText(sentinel: SentinelFacts, facts: WriteFacts): string {
   const { record, votesNeeded } = sentinel;
@@ -66,10 +69,12 @@ function votesText(sentinel: SentinelFacts, facts: WriteFacts): string {
 export function tooFewSentinelsReason(facts: WriteFacts): string {
   const { members, masterName } = facts;
   const best = bestConnected(facts);
-  const absent = unavailableText(facts, members, best?.name);
+  const silent = best === undefined ? [] : silentPeersOf(facts, best);
+  const stateOf = (name: string): string | undefined => (silent.includes(name) ? 'not answering' : undefined);
+  const absent = statesText(members, (name) => unavailabilityOf(facts, name, best?.name) ?? stateOf(name));
   if (best === undefined)
     return absent ? `no Sentinel runs: ${absent}` : `no Sentinel monitors ${masterName || 'it'}`;
-  const shortfall = `${votesText(best, facts)}, but can get only ${Math.min(best.reached, best.answering)}`;
+  const shortfall = `${votesText(best, facts)}, but can get only ${best.votes}`;
   return absent ? `${shortfall}: ${absent}` : shortfall;
 }
 
@@ -93,9 +98,7 @@ export function unknownPeersReason(facts: WriteFacts): string {
 
 export function silentPeersReason(facts: WriteFacts): string {
   const best = bestConnected(facts)!;
-  const peers = best.silentPeers.map(
-    ({ address }) => nodeOfInstance(facts.cluster, best.name, address) ?? addressText(address),
-  );
+  const peers = silentPeersOf(facts, best);
   return `${votesText(best, facts)}, and ${best.name} gets no valid reply from ${formatList([...new Set(peers)].sort())}`;
 }
 

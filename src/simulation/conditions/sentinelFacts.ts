@@ -29,9 +29,9 @@ export interface SentinelFacts {
   readonly address: Address;
   readonly master: string | undefined;
   readonly votesNeeded: number;
-  /** The numbers of Sentinels that it reaches, and that answer it. Both include itself. */
+  /** The number of Sentinels that it reaches, and the most votes that it can get. Both include itself. */
   readonly reached: number;
-  readonly answering: number;
+  readonly votes: number;
   readonly silentPeers: readonly Instance[];
   readonly seesMasterDown: boolean;
   readonly hasQuorum: boolean;
@@ -87,6 +87,7 @@ export function sentinelFactsOf(cluster: Cluster, masterName: string): SentinelF
     const wallUs = world.nowUs + world.state.machines[processOf(cluster, name).machine]!.clockOffsetUs;
     const peers = record.sentinelIds.map((id) => state.instances[id]!);
     const silentPeers = peers.filter((peer) => isSilent(state, peer, record, wallUs));
+    const reached = running.filter((each) => packetLossBetween(cluster, name, each.name) < 1).length;
     const address = currentMasterAddress(state, record);
     const attempt = attemptOf(record);
     // Until the leader has repointed the replicas, its flags are those of the old master.
@@ -98,8 +99,8 @@ export function sentinelFactsOf(cluster: Cluster, masterName: string): SentinelF
       address,
       master: nodeOfInstance(cluster, name, address),
       votesNeeded: votesNeeded(peers.length + 1, record.quorum),
-      reached: running.filter((each) => packetLossBetween(cluster, name, each.name) < 1).length,
-      answering: peers.length + 1 - silentPeers.length,
+      reached,
+      votes: Math.min(reached, peers.length + 1 - silentPeers.length),
       silentPeers,
       seesMasterDown: (flags & S_DOWN) !== 0,
       hasQuorum: (flags & O_DOWN) !== 0,
@@ -121,7 +122,7 @@ export const hasEligibleReplica = ({ replicas, attempt }: SentinelFacts): boolea
   attempt === 'promotion' || replicas.some(({ obstacle }) => obstacle === undefined);
 
 /** A leader needs a majority however low the quorum is, so a higher quorum matters only to one that can get a majority. */
-export function doesQuorumDecide({ record, reached, answering }: SentinelFacts): boolean {
-  const votes = majority(record.sentinelIds.length + 1);
-  return record.quorum > votes && Math.min(reached, answering) >= votes;
+export function doesQuorumDecide({ record, votes }: SentinelFacts): boolean {
+  const least = majority(record.sentinelIds.length + 1);
+  return record.quorum > least && votes >= least;
 }

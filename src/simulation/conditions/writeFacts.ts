@@ -112,7 +112,7 @@ export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts 
       isPresent(cluster, name),
     ),
     sentinels,
-    candidates: sentinels.filter((each) => canLead(each, Math.min(each.reached, each.answering))),
+    candidates: sentinels.filter((each) => canLead(each, each.votes)),
     quorum: Math.min(...sentinels.map(({ record }) => record.quorum)),
   };
   return { ...facts, shortage: shortageOf(facts) };

@@ -64,5 +64,7 @@ test('a promotion that a power loss disturbs is charged to failover-timeout', ()
 
 test('a Sentinel that does not answer counts for no vote', () => {
   const args = ['examples/causes/peer-rights.yaml', '--change', 'quorum=3', '--fault', 'crash s1 at 0s'];
-  expect(diagnosisOf(args).original().breakdown().parts[0].reason).toMatch(/2 votes .* can get only 1/);
+  expect(diagnosisOf(args).original().breakdown().parts[0].reason).toMatch(
+    /2 votes .* can get only 1: s1 is down.*; s\d is not answering/,
+  );
 });
