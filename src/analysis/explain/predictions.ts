@@ -3,7 +3,7 @@ import { formatList, formatRoughTime, formatTime } from '../../util/text/format.
 import type { Evidence } from './evidence.ts';
 import type { RunPrediction } from './explanation.ts';
 
-const afterEndText = (ms: number): string => `in the ${formatRoughTime(ms)} after the end`;
+const afterRunText = (ms: number): string => `in the ${formatRoughTime(ms)} after the run`;
 
 /**
  * Predicts the next failover of a master. Null if only a run result is available, without a simulation.
@@ -32,7 +32,7 @@ export function predictFailover(
       : []),
     ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${formatTime(attempt.tryAt)}`] : []),
     success === undefined
-      ? `no ${attempt === undefined ? 'failover starts' : 'replica is promoted'} ${afterEndText(later.durationMs - durationMs)}`
+      ? `no ${attempt === undefined ? 'failover starts' : 'replica is promoted'} ${afterRunText(later.durationMs - durationMs)}`
       : `${success.leader} reports ${success.to} as master at ${formatTime(success.promotedAt!)}`,
   ];
   return {
@@ -59,7 +59,7 @@ export function predictNextWrite(evidence: Evidence, client: string): RunPredict
   const { durationMs: until } = later.document;
   const what =
     span.to === null
-      ? `no write is acknowledged ${afterEndText(until - durationMs)}`
+      ? `no write is acknowledged ${afterRunText(until - durationMs)}`
       : `the next write is acknowledged at ${formatTime(span.to)}`;
   return { until, moments: { write: span.to }, text: `without intervention, ${what}` };
 }

@@ -158,7 +158,7 @@ export const EVIDENCE = {
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
   lint: {
-    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. One run of a topology with its own timeline may lack persistence.',
+    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. `data-loss-on-restart` does not count in one run of a topology with its own timeline.',
     find: ({ prepared, lintContext, run }) => lintFailures(prepared, lintContext(), run !== undefined),
     rank: ({ allow }) => (allow === undefined ? 'certain' : 'possible'),
     skippedBy: [OWN_FINDINGS, OWN_CODE],

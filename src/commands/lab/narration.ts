@@ -90,7 +90,7 @@ export function narrationOf(
  */
 export function remarksOf({ findings }: Explanation): string[] {
   return findings.flatMap(({ subject, ahead, toChange }) => [
-    ...(ahead === null ? [] : [`Outlook for ${subject}, after the run: ${ahead.text}`]),
+    ...(ahead === null ? [] : [`Outlook for ${subject}: ${ahead.text}`]),
     ...toChange,
   ]);
 }

@@ -12,7 +12,7 @@ export interface PreparedRun {
   readonly isDeployment: boolean;
   /** Set if the input was a deployment, and `--fault` has replaced the built-in failover test. */
   readonly isDeploymentWithFaults?: true;
-  /** Set if the input had no timeline of its own, so that all actions come from `--fault`. */
+  /** Set if the input was a scenario without a timeline, so that all actions come from `--fault`. */
   readonly hasOnlyFaultOptions?: true;
   /** The clients for thresholds that name their fault, if those of the scenario depend on `--fault`. */
   readonly namedFaultClients?: readonly ClientPlan[];

@@ -153,7 +153,6 @@ export function withFaultOptions(prepared: PreparedRun, faults: readonly string[
       scenario: withOnlyFaults(scenario, faults),
       isDeployment: false,
       isDeploymentWithFaults: true,
-      hasOnlyFaultOptions: true,
     };
   return {
     ...prepared,

@@ -91,7 +91,7 @@ describeLab('lessons in Chromium', () => {
     }
     expect(colours.size).toBe(2);
     await page.keyboard.press('End');
-    expect(await textOf(page, '.now')).toMatch(/ends at 60.*after the run.*in the 70.0 s after the end/);
+    expect(await textOf(page, '.now')).toMatch(/ends at 60.*in the 70.0 s after the run/);
   });
 
   test('a lesson link opens at the question, even if the sender has answered it', async () => {
