@@ -32,7 +32,7 @@ export const sentinelPassword: Cause = {
 export const sentinelRights: Cause = {
   id: 'sentinel-rights',
   title: 'the ACL user of the Sentinels lacks a permission on the servers',
-  meaning: 'Sentinel changes a role in one transaction. If one of its commands is denied, the role stays.',
+  meaning: 'Sentinel changes a role in one transaction. If a command after MULTI is denied, the role stays.',
   fix: 'Grant the Sentinels’ user the commands that ACL LOG lists on the server. Redis Sentinel needs +slaveof, not +replicaof.',
   symptoms: ['promotion-unconfirmed', 'reconfigured-repeatedly'],
   sideEffects: ['master-silent', 'replicas-unknown', 'no-good-replica'],

@@ -20,12 +20,10 @@ import type { BrokenLinks } from './writeObstacles.ts';
  * A command that a replica or Sentinel must run, the ACL rules that allow it, and the consequence if it is
  * denied.
  */
-export interface RequiredCommand {
+interface RequiredCommand {
   readonly request: Request;
   readonly rule: string;
   readonly consequence: string;
-  /** Set if a failover works without it. */
-  readonly isWarning?: true;
 }
 
 const REPLICA_COMMANDS: readonly RequiredCommand[] = [
@@ -84,8 +82,7 @@ const PROMOTION_COMMANDS: readonly RequiredCommand[] = [
   {
     request: { kind: 'MULTI' },
     rule: '+multi',
-    consequence: 'can promote a replica, but its commands run one by one, and any that is denied is skipped',
-    isWarning: true,
+    consequence: 'change a role without a transaction, so each command that is denied is left out',
   },
   { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
   { request: { kind: 'CONFIG REWRITE' }, rule: '+config|rewrite', consequence: NO_PROMOTION },
@@ -151,6 +148,9 @@ export function maxAnsweringSentinels(sentinels: readonly SentinelNode[]): numbe
   return Math.max(0, ...sentinels.map(countFor));
 }
 
+/** `fault` is null if a failover succeeds all the same. */
+type PermissionHit = Hit & { readonly fault?: null };
+
 function permissionHits(
   subject: string,
   commands: readonly RequiredCommand[],
@@ -158,18 +158,19 @@ function permissionHits(
   user: string,
   session: LoginResult,
   fallbackPosition: Position,
-): readonly Hit[] {
+): readonly PermissionHit[] {
   const { limits } = session ?? { limits: null };
-  const missing = commands.flatMap(({ request, rule, consequence, isWarning }) => {
+  const missing = commands.flatMap(({ request, rule, consequence }) => {
     const refusal = limits === null ? null : refuseByLimits(limits, request);
     if (refusal === null) return [];
     // If the command itself is allowed, only the channel permission is missing.
     const missingRules = rule.split(' ').filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
-    return [{ missingRules, consequence, isWarning }];
+    return [{ missingRules, consequence, request }];
   });
   if (missing.length === 0) return [];
   const name = user === '' ? DEFAULT_USER : user;
   const rules = [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
+  const canPromote = missing[0]!.request.kind === 'MULTI';
   // Before Redis 7, a user has all channels by default.
   const version = rules.includes('&') ? assumedVersionNote(server.node) : '';
   return [
@@ -177,7 +178,9 @@ function permissionHits(
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
       message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}.`,
       detail: `They ${missing[0]!.consequence}.${version}`,
-      ...(missing[0]!.isWarning && { severity: 'warning' }),
+      ...(canPromote && { fault: null }),
+      // Without CLIENT KILL, clients stay on the old master. Without CONFIG REWRITE, a restart undoes the promotion.
+      ...(canPromote && missing.length === 1 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
       fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
@@ -185,7 +188,7 @@ function permissionHits(
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
-export function findMissingPermissions(group: ReplicationGroup): readonly Hit[] {
+export function findMissingPermissions(group: ReplicationGroup): readonly PermissionHit[] {
   const servers = serversOf(group);
   const currentHits = group.replicas.flatMap((replica) => {
     const { replicaof, masteruser } = replica.node.config;
@@ -235,7 +238,10 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Hit[] 
     ),
   );
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
-  const sentinelHit = sentinelHits.find(({ severity }) => severity !== 'warning') ?? sentinelHits[0];
+  const sentinelHit =
+    sentinelHits.find(({ fault }) => fault !== null) ??
+    sentinelHits.find(({ severity }) => severity !== 'warning') ??
+    sentinelHits[0];
   return [
     ...replicaHits.slice(0, 1).map((hit) => ({ ...hit, cause: replicaRights })),
     ...(sentinelHit === undefined ? [] : [{ cause: sentinelRights, ...sentinelHit }]),

@@ -3,7 +3,7 @@ import { refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
-import { COORDINATED_COMMANDS, promotionCommandsOf, type RequiredCommand } from './aclRights.ts';
+import { COORDINATED_COMMANDS, promotionCommandsOf } from './aclRights.ts';
 import { loginAsSentinel } from './logins.ts';
 
 export interface MissingRights {
@@ -12,7 +12,7 @@ export interface MissingRights {
   readonly rules: string;
 }
 
-/** Null if the Sentinel has every right that it needs on these servers. A server that rejects its login is skipped. */
+/** Null if the Sentinel has every right on these servers. A server that rejects its login is skipped. */
 export function missingFailoverRights(
   sentinel: SentinelNode,
   masterName: string,
@@ -22,17 +22,16 @@ export function missingFailoverRights(
   const master = sentinel.config.masters.find(({ name }) => name === masterName);
   if (master === undefined) return null;
   const promotion = promotionCommandsOf(sentinel);
-  const commands: readonly Omit<RequiredCommand, 'consequence'>[] = isCoordinated
+  const commands = isCoordinated
     ? [...promotion.filter(({ request }) => request.kind !== 'REPLICAOF'), ...COORDINATED_COMMANDS]
     : promotion;
   const sessions = servers.flatMap((server) => {
     const limits = loginAsSentinel({ master }, server)?.limits ?? null;
     return limits === null ? [] : [limits];
   });
-  const denied = sessions.flatMap((limits) => {
-    const own = commands.filter(({ request }) => refuseByLimits(limits, request) !== null);
-    return own[0]?.isWarning && !isCoordinated ? [] : own;
-  });
+  const denied = commands.filter(({ request }) =>
+    sessions.some((limits) => refuseByLimits(limits, request) !== null),
+  );
   if (denied.length === 0) return null;
   return {
     user: master.authUser || DEFAULT_USER,

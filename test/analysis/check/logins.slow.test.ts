@@ -149,15 +149,24 @@ describe('missing ACL permissions, reported at the user line', () => {
   });
 });
 
-test.each(['', '-multi', '-exec', '-slaveof', '-config', '-multi -exec -config', '-multi -slaveof'])(
-  'with the ACL rules "%s" for Sentinels, check has an error exactly if the failover fails',
-  async (rules) => {
-    const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8').replaceAll('-slaveof', rules);
-    const target = join(writeFiles({ 's.yaml': text }), 's.yaml');
-    const { findings } = JSON.parse((await runCli(['check', target, '--json'])).out);
-    const hasError = findings.some(
-      ({ message, severity }) => /lacks \+/.test(message) && severity === 'error',
-    );
-    expect(hasError).toBe(promotionsOf(simulate(prepare(target), 1).document).length === 0);
-  },
-);
+test.each([
+  ['', '', undefined],
+  ['-multi', '-multi', 'warning'],
+  ['-exec', '-exec', 'error'],
+  ['-slaveof', '-slaveof', 'error'],
+  ['-multi -slaveof', '-multi -slaveof', 'error'],
+  ['-multi -config -client', '-multi -config -client', 'error'],
+  ['-multi', '-config', 'error'],
+  ['-multi', '-multi -client', 'error'],
+])('the ACL rules "%s" on the master and "%s" on the replicas give %s', async (master, replica, severity) => {
+  const user = (rules) => `"user watch on >example &* +@all ${rules}"`;
+  const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
+    .replace(user('-slaveof'), user(master))
+    .replace('*all', user(replica));
+  const target = join(writeFiles({ 's.yaml': text }), 's.yaml');
+  const { findings } = JSON.parse((await runCli(['check', target, '--json'])).out);
+  const finding = findings.find(({ rule }) => rule === 'command-renamed');
+  expect(finding?.severity).toBe(severity);
+  const isPromoted = promotionsOf(simulate(prepare(target), 1).document).length > 0;
+  expect(/cannot promote/.test(JSON.stringify(finding))).toBe(!isPromoted);
+});

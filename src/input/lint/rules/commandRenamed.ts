@@ -12,7 +12,7 @@ export const commandRenamed: SimulatedRule = {
   id: 'command-renamed',
   severity: 'error',
   when: 'A command that Sentinel or a replica needs is renamed, or denied by an ACL.',
-  costs: 'Failover or replication fails.',
+  costs: 'Failover or replication can fail.',
   causes: [renamedCommand, sentinelRights, replicaRights, peerRights],
   source: 'sentinelInstanceMapCommand; R-NAME-2',
   find: ({ groups }) =>
@@ -22,8 +22,8 @@ export const commandRenamed: SimulatedRule = {
         ...findMissingPermissions(group),
         ...findMissingPeerPermissions(group).map((hit) => ({ ...hit, cause: peerRights })),
       ].map((hit) => ({
-        ...hit,
         fault: { outage: 'no-failover', group } as const,
+        ...hit,
       })),
     ),
 };
