@@ -53,7 +53,10 @@ export function deniedRightsOf({ deployment }: EventContext, failover: RunFailov
   if (outcome !== 'replica-timeout' || deployment === undefined || sentinel === undefined) return null;
   const receiver = deployment.redis.filter(({ name }) => name === (coordinated ? from : to));
   const missing = missingFailoverRights(sentinel, master, receiver, coordinated);
-  // The rights for cleaning up after a handover do not prevent it.
-  const isFatal = !coordinated || /\+(multi|exec|failover|client\|pause)\b/.test(missing?.rules ?? '');
+  const lacks = (rule: string): boolean => missing?.rules.split(' ').includes(rule) ?? false;
+  // The rights for cleaning up after a handover do not prevent it. Without MULTI, SLAVEOF runs on its own.
+  const isFatal = coordinated
+    ? ['+multi', '+exec', '+failover', '+client|pause'].some(lacks)
+    : lacks('+slaveof') || !lacks('+multi');
   return isFatal ? missing : null;
 }

@@ -237,7 +237,9 @@ function refusesEveryPromotion({ evidence, group }: Subject): boolean {
   const { context } = lintOf(evidence);
   const own = context.groups.find(({ master }) => nameOf(master) === group.master);
   const refuses = (master: RedisDraft) =>
-    commandRenamed.find({ ...context, groups: [{ ...own!, master, replicas: [] }] }).length > 0;
+    commandRenamed
+      .find({ ...context, groups: [{ ...own!, master, replicas: [] }] })
+      .some(({ fault }) => fault !== null);
   return own?.replicas.every(refuses) ?? false;
 }
 

@@ -93,6 +93,11 @@ const PROMOTION_COMMANDS: readonly RequiredCommand[] = [
   },
 ];
 
+const HARMS_IF_LEFT_OUT: Partial<Record<Request['kind'], string>> = {
+  'CONFIG REWRITE': 'A restart can undo a promotion.',
+  'CLIENT KILL': 'Clients can stay on the old master.',
+};
+
 /** S-COORD-8. */
 const ABORT_COMMAND: RequiredCommand = {
   request: FAILOVER_ABORT,
@@ -171,16 +176,16 @@ function permissionHits(
   const name = user === '' ? DEFAULT_USER : user;
   const rules = [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
   const canPromote = missing[0]!.request.kind === 'MULTI';
+  const harms = canPromote ? missing.flatMap(({ request }) => HARMS_IF_LEFT_OUT[request.kind] ?? []) : [];
   // Before Redis 7, a user has all channels by default.
   const version = rules.includes('&') ? assumedVersionNote(server.node) : '';
   return [
     {
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
       message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}.`,
-      detail: `They ${missing[0]!.consequence}.${version}`,
+      detail: [`They ${missing[0]!.consequence}.`, ...harms].join(' ') + version,
       ...(canPromote && { fault: null }),
-      // Without CLIENT KILL, clients stay on the old master. Without CONFIG REWRITE, a restart undoes the promotion.
-      ...(canPromote && missing.length === 1 && { severity: 'warning' }),
+      ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
       fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },

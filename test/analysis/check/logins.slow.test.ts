@@ -152,6 +152,7 @@ describe('missing ACL permissions, reported at the user line', () => {
 test.each([
   ['', '', undefined],
   ['-multi', '-multi', 'warning'],
+  ['-multi -exec', '-multi -exec', 'warning'],
   ['-exec', '-exec', 'error'],
   ['-slaveof', '-slaveof', 'error'],
   ['-multi -slaveof', '-multi -slaveof', 'error'],
@@ -170,3 +171,17 @@ test.each([
   const isPromoted = promotionsOf(simulate(prepare(target), 1).document).length > 0;
   expect(/cannot promote/.test(JSON.stringify(finding))).toBe(!isPromoted);
 });
+
+test.each([
+  ['-multi -client', false],
+  ['-client', true],
+])(
+  'with the ACL rules "%s", explain blames them for an attempt that times out: %s',
+  async (rules, blames) => {
+    const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8').replace('-slaveof', rules);
+    const target = join(writeFiles({ 's.yaml': text }), 's.yaml');
+    const { out } = await runCli(['explain', target, '--change', 'failover-timeout=200', '--json']);
+    expect(out).toMatch(/failover-timeout/);
+    expect(/discards the leader|"lasting":\{/.test(out)).toBe(blames);
+  },
+);
