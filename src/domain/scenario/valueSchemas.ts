@@ -115,8 +115,24 @@ export const busySchema = z
   .string(BUSY_ERROR)
   .regex(/^([1-8]?\d|9[0-5])%(\.\.([1-8]?\d|9[0-5])%)?$/, BUSY_ERROR);
 
+/** Apart from `WORKLOAD_SETTINGS`, which is in the lab's first download. */
+const WORKLOAD_MEANINGS: Readonly<Record<WorkloadKey, string>> = {
+  data: 'The size of the initial data, such as `2gb`, counting only the values.',
+  load: 'The write traffic of other clients, in bytes of the replication stream, such as `5mb/s`.',
+  wait: 'Generic clients send `WAIT` after each write, with their timeout, and count the write only if this many replicas confirm it.',
+  valueSize: 'The size of each value of `data`. Default: 100 bytes.',
+  keyMemory: 'The measured `used_memory` of one key with its value. Default: an estimate for the version.',
+  keysExpire:
+    'Whether the keys of `data` have an expiry, so that a `volatile-*` policy can evict them: `yes`, `no` or a percentage.',
+  compression: 'How many times smaller a value is in a snapshot. `1` is no compression.',
+  savingSpeed: 'How fast a server writes a snapshot, such as `100mb/s`.',
+  loadingSpeed: 'How fast a server loads a snapshot or an AOF, such as `200mb/s`.',
+  bandwidth: 'The most that the link to one replica carries, in bytes, such as `10mb/s`.',
+};
+
 export function workloadField(key: WorkloadKey): z.ZodOptional<z.ZodType<string | number | boolean>> {
-  const { expected, meaning, parse } = WORKLOAD_SETTINGS[key];
+  const { expected, parse } = WORKLOAD_SETTINGS[key];
+  const meaning = WORKLOAD_MEANINGS[key];
   const error = { error: `expected ${expected}` };
   return optionalKey(
     z

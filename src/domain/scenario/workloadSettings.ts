@@ -13,7 +13,6 @@ interface WorkloadSetting {
   readonly field: keyof DataWorkload | 'dataBytes' | 'bandwidthBytesPerSecond';
   readonly noun: string;
   readonly expected: string;
-  readonly meaning: string;
   readonly parse: (text: string) => number | null;
   readonly format: (value: number) => string;
 }
@@ -36,7 +35,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'dataBytes',
     noun: 'data size',
     expected: 'a size up to 16tb, such as 500mb or 2gb',
-    meaning: 'The size of the initial data, such as `2gb`, counting only the values.',
     parse: parseSize,
     format: String,
   },
@@ -45,7 +43,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'loadBytesPerSecond',
     noun: 'load',
     expected: 'bytes per second up to 16gb/s, such as 500kb/s or 5mb/s',
-    meaning: 'The write traffic of other clients, in bytes of the replication stream, such as `5mb/s`.',
     parse: parseRate,
     format: rateText,
   },
@@ -54,8 +51,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'waitReplicas',
     noun: 'number of replicas',
     expected: 'how many replicas must confirm a write, such as 1',
-    meaning:
-      'Generic clients send `WAIT` after each write, with their timeout, and count the write only if this many replicas confirm it.',
     parse: (text) => (/^\d{1,3}$/.test(text) ? Number(text) : null),
     format: String,
   },
@@ -64,7 +59,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'valueBytes',
     noun: 'value size',
     expected: 'a size above zero, such as 100b or 16kb',
-    meaning: 'The size of each value of `data`. Default: 100 bytes.',
     parse: (text) => parseSize(text) || null,
     format: String,
   },
@@ -73,7 +67,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'keyMemoryBytes',
     noun: 'memory per key',
     expected: 'a size above zero, such as 180b',
-    meaning: 'The measured `used_memory` of one key with its value. Default: an estimate for the version.',
     parse: (text) => parseSize(text) || null,
     format: String,
   },
@@ -82,8 +75,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'expiringPercent',
     noun: 'share of expiring keys',
     expected: 'yes, no or a percentage, such as 80%',
-    meaning:
-      'Whether the keys of `data` have an expiry, so that a `volatile-*` policy can evict them: `yes`, `no` or a percentage.',
     parse: parseShare,
     format: (percent) => (percent === 100 ? 'yes' : percent === 0 ? 'no' : `${percent}%`),
   },
@@ -92,7 +83,6 @@ export const WORKLOAD_SETTINGS = {
     field: 'compressionRatio',
     noun: 'compression ratio',
     expected: 'a ratio from 1 (none) to 999, such as 2.5',
-    meaning: 'How many times smaller a value is in a snapshot. `1` is no compression.',
     parse: (text) => (/^[1-9]\d{0,2}(\.\d+)?$/.test(text) ? Number(text) : null),
     format: String,
   },
@@ -101,21 +91,18 @@ export const WORKLOAD_SETTINGS = {
     name: 'saving-speed',
     field: 'savingBytesPerSecond',
     noun: 'saving speed',
-    meaning: 'How fast a server writes a snapshot, such as `100mb/s`.',
   },
   loadingSpeed: {
     ...SPEED,
     name: 'loading-speed',
     field: 'loadingBytesPerSecond',
     noun: 'loading speed',
-    meaning: 'How fast a server loads a snapshot or an AOF, such as `200mb/s`.',
   },
   bandwidth: {
     ...SPEED,
     name: 'bandwidth',
     field: 'bandwidthBytesPerSecond',
     noun: 'bandwidth',
-    meaning: 'The most that the link to one replica carries, in bytes, such as `10mb/s`.',
   },
 } as const satisfies Record<string, WorkloadSetting>;
 
