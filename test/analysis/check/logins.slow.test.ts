@@ -181,7 +181,7 @@ test.each([
     const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8').replace('-slaveof', rules);
     const target = join(writeFiles({ 's.yaml': text }), 's.yaml');
     const { out } = await runCli(['explain', target, '--change', 'failover-timeout=200', '--json']);
-    expect(out).toMatch(/failover-timeout/);
+    expect(out).toMatch(/as a master within failover-timeout/);
     expect(/discards the leader|"lasting":\{/.test(out)).toBe(blames);
   },
 );

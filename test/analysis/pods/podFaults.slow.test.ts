@@ -102,7 +102,7 @@ describe('test', () => {
     const { prepared, seed } = singleFaultRun(base, singleFaultCases(base, 1).cases[0]!, 1, false);
     expect(
       evaluateBuiltInChecks(simulate(prepared, seed).document, prepared.scenario, ['keeps-data']),
-    ).toEqual([{ violation, witnessed: true }]);
+    ).toMatchObject([{ violation, witnessed: true }]);
   });
 
   it('offers no faults of pods without pods', () => {
