@@ -66,6 +66,8 @@ describe('PromQL evaluation matches Prometheus', () => {
     ['1 + up[5m]', 4, false],
     ['histogram_quantile(0.9, up)', 0, true],
     ['max_over_time(up[5m:1m])', 14, true],
+    ['limitk(1, up)', 0, true],
+    ['up{a=~"("}', 6, true],
     ['up and 1', 7, false],
     ['1 == 1', 2, false],
   ])('%s is rejected at offset %i', (text, offset, isUnsupported) => {

@@ -12,8 +12,6 @@ import { FUNCTION_NAMES, signatureOf } from './functions.ts';
 import { NAME_LABEL } from './labels.ts';
 import { isComparison, SET_OPERATORS } from './operators.ts';
 
-const UNSUPPORTED_PREFIX = 'sentinelsim ';
-
 /** An invalid or unsupported expression, with the offset of the problem in its text. */
 export class ExpressionError extends Error {
   readonly offset: number;
@@ -22,9 +20,9 @@ export class ExpressionError extends Error {
   /** True if the expression is valid in Prometheus and only sentinelsim does not support it. */
   readonly isUnsupported: boolean;
 
-  constructor(message: string, offset: number, found: string, hint = '') {
+  constructor(message: string, offset: number, found: string, hint = '', isUnsupported = false) {
     super(message);
-    this.isUnsupported = message.startsWith(UNSUPPORTED_PREFIX);
+    this.isUnsupported = isUnsupported;
     this.offset = offset;
     this.found = found;
     this.hint = hint;
@@ -78,7 +76,7 @@ class ExpressionReader {
       case 'FunctionCall':
         return this.#call(node);
       default:
-        return this.#reject(
+        return this.#unsupported(
           node,
           `sentinelsim does not evaluate ${UNSUPPORTED_FEATURES[node.name] ?? node.name}`,
         );
@@ -87,6 +85,10 @@ class ExpressionReader {
 
   #reject(node: SyntaxNode, message: string, hint = ''): never {
     throw new ExpressionError(message, node.from, this.#textOf(node), hint);
+  }
+
+  #unsupported(node: SyntaxNode, message: string, hint = ''): never {
+    throw new ExpressionError(message, node.from, this.#textOf(node), hint, true);
   }
 
   #textOf({ from, to }: SyntaxNode): string {
@@ -164,7 +166,9 @@ class ExpressionReader {
   }
 
   #pattern(node: SyntaxNode, text: string): RegExp {
-    return anchoredPattern(text) ?? this.#reject(node, 'sentinelsim cannot read this regular expression');
+    return (
+      anchoredPattern(text) ?? this.#unsupported(node, 'sentinelsim cannot read this regular expression')
+    );
   }
 
   #binary(node: SyntaxNode, suffix: Suffix | null): Expression {
@@ -172,7 +176,7 @@ class ExpressionReader {
     const [first, sign] = children as [SyntaxNode, SyntaxNode];
     const operator = this.#textOf(sign).toLowerCase();
     const fill = node.getChild('FillModifier');
-    if (fill !== null) this.#reject(fill, 'sentinelsim does not evaluate fill');
+    if (fill !== null) this.#unsupported(fill, 'sentinelsim does not evaluate fill');
     const isSet = SET_OPERATORS.includes(operator);
     const types: ValueType[] = isSet ? ['vector'] : ['scalar', 'vector'];
     const left = this.#readTyped(first, types);
@@ -211,7 +215,7 @@ class ExpressionReader {
   #aggregation(node: SyntaxNode): Expression {
     const sign = node.getChild('AggregateOp')!;
     const operator = this.#textOf(sign).toLowerCase();
-    if (!isAggregation(operator)) this.#reject(sign, `sentinelsim does not evaluate ${operator}`);
+    if (!isAggregation(operator)) this.#unsupported(sign, `sentinelsim does not evaluate ${operator}`);
     const parameters = childrenOf(node.getChild('FunctionCallBody'));
     const arity = AGGREGATIONS_WITH_PARAMETER.includes(operator) ? 2 : 1;
     if (parameters.length !== arity)
@@ -232,7 +236,7 @@ class ExpressionReader {
     const name = this.#textOf(identifier);
     const signature = signatureOf(name);
     if (signature === undefined) {
-      this.#reject(
+      this.#unsupported(
         identifier,
         `sentinelsim does not evaluate ${name}()`,
         typoSuggestion(name, FUNCTION_NAMES),
