@@ -267,6 +267,11 @@ describe('no connection escapes to a loopback listener', () => {
     expect(listener.seen.connections).toBe(1);
   });
 
+  test('fetch names itself, where Node would only say that it failed', async () => {
+    const { url } = await listen();
+    await withCluster(() => expect(fetch(url)).rejects.toThrow('the virtual clock: fetch().'));
+  });
+
   test('a connection that was opened before takes no writes', async () => {
     const { port, url, seen } = await listen();
     const socket = net.connect(port, '127.0.0.1').on('error', () => {});

@@ -5,7 +5,7 @@ import { isThisMachine } from '../runtime/nodeAddresses.ts';
 import { processWide } from '../runtime/processWide.ts';
 import { real } from '../runtime/realTimers.ts';
 import { outsideAccessError, realWorkError } from '../runtime/simulationError.ts';
-import { lookupError, NOT_SIMULATED } from '../runtime/socketErrors.ts';
+import { lookupError } from '../runtime/socketErrors.ts';
 import { type AnyFunction, intercept } from './patch.ts';
 
 const QUERY_METHOD = /^(resolve|reverse|lookupService)/;
@@ -29,8 +29,7 @@ function lookUp({ run, host }: SimulatedContext, hostname: string, options?: { a
   if (address !== null && isThisMachine(hostname)) return Promise.resolve(options?.all ? [found] : found);
   return new Promise<dns.LookupAddress | dns.LookupAddress[]>((resolve, reject) =>
     run.loop.after(lookupUs, () => {
-      if (address === null)
-        reject(lookupError(hostname, run.world.state.names.has(hostname) ? '' : NOT_SIMULATED));
+      if (address === null) reject(lookupError(hostname, !run.world.state.names.has(hostname)));
       else resolve(options?.all ? [found] : found);
     }),
   );

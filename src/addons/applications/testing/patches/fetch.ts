@@ -8,7 +8,7 @@ import tls from 'node:tls';
 import { runInThisContext } from 'node:vm';
 import { type SimulatedContext, simulatedContext } from '../runtime/context.ts';
 import { realWorkError } from '../runtime/simulationError.ts';
-import { NOT_SIMULATED } from '../runtime/socketErrors.ts';
+import { hasUnknownTarget } from '../runtime/socketErrors.ts';
 import { type AnyFunction, intercept } from './patch.ts';
 
 interface Dispatcher extends EventEmitter {
@@ -90,7 +90,7 @@ function dispatch(original: AnyFunction, self: unknown, args: unknown[]): unknow
 
 /** `fetch` would only say "fetch failed". */
 function explainRealTarget(error: { cause?: Error }): never {
-  throw error?.cause?.message?.includes(NOT_SIMULATED)
+  throw hasUnknownTarget(error?.cause)
     ? realWorkError('fetch()', ' To test your own server, start it inside the body.')
     : error;
 }

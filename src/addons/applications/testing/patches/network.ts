@@ -12,7 +12,7 @@ import {
   SimulationError,
   simulatedServerError,
 } from '../runtime/simulationError.ts';
-import { NOT_SIMULATED } from '../runtime/socketErrors.ts';
+import { unknownTargetError } from '../runtime/socketErrors.ts';
 import { pretendEncrypted } from '../runtime/unencryptedTls.ts';
 import { withRealLookups } from './dns.ts';
 import { type AnyFunction, intercept, patch } from './patch.ts';
@@ -62,7 +62,7 @@ function connectSimulated(context: SimulatedContext, socket: Socket, args: reado
   const { run } = context;
   const ownServer = ownServerIn(run, options);
   if (options.path && ownServer === null)
-    return refuse(socket, new SimulationError(`connect ${options.path}${NOT_SIMULATED}`));
+    return refuse(socket, unknownTargetError(`connect ${options.path}`, SimulationError));
   if (socket instanceof TLSSocket) {
     const error = new SimulationError(
       'This TLS connection was not opened through the patched tls.connect(), so it cannot be simulated.\n' +

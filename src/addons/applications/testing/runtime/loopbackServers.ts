@@ -79,8 +79,8 @@ export class LoopbackServers implements OwnServers {
       const listener = this.#find(place, context);
       if (listener !== undefined) return accept(listener);
       return typeof place === 'number'
-        ? connectError('refused', LOOPBACK, place, '')
-        : connectError('refused', place, undefined, '');
+        ? connectError('refused', LOOPBACK, place)
+        : connectError('refused', place, undefined);
     });
   }
 

@@ -10,7 +10,7 @@ import type { ExternalConnection } from '../../external/externalHost.ts';
 import { ConnectionLog, commandName } from './connectionLog.ts';
 import { isOutside, type SimulatedContext, simulatedContext } from './context.ts';
 import { SimulationError } from './simulationError.ts';
-import { connectError, lookupError, NOT_SIMULATED, readError } from './socketErrors.ts';
+import { connectError, lookupError, readError } from './socketErrors.ts';
 import { type Done, localPortOf, VirtualSocket } from './virtualSocket.ts';
 
 export interface ConnectOptions {
@@ -55,14 +55,14 @@ export class SimulatedSocket extends VirtualSocket {
   #connect(asked: HostPort, target: HostPort): void {
     const { host, run } = this.context;
     const { address, lookupUs } = host.resolve(target.host);
-    const note = this.#log.record.node === null ? NOT_SIMULATED : '';
+    const isUnknownTarget = this.#log.record.node === null;
     if (address === null) {
-      run.loop.after(lookupUs, () => this.#queue(() => this.#fail(lookupError(asked.host, note))));
+      run.loop.after(lookupUs, () => this.#queue(() => this.#fail(lookupError(asked.host, isUnknownTarget))));
       return;
     }
     const shown = asked.host === target.host ? address : (host.resolve(asked.host).address ?? address);
     const failed = (reason: ConnectFailure) =>
-      this.#queue(() => this.#fail(connectError(reason, shown, asked.port, note)));
+      this.#queue(() => this.#fail(connectError(reason, shown, asked.port, isUnknownTarget)));
     this.#connection = host.connect(address, target.port, {
       connected: () => this.#queue(() => this.#onConnected(shown, asked.port)),
       failed,
