@@ -82,9 +82,13 @@ type Unreadable = Extract<FileReadResult, { error: string }>;
 export class FileError extends Error {
   readonly code: FileErrorCode;
   readonly path: string;
+  /** The message without the code. */
+  readonly problem: string;
   readonly unreadable: Unreadable | null;
   constructor(code: FileErrorCode, path: string, unreadable: Unreadable | null = null) {
-    super(`${code}: ${ERROR_TEXTS[code]}, '${path}'`);
+    const problem = `${ERROR_TEXTS[code]}, '${path}'`;
+    super(`${code}: ${problem}`);
+    this.problem = problem;
     this.code = code;
     this.path = path;
     this.unreadable = unreadable;

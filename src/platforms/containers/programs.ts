@@ -31,8 +31,16 @@ export type InvocationStep =
       readonly isInline?: true;
       readonly call: Invocation;
     }
-  /** `call` is the invocation of a program that is not emulated. */
-  | { readonly do: 'fail'; readonly failure: StartFailure; readonly call?: Invocation }
+  | {
+      readonly do: 'fail';
+      readonly failure: StartFailure;
+      /** The invocation of a program that is not emulated. */
+      readonly call?: Invocation;
+      /** The script that cannot be opened or executed, as the command names it. */
+      readonly path?: string;
+      /** The status that a calling shell sees, if it is not the failure's. */
+      readonly statusInShell?: number;
+    }
   | { readonly do: 'call'; readonly call: Invocation };
 
 type Program = (call: Invocation, container: Container) => InvocationStep;
@@ -192,8 +200,13 @@ const shell: Program = (call, container) => {
     };
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    const why = error.code === 'EISDIR' ? 'Is a directory' : 'No such file or directory';
-    return exitStep(error.code === 'EISDIR' ? 126 : 2, `${shellName}: can't open '${file}': ${why}`);
+    const isFolder = error.code === 'EISDIR';
+    const why = isFolder ? 'Is a directory' : 'No such file or directory';
+    const step = {
+      ...exitStep(isFolder ? 126 : 2, `${shellName}: can't open '${file}': ${why}`),
+      path: file,
+    };
+    return shellName === 'bash' && !isFolder ? { ...step, statusInShell: 127 } : step;
   }
 };
 
@@ -303,7 +316,7 @@ function scriptStep(
   const script = readScript(container, path);
   if (script === null) return otherProgramStep(name, call);
   const { text, executable } = script;
-  if (!executable) return exitStep(126, `exec: "${name}": permission denied`);
+  if (!executable) return { ...exitStep(126, `exec: "${name}": permission denied`), path: name };
   const interpreter = /^#!\s*(?:\/usr\/bin\/env\s+(?:-S\s+)?)?(\S+)(?:[ \t]+(\S+))?/.exec(text);
   const cause = encodingOfScript(text);
   if (interpreter === null && (!isCalledByShell || (cause !== null && text.includes('\0')))) {

@@ -165,7 +165,7 @@ export function serverFileView(
         if (error.code === 'ENOENT' || error.code === 'EISDIR')
           return missingFileError(files, absolute(path), context);
         if (error.unreadable !== null) return error.unreadable;
-        return { error: error.message.replace(/^\w+: /, ''), hint: '' };
+        return { error: error.problem, hint: '' };
       }
     },
     expand: (pattern) => {

@@ -272,3 +272,16 @@ test.each([
 ])('a script finds its addresses with %s', (text, output) => {
   expect(runLive(['sh', '-c', text], { container: { image: 'redis:7.2-alpine' } }).log).toBe(output);
 });
+
+test.each([
+  ['set -e\necho $((1 / 0))\necho on', /^bash: arithmetic.*\non\n$/],
+  ['set -e; x=abc\necho ${x:2:-5}\necho on', /< 0\non\n$/],
+  ['set -e; readonly x=1\nx=2\necho on', /readonly variable\n$/],
+  ['[[ 1/0 -eq 1 ]]; echo $?', /\n1\n$/],
+  ['x=abc; [[ ${x:2:-5} ]]; echo $?', /< 0\n$/],
+  ['bash none.sh; echo $?; sh none.sh; echo $?; bash /data; echo $?', /\n127\n.*\n2\n.*\n126\n$/],
+  ['echo > /none/x; echo > /scripts/x', /Directory nonexistent\n.*Read-only file system\n$/],
+  ['head none; echo $?', /No such file or directory\n1\n$/],
+])('an error ends as much as in bash: %j', (script, output) => {
+  expect(bash(script).log).toMatch(output);
+});

@@ -94,9 +94,7 @@ function setUp(setup: SetupContext): StartFailure | null {
     if (!(error instanceof FileError)) throw error;
     return exitFailure(
       1,
-      error.code === 'EROFS'
-        ? error.message.replace('EROFS: ', '')
-        : `${IMAGE_LIMIT} run the image's setup (${error.message})`,
+      error.code === 'EROFS' ? error.problem : `${IMAGE_LIMIT} run the image's setup (${error.message})`,
     );
   }
 }

@@ -30,6 +30,11 @@ export class ShellError extends Error {
   }
 }
 
+/** An expression has no valid value. bash does not exit for that, even with `set -e`. */
+export class BadExpression extends ShellError {}
+
+export class BadArithmetic extends BadExpression {}
+
 /** An error that only fails its command. */
 export class CommandError extends Error {
   readonly status: number;
@@ -62,6 +67,9 @@ const REASONS: Readonly<Partial<Record<FileError['code'], string>>> = {
   EISDIR: 'Is a directory',
   ECONNREFUSED: 'Connection refused',
 };
+
+export const isMissingFile = (error: unknown): boolean =>
+  error instanceof FileError && error.code === 'ENOENT';
 
 /** A real program's words for a file that it cannot open. */
 export function reasonOf(error: unknown): string {

@@ -10,6 +10,10 @@ const UNKNOWN = /\uf700[\uf720-\uf77e]*/g;
 const shift = (text: string, by: number): string =>
   text.replace(/./g, (letter) => String.fromCharCode(letter.charCodeAt(0) + by));
 
+/** Start the causes that are a part of the image. A cause passes through pipes, so it can only be text. */
+export const PROGRAM_CAUSE = 'the program ';
+export const FILE_CAUSE = 'the file ';
+
 /** `what` completes "it uses". */
 export const unknownText = (what: string): string => START + shift(what.replace(/[^ -~]/g, '?'), OFFSET);
 

@@ -1,6 +1,6 @@
 /** Evaluates the expanded text of `$((…))`, with 64-bit integers. */
 
-import { refuse, ShellError } from '../common/shellErrors.ts';
+import { BadArithmetic, refuse } from '../common/shellErrors.ts';
 import type { Dialect } from './dialects.ts';
 
 /** A reference is a name with an optional subscript. */
@@ -18,7 +18,7 @@ const DASH_TOKEN = /\w+|&&|\|\||(?:<<|>>|[-+*/%&|^<>=!])=?|[^ \t\n]/g;
 const MAX_DEPTH = 64;
 
 function fail(message = 'invalid expression'): never {
-  throw new ShellError(`arithmetic: ${message}`);
+  throw new BadArithmetic(`arithmetic: ${message}`);
 }
 
 /** Each operator with its precedence. */

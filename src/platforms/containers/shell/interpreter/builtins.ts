@@ -2,6 +2,7 @@
 
 import { readOptions } from '../common/optionTable.ts';
 import { CommandError, Jump, refuse, ShellError } from '../common/shellErrors.ts';
+import { FILE_CAUSE } from '../common/unknownText.ts';
 import { execResult } from '../execResult.ts';
 import { test } from './conditions.ts';
 import { declare, set, shift, shopt, unset } from './declarations.ts';
@@ -60,7 +61,7 @@ const source: Builtin = async ([file = '', ...args], shell, name) => {
           : null));
   const text = path === null ? null : await fs.readFile(fs.resolvePath(state.cwd, path)).catch(() => null);
   if (text === null && file === '/etc/os-release' && shell.process.host.skipsCommands)
-    refuse(`the file ${file}`);
+    refuse(FILE_CAUSE + file);
   if (text === null) {
     const result = await runMissing(shell, file, [name, file, ...args]);
     if (result !== null) return result;

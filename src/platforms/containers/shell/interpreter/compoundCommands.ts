@@ -1,6 +1,6 @@
 /** Branches, loops and the other commands that have a syntax of their own. */
 
-import { CommandError, Jump, requireKnown, ShellError } from '../common/shellErrors.ts';
+import { BadArithmetic, CommandError, Jump, requireKnown } from '../common/shellErrors.ts';
 import { matchesPattern, testCondition } from './conditions.ts';
 import { expandNumber, expandText, expandWords } from './expansion.ts';
 import type { Shell } from './shell.ts';
@@ -66,9 +66,7 @@ async function runCase(shell: Shell, { word, items }: Extract<Command, { type: '
 
 /** Bad arithmetic in a test only fails the test. */
 function failTest(error: unknown): never {
-  throw error instanceof ShellError && error.message.startsWith('arithmetic')
-    ? new CommandError(error.message)
-    : error;
+  throw error instanceof BadArithmetic ? new CommandError(error.message) : error;
 }
 
 export async function runCompound(

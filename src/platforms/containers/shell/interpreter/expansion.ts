@@ -3,7 +3,14 @@
 import { toBytes } from '../common/escapes.ts';
 import { LimitedRegex } from '../common/limitedRegex.ts';
 import { escapeGlob, globRegex } from '../common/patterns.ts';
-import { NotSimulated, refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
+import {
+  BadArithmetic,
+  BadExpression,
+  NotSimulated,
+  refuse,
+  requireKnown,
+  ShellError,
+} from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
 import { unknownText } from '../common/unknownText.ts';
 import { hasPattern, joinPieces, matchFiles, type Piece, separatorsOf, splitFields } from './fields.ts';
@@ -60,7 +67,7 @@ async function expandPart(shell: Shell, part: WordPart, kind: Piece['kind']): Pr
       return expandParameter(shell, part.parameter, part.operation ?? NO_OPERATION, kind);
     case 'ArithmeticExpansion':
       if (!shell.isBash && part.parts.some(({ type }) => type === 'DoubleQuoted')) {
-        if (shell.dialect === 'dash') throw new ShellError('arithmetic expression: expecting primary');
+        if (shell.dialect === 'dash') throw new BadArithmetic('arithmetic expression: expecting primary');
         refuse('quotes in the arithmetic of sh');
       }
       return [pieceOf(String(await expandNumber(shell, part.parts)), kind)];
@@ -250,7 +257,7 @@ async function slice(
   const size = (indices.at(-1) ?? -1) + 1;
   const start = offset < 0 ? size + offset : offset;
   if (start < 0 || start > size) return [];
-  if (start > size + length && shell.isBash) throw new ShellError(`${length}: substring expression < 0`);
+  if (start > size + length && shell.isBash) throw new BadExpression(`${length}: substring expression < 0`);
   return items.filter((_, at) => indices[at]! >= start).slice(0, length);
 }
 

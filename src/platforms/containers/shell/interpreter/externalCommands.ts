@@ -6,6 +6,7 @@ import { mountOf } from '../../containerFiles.ts';
 import { findExecutable } from '../../programs.ts';
 import { refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
 import { readAll } from '../common/streams.ts';
+import { FILE_CAUSE } from '../common/unknownText.ts';
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { Builtin, Shell } from './shell.ts';
@@ -51,7 +52,7 @@ function unlessSystemFile(result: ExecResult): ExecResult {
     /(?<![\w/])\/(?:proc\/|sys\/|etc\/(?:\w+[-_](?:release|version)|resolv|passwd|issue))[\w./-]*(?=.*No such file)/.exec(
       result.stderr,
     ) ?? [];
-  if (path !== undefined) throw new UnknownData(`the file ${path}`);
+  if (path !== undefined) throw new UnknownData(FILE_CAUSE + path);
   return result;
 }
 

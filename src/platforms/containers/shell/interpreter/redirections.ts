@@ -1,6 +1,6 @@
 /** Opens the files and descriptors of a command's redirections. */
 
-import { CommandError, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
+import { CommandError, isMissingFile, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
 import { checkLength, descriptorOf, type Stream } from '../common/streams.ts';
 import { replaceUnknown } from '../common/unknownText.ts';
 import { expandText, expandWords } from './expansion.ts';
@@ -82,7 +82,7 @@ export async function redirect(
       shell,
       operator === '<'
         ? `${name}: ${reason}`
-        : `cannot create ${name}: ${reason.replace(/^No such.*/, 'Directory nonexistent')}`,
+        : `cannot create ${name}: ${isMissingFile(error) ? 'Directory nonexistent' : reason}`,
     );
   }
 }

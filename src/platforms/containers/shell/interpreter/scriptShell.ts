@@ -1,6 +1,14 @@
 /** Runs a script: statements, pipelines, subshells, traps and `set -e`. */
 
-import { CommandError, Jump, NotSimulated, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
+import {
+  BadExpression,
+  CommandError,
+  Jump,
+  NotSimulated,
+  reasonOf,
+  refuse,
+  ShellError,
+} from '../common/shellErrors.ts';
 import { type Stream, type Streams, writeTo } from '../common/streams.ts';
 import { unknownText } from '../common/unknownText.ts';
 import type { ShellProcess } from '../scriptHost.ts';
@@ -375,7 +383,7 @@ export class ScriptShell implements Shell {
     if (this.dialect === 'ash' && this.statusBeforeTrap !== null)
       await this.process.refuse('an error in a trap of ash');
     if (!this.isBash) throw new Jump('exit', 2);
-    const exits = error.endsBash || (this.state.options.has('errexit') && !/^arithmetic|< 0$/.test(message));
+    const exits = error.endsBash || (this.state.options.has('errexit') && !(error instanceof BadExpression));
     if (this.#mayInheritTrap)
       await this.process.refuse("an error in a pipeline under a subshell's EXIT trap");
     const endsInlineText =

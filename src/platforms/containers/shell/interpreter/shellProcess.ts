@@ -8,7 +8,7 @@ import { isInstalled } from '../../images/imagePrograms.ts';
 import { baseName, type InvocationStep, resolveInvocation } from '../../programs.ts';
 import { refusalOf } from '../common/refusals.ts';
 import { readAll, type Stream, type Streams } from '../common/streams.ts';
-import { replaceUnknown, unknownText } from '../common/unknownText.ts';
+import { PROGRAM_CAUSE, replaceUnknown, unknownText } from '../common/unknownText.ts';
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ProcessOptions, ScriptHost, ShellProcess, Tool } from '../scriptHost.ts';
@@ -180,12 +180,11 @@ class BashProcess implements ShellProcess {
     }
     const { failure } = step;
     if (failure.why === 'ended') {
-      const [, path] = /(?:can't open '|exec: ")(.*)['"]: /.exec(failure.message) ?? [];
+      const { path, statusInShell = failure.status } = step;
       const args = call.words.slice(call.words.indexOf(path ?? '') + 1);
       const words = [path?.includes('/') ? path : `./${path}`, ...args];
       const result = path === undefined ? null : await host.runMissing?.(this, { ...call, words });
-      const isMissingInBash = failure.status === 2 && failure.message.startsWith('bash: ');
-      return result ?? execResult('', isMissingInBash ? 127 : failure.status, `${failure.message}\n`);
+      return result ?? execResult('', statusInShell, `${failure.message}\n`);
     }
     if (failure.why !== 'other-program') return this.#tooDeep();
     // A wrapper may call one of the shell's own commands, as in `gosu redis mkdir ...`.
@@ -229,8 +228,7 @@ class BashProcess implements ShellProcess {
       // A script that keeps the output and handles a failure has a value to fall back on.
       const { isSubstitution, isDiscarded, path } = this.streams[1] ?? {};
       const status = this.use.isCondition && (isSubstitution || (path && !isDiscarded)) ? 1 : 0;
-      if (status === 0 && onlyPrints(name, args))
-        return execResult(`${unknownText(`the program ${name}`)}\n`);
+      if (status === 0 && onlyPrints(name, args)) return execResult(`${unknownText(PROGRAM_CAUSE + name)}\n`);
       await this.host.unsimulated(reason, { program: name, isInstalled: true });
       this.#reported.add(name);
       this.unknownStatus = name;

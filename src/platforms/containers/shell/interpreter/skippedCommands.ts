@@ -7,7 +7,7 @@ import { type Invocation, startedServerOf } from '../../container.ts';
 import { startedConfigOf } from '../../startedConfig.ts';
 import { refusalOf } from '../common/refusals.ts';
 import { type NotSimulated, UnknownData } from '../common/shellErrors.ts';
-import { replaceUnknown, unknownIn, unknownText } from '../common/unknownText.ts';
+import { FILE_CAUSE, PROGRAM_CAUSE, replaceUnknown, unknownIn, unknownText } from '../common/unknownText.ts';
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ShellProcess } from '../scriptHost.ts';
@@ -35,7 +35,7 @@ const STATUS_DEPENDS_ON_DATA = /^(?:\[+|test|[ef]?grep|expr|cmp|diff|jq)$/;
 const WRITES_LAST_OPERAND = /^(?:sed|cp|mv|install|tee)$/;
 
 /** Data of the real system. A server starts without a setting that is computed from them. */
-const SYSTEM_DATA = /^the (?:program|file) /;
+const SYSTEM_DATA = [PROGRAM_CAUSE, FILE_CAUSE];
 
 const asksVersion = (name: string, args: readonly string[]): boolean =>
   args.join(' ') === (name === 'openssl' ? 'version' : '--version');
@@ -120,7 +120,7 @@ export async function withKnownConfig({ host, fs }: ShellProcess, call: Invocati
   for (const what of new Set(all.split(/\s/).flatMap((word) => unknownIn(word) ?? [])))
     await host.unsimulated(refusalOf(what), {
       option: what,
-      ...(!SYSTEM_DATA.test(what) && { isNeeded: true }),
+      ...(!SYSTEM_DATA.some((cause) => what.startsWith(cause)) && { isNeeded: true }),
     });
   const isOption = (at: number) => at > 0 && (call.words[at] ?? '--').startsWith('--');
   const isUnknownValue = (at: number) =>

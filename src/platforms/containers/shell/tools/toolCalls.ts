@@ -2,7 +2,7 @@
 
 import type { ParsedOptions } from '../../../../util/parsing/commandOptions.ts';
 import { readOptions } from '../common/optionTable.ts';
-import { reasonOf, refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
+import { isMissingFile, reasonOf, refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
 import type { ExecResult } from '../execResult.ts';
 import type { ShellProcess, Tool, ToolContext } from '../scriptHost.ts';
 
@@ -49,7 +49,7 @@ export async function readInputs(
         });
     } catch (error) {
       const reason = reasonOf(error);
-      if (!reason.startsWith('No such') && !/^(?:cat|sed)$/.test(name))
+      if (!isMissingFile(error) && !/^(?:cat|sed)$/.test(name))
         refuse(`${name} on a folder or a binary file`);
       errors += `${name}: ${path}: ${reason}\n`;
     }
