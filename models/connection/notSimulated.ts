@@ -2,9 +2,12 @@
 import type { Reply } from '../commands.ts';
 import type { Host } from '../process.ts';
 
+/** Follows `ERR`. A Lua script passes on only the text of an error, so readers of its reply search for this. */
+export const NOT_SIMULATED_MARKER = 'sentinelsim does not simulate';
+
 /** @param name Such as `GEOADD` or `SET IFEQ`; never a key or a value. */
 export function notSimulated(name: string): Reply {
-  return { kind: 'error', text: `ERR sentinelsim does not simulate ${name}`, unsimulated: name };
+  return { kind: 'error', text: `ERR ${NOT_SIMULATED_MARKER} ${name}`, unsimulated: name };
 }
 
 /** The name in a reply of {@link notSimulated}; null for any other reply. */

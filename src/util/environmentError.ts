@@ -9,6 +9,16 @@ export class EnvironmentError extends Error {
 /** Ctrl-C ended a wait for another program, or work that has no partial result. */
 export class InterruptedError extends EnvironmentError {}
 
+export class WriteError extends EnvironmentError {
+  /** The message without its label. */
+  readonly problem: string;
+
+  constructor(problem: string, options: ErrorOptions) {
+    super(`error: ${problem}`, options);
+    this.problem = problem;
+  }
+}
+
 const SYSTEM_ERROR_TEXTS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EBADF: 'it is not open for writing',
@@ -35,5 +45,5 @@ export function isSystemError(error: unknown): error is NodeJS.ErrnoException {
 /** `what` names the destination, such as `--out result.json`. */
 export function writeError(what: string, cause: NodeJS.ErrnoException | string): EnvironmentError {
   const reason = typeof cause === 'string' ? cause : (SYSTEM_ERROR_TEXTS[cause.code ?? ''] ?? cause.message);
-  return new EnvironmentError(`error: cannot write ${what}: ${reason}`, { cause });
+  return new WriteError(`cannot write ${what}: ${reason}`, { cause });
 }

@@ -68,6 +68,7 @@ test('import, and explain its result', () => {
 
 test('shell', () => {
   expect(call('shell compose.yaml', 0, 'docker compose exec b redis-cli role\nexit\n')).toContain('slave');
+  expect(call('shell compose.yaml', 0, 'save none/run.yaml\n')).toContain('save: cannot write none/run.yaml');
 });
 
 test('lab', () => {

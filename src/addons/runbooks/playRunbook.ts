@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { isDisruption } from './evaluation/clusterContext.ts';
 import { isRepeated } from './evaluation/goals.ts';
 import { findLockedOutNodes, findLockoutStep } from './evaluation/passwordLockouts.ts';
-import { type Judgement, NO_EFFECT, StepJudge, skipped } from './evaluation/stepJudge.ts';
+import { type Judgement, StepJudge, skipped } from './evaluation/stepJudge.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { readsArguments } from './parser/parseScript.ts';
 import type { Runbook, Step } from './parser/runbook.ts';
@@ -103,8 +103,7 @@ const RANKS = { skip: 0, ok: 1, wrong: 2 } as const;
 
 /** Combines the judgements of two parts of a step. */
 function combined(first: Judgement | undefined, second: Judgement): Judgement {
-  if (first === undefined || first.what === NO_EFFECT || RANKS[second.verdict] > RANKS[first.verdict])
-    return second;
+  if (first === undefined || first.isNoCommand || RANKS[second.verdict] > RANKS[first.verdict]) return second;
   return { ...first, findings: [...first.findings, ...second.findings] };
 }
 
@@ -163,7 +162,7 @@ async function playScript(
     omitted.size < OMISSIONS_MAX &&
     !statement.records.some(isDisruption)
   ) {
-    const isExplained = ending!.verdict === 'skip' && ending!.what !== NO_EFFECT;
+    const isExplained = ending!.verdict === 'skip' && !ending!.isNoCommand;
     const reason = isExplained
       ? ending!.what
       : `line ${statement.line} ends the script in the simulation ("${lastMessageOf(last)}")`;
@@ -190,7 +189,7 @@ async function playScript(
     if (
       calls &&
       next !== undefined &&
-      judgements.get(step)!.what === NO_EFFECT &&
+      judgements.get(step)!.isNoCommand &&
       judgements.get(next)!.verdict === 'ok'
     )
       judgements.set(step, { verdict: 'ok', what: `runs step ${next.n}`, findings: [] });

@@ -19,7 +19,6 @@ import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { answerChecklist, type CheckedStatement, findFalseClaims } from './checklist/answerChecklist.ts';
 import { collectEvidence } from './checklist/evidence.ts';
 import { findDeploymentFor } from './deployment/findDeployment.ts';
-import { NO_EFFECT } from './evaluation/stepJudge.ts';
 import { clusterSnapshotOf } from './host/containers/clusterSnapshot.ts';
 import { healthOf, type RunningContainer } from './host/containers/runningContainer.ts';
 import { isMakefile, parseMakefileRunbook } from './parser/parseMakefile.ts';
@@ -190,8 +189,7 @@ export async function rehearse(
     steps: runbook.steps.map((step) => {
       const { n, line, title } = step;
       const result = results.get(step)!;
-      const isNoCommand =
-        result.what === NO_EFFECT || (step.skipReason !== null && !step.skipReason.includes('placeholder'));
+      const isNoCommand = step.skipReason !== null && !step.hasPlaceholder;
       return { n, document: file, line, title, commands: commandLinesOf(step), isNoCommand, ...result };
     }),
     ...(await checkStatements(runbook, rehearsal, seed)),

@@ -106,7 +106,11 @@ function startResultOf(
 ): Judgement {
   if (isLimit) return skipped(`the deployment could not be simulated (${causes.join('; ')})`);
   if (isOldFormat && own !== undefined && step.lines.some(({ text }) => text.includes('docker-compose ')))
-    return { ...own, what: `${own.what} (needs docker-compose 1, because the file has format 1)` };
+    return {
+      ...own,
+      what: `${own.what} (needs docker-compose 1, because the file has format 1)`,
+      isNoCommand: false,
+    };
   const what = `the deployment does not start (${causes.join('; ')}); ${consequence}`;
   return {
     verdict: 'wrong',

@@ -301,3 +301,25 @@ describe('set-up and sample output', () => {
     expect(steps.at(-1)).toMatchObject({ verdict: 'wrong', leftBy: 1 });
   });
 });
+
+test('only a block with nothing to follow is no command', async () => {
+  const { steps } = await reportOf(
+    markdown('redis-cli -h <host> ping', 'echo hi', '#nothing', 'redis-cli ping'),
+  );
+  expect(steps.map(({ isNoCommand }) => isNoCommand)).toEqual([false, true, true, false]);
+});
+
+test('a command that the model lacks is no finding', async () => {
+  expect(await resultsOf(markdown('redis-cli pfadd a b'))).toEqual(matching(/does not simulate PFADD/));
+});
+
+test('an endless wait and a hanging command rest on the state, unless the text expects them', async () => {
+  const hang = 'docker compose pause a\nredis-cli ping';
+  const basesOf = async (files) =>
+    (await reportOf(files)).steps.flatMap(({ findings }) => findings.map(({ basis }) => basis));
+  expect(await basesOf({ 't.sh': 'until redis-cli role | grep -q slave; do sleep 20; done\n' })).toEqual([
+    'state',
+  ]);
+  expect(await basesOf(markdown(hang))).toEqual(['state']);
+  expect(await basesOf(markdown(`${hang} # hangs`))).toEqual([]);
+});

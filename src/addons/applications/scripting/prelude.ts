@@ -5,6 +5,7 @@
  *
  * It has two channels to the host. The native `redis.pcall` sends commands, and the native `redis.call` everything else.
  */
+import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import { NUMBERS, STRUCT } from './preludeNumbers.ts';
 
 /** The errors of a script that has run too long contain this text. Scripts cannot catch them. */
@@ -18,7 +19,7 @@ local function fail(message) error({err = message}) end
 
 local function failUnsimulated(name)
   host('unsimulated', name)
-  fail('ERR sentinelsim does not simulate ' .. name)
+  fail('ERR ${NOT_SIMULATED_MARKER} ' .. name)
 end
 
 -- The line of the innermost call in the script. There is no debug library, but error() tells positions.

@@ -47,9 +47,7 @@ function startProblemOf(errors: readonly Diagnostic[], moreCauses: readonly stri
         rule === undefined ? at.line === error.at.line : rule === error.rule,
       ) === index,
   );
-  const causes = distinct.map(
-    ({ message, at }) => `${basename(at.file)}:${at.line}: ${message.replace(/ \([a-z-]+\)$/, '')}`,
-  );
+  const causes = distinct.map(({ message, at }) => `${basename(at.file)}:${at.line}: ${message}`);
   const all = [...causes.slice(0, CAUSES_MAX), ...moreCauses];
   return all.length === 0
     ? null

@@ -33,8 +33,6 @@ export interface StepFinding {
 const REDIS_ERROR =
   /^(?:ERR|NOAUTH|WRONGPASS|READONLY|NOREPLICAS|MASTERDOWN|LOADING|NOQUORUM|NOGOODSLAVE|NOGOODPRIMARY|INPROG|MISCONF|NOPERM|DENIED|WRONGTYPE|OOM|EXECABORT|NOPROTO|NOMASTERLINK|UNBLOCKED|BUSY|BUSYGROUP|UNKILLABLE) /;
 
-const NO_REPLY = 'redis-cli hangs, because the server does not answer';
-
 /** Plain-language explanations of error messages. */
 const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [/^NOAUTH/, 'the command needs a password'],
@@ -74,18 +72,19 @@ function explainError(message: string): string {
   return explanation === undefined ? short : `${explanation} (${short})`;
 }
 
+function cliErrorOf({ command, errors, result }: CommandRecord): string | undefined {
+  if (!/-cli$/.test(command)) return undefined;
+  return errors[0] ?? /^(?:Could not connect.+|Error: .+)$/m.exec(result.stderr)?.[0];
+}
+
+const hangs = (record: CommandRecord): boolean => record.isUnanswered && cliErrorOf(record) === undefined;
+
 /** Returns the first error message of a command, or null if it succeeded. */
-export function errorMessageOf({
-  command,
-  errors,
-  isUnanswered,
-  result: { stderr, exitCode },
-}: CommandRecord): string | null {
-  const cliError = /-cli$/.test(command)
-    ? (errors[0] ?? /^(?:Could not connect.+|Error: .+)$/m.exec(stderr)?.[0])
-    : undefined;
+export function errorMessageOf(record: CommandRecord): string | null {
+  const { stderr, exitCode } = record.result;
+  const cliError = cliErrorOf(record);
   if (cliError !== undefined) return cliError;
-  if (isUnanswered) return NO_REPLY;
+  if (record.isUnanswered) return 'redis-cli hangs, because the server does not answer';
   if (exitCode === 0 || exitCode === INTERRUPTED_EXIT_CODE) return null;
   // Compose writes its progress lines to stderr before the error.
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !/^ Container /.test(line));
@@ -96,14 +95,16 @@ export function errorMessageOf({
  * Whether the runbook expects this error: it mentions the error code (such as `READONLY`) or a word for
  * failure.
  */
-function isExpectedError(message: string, { step }: StepRun, comments: string): boolean {
+function isExpectedError(
+  record: CommandRecord,
+  message: string,
+  { step }: StepRun,
+  comments: string,
+): boolean {
   const errorCode = /^[A-Z]{3,}/.exec(message)?.[0];
   const texts = [...step.before, ...step.after].map(({ text }) => text);
   const runbookText = [...texts, ...step.sampleOutput, comments].join('\n');
-  if (
-    message === NO_REPLY &&
-    /\b(?:hangs?|blocks?|times? out|no (?:reply|answer|response))\b/i.test(runbookText)
-  )
+  if (hangs(record) && /\b(?:hangs?|blocks?|times? out|no (?:reply|answer|response))\b/i.test(runbookText))
     return true;
   if (errorCode !== undefined && errorCode !== 'ERR' && runbookText.includes(errorCode)) return true;
   return [...texts, ...comments.split('\n')].some((text) => EXPECTS_ERROR.test(text));
@@ -120,12 +121,13 @@ function lookalikeNote({ text }: LineResult): string {
 const NAME_ERROR =
   /No such (?:container|object|master)|no such service|network .* not found|No rule to make|^unknown flag|unique name/i;
 const DOCKER_ERROR =
-  /^(?:docker: )?Error response from daemon: (?!Could not find)|^dependency failed|^container .* (?:exited|is unhealthy)|^the loop|not healthy/;
+  /^(?:docker: )?Error response from daemon: (?!Could not find)|^dependency failed|^container .* (?:exited|is unhealthy)|not healthy/;
 
-function basisOf(message: string): FindingBasis {
+function basisOf(record: CommandRecord, message: string): FindingBasis {
   if (NAME_ERROR.test(message)) return 'name';
   const isKnown =
-    message === NO_REPLY ||
+    hangs(record) ||
+    record.command === 'loop' ||
     REDIS_ERROR.test(message) ||
     DOCKER_ERROR.test(message) ||
     EXPLANATIONS.some(([pattern]) => pattern.test(message));
@@ -183,9 +185,9 @@ function findFailedCommands(
   return lineResult.records.flatMap((record): StepFinding[] => {
     const message = errorMessageOf(record);
     if (message === null || isHandled(record, message, lineResult, facts)) return [];
-    const basis = basisOf(message);
+    const basis = basisOf(record, message);
     // No text means a name to be missing, whatever it says about failures.
-    if (basis !== 'name' && isExpectedError(message, run, comments)) return [];
+    if (basis !== 'name' && isExpectedError(record, message, run, comments)) return [];
     return [
       {
         kind: 'error',

@@ -16,11 +16,13 @@ export interface Judgement {
   readonly what: string;
   /** Differences from what the runbook says, each with its line. */
   readonly findings: readonly StepFinding[];
+  /** True if the step is skipped because it holds nothing to follow. */
+  readonly isNoCommand?: boolean;
 }
 
 export const skipped = (what: string): Judgement => ({ verdict: 'skip', what, findings: [] });
 
-export const NO_EFFECT = 'no command affects Redis';
+const NO_EFFECT: Judgement = { ...skipped('no command affects Redis'), isNoCommand: true };
 
 const sleeps = ({ source }: LineResult): boolean => /^\s*sleep\s/.test(source);
 
@@ -51,10 +53,10 @@ export class StepJudge {
   }
 
   /** Explains why a step without findings is not judged. Undefined if it passes. */
-  #reasonToSkip({ step, lineResults }: StepRun): string | undefined {
+  #judgeSkip({ step, lineResults }: StepRun): Judgement | undefined {
     const gaps = lineResults.flatMap((result) => result.gaps).filter(({ reach }) => reach !== 'detail');
     const essential = gaps.find(({ reach }) => reach !== 'output' && reach !== 'data' && reach !== 'partial');
-    if (essential !== undefined) return essential.reason;
+    if (essential !== undefined) return skipped(essential.reason);
     const known = lineResults.map((result) => ({ result, ...this.uncertainty.mergeFacts(result) }));
     const hasEvidence = known.some(
       ({ result, unknownInput, testsReply }) =>
@@ -64,8 +66,10 @@ export class StepJudge {
       gaps[0]?.reason ?? known.map((each) => each.unknownInput ?? each.shellProblem).find(Boolean);
     // A wait is a step only if it waits for something that was simulated.
     const waits = lineResults.some(sleeps) && this.#wasLastCommandFollowed();
-    if (!hasEvidence && (problem !== undefined || !waits)) return problem ?? NO_EFFECT;
-    return this.uncertainty.missingFaultOf(step, this.#kind === 'script');
+    if (!hasEvidence && problem !== undefined) return skipped(problem);
+    if (!hasEvidence && !waits) return NO_EFFECT;
+    const missingFault = this.uncertainty.missingFaultOf(step, this.#kind === 'script');
+    return missingFault === undefined ? undefined : skipped(missingFault);
   }
 
   /** Judges the steps in the order in which they ran. */
@@ -93,8 +97,9 @@ export class StepJudge {
       .map(({ record, ...finding }) => finding);
     if (findings.length > 0) return { verdict: 'wrong', what: findings[0]!.what, findings };
     if (shellProblem !== undefined) uncertainty.skip(run.step, shellProblem);
-    const reason = shellProblem ?? doubts[0] ?? this.#reasonToSkip(run);
-    if (reason !== undefined) return skipped(reason);
+    const reason = shellProblem ?? doubts[0];
+    const skip = reason === undefined ? this.#judgeSkip(run) : skipped(reason);
+    if (skip !== undefined) return skip;
     const gap = run.lineResults.flatMap(({ gaps }) => gaps).find(({ reach }) => reach !== 'detail');
     return {
       verdict: 'ok',

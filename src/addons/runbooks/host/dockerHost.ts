@@ -1,6 +1,7 @@
 /** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 
 import { posix } from 'node:path';
+import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import { plainPortOf, tlsOf } from '../../../../models/tls.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
@@ -167,7 +168,7 @@ export class DockerHost {
         'data',
         true,
       );
-    const unsimulated = /ERR (sentinelsim does not simulate [^,\n]*)/.exec(
+    const unsimulated = new RegExp(`ERR (${NOT_SIMULATED_MARKER} [^,\\n]*)`).exec(
       result.stdout + result.stderr,
     )?.[1];
     if (unsimulated !== undefined) this.notFollowed(unsimulated, 'data', true);

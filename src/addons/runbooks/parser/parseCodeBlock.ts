@@ -18,6 +18,7 @@ export interface ParsedCodeBlock {
   /** Lines of the block that are sample output. */
   readonly sampleOutput: readonly string[];
   readonly skipReason: string | null;
+  readonly hasPlaceholder?: true;
 }
 
 const SHELL_PROMPT =
@@ -234,8 +235,8 @@ export function parseCodeBlock(
   );
   const prompt = prompts.length === 0 ? undefined : new RegExp(prompts.map(({ source }) => source).join('|'));
   const prompted = prompt === undefined ? { lines: all, sampleOutput: [] } : withoutPrompts(all, prompt);
-  const skip = (skipReason: string, lines: readonly CommandLine[] = []) => ({
-    lines,
+  const skip = (skipReason: string) => ({
+    lines: [],
     sampleOutput: [],
     skipReason,
     open,
@@ -266,7 +267,12 @@ export function parseCodeBlock(
       : { lines: folded.lines, sampleOutput: [] };
   const placeholder = findPlaceholder(split.lines.map((each) => each.text).join('\n'));
   const lines = placeholder === null ? split.lines : withoutPlaceholders(split.lines);
-  if (lines === null) return skip(`the block contains the placeholder ${placeholder}`, split.lines);
+  if (lines === null)
+    return {
+      ...skip(`the block contains the placeholder ${placeholder}`),
+      lines: split.lines,
+      hasPlaceholder: true,
+    };
   return {
     lines: withRestarts(withWaits(lines)),
     sampleOutput: [...prompted.sampleOutput, ...folded.sampleOutput, ...split.sampleOutput],

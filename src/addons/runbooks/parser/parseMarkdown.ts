@@ -119,6 +119,7 @@ export function parseMarkdownRunbook(file: string, source: string): Runbook {
       after: sentencesAfter(blocks, index),
       sampleOutput: [...parsed.sampleOutput, ...sampleOutputAfter(blocks, index)],
       skipReason: parsed.skipReason,
+      ...(parsed.hasPlaceholder && { hasPlaceholder: true }),
       title,
       section,
     });

@@ -29,6 +29,8 @@ export interface Step {
   readonly sampleOutput: readonly string[];
   /** Why the step cannot be run. Null if it can. */
   readonly skipReason: string | null;
+  /** True if the step is skipped although it has commands, because a value has to be filled in. */
+  readonly hasPlaceholder?: boolean;
   /** The heading above the step; in a script, its first comment or printed message. */
   readonly title: string;
   /** The line of that heading. Only Markdown has sections. */

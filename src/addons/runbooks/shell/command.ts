@@ -16,7 +16,7 @@ import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { savedRunText } from '../../../input/scenarioWriter/checkMasking.ts';
 import { originOfRun } from '../../../input/scenarioWriter/counterexampleFile.ts';
-import { EnvironmentError } from '../../../util/environmentError.ts';
+import { WriteError } from '../../../util/environmentError.ts';
 import { writeFile } from '../../../util/files/writeFiles.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
@@ -164,8 +164,8 @@ function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: strin
   try {
     writeFile(file, text);
   } catch (error) {
-    if (!(error instanceof EnvironmentError)) throw error;
-    return `${error.message.replace(/^error/, 'save')}\n`;
+    if (!(error instanceof WriteError)) throw error;
+    return `save: ${error.problem}\n`;
   }
   return `Saved. Reproduce with: ${reproduceCommand}\n`;
 }
