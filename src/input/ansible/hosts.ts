@@ -180,8 +180,9 @@ export function omitFirewall({ omissions }: Walk, { names }: Machine, at: Positi
 }
 
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
-export function unreadVariables(walk: Walk, at: Position, subject: string): Layer {
-  const followsConvention = /\{\{ *vault_/.test(walk.project.text) && subject === 'an encrypted file';
+export function unreadVariables(walk: Walk, at: Position, why: 'encrypted' | 'missing'): Layer {
+  const subject = why === 'encrypted' ? 'an encrypted file' : 'a missing file';
+  const followsConvention = /\{\{ *vault_/.test(walk.project.text) && why === 'encrypted';
   if (!followsConvention)
     walk.omissions.push({
       at,
@@ -202,7 +203,7 @@ export function unreadVariables(walk: Walk, at: Position, subject: string): Laye
 export function variablesIn(walk: Walk, file: string, takesList = false): Layer {
   const { files } = walk.project;
   walk.usedFiles.add(file);
-  if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'an encrypted file');
+  if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'encrypted');
   const root = files.yamlOf(file);
   const parts = takesList || root?.kind !== 'list' ? itemsOf(root) : [];
   const other = parts.find((each) => each.kind !== 'mapping' && (each !== root || fromYaml(each) !== null));

@@ -327,7 +327,7 @@ function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
       });
     return variablesIn(walk, file, true);
   }
-  return unreadVariables(walk, at, 'a missing file');
+  return unreadVariables(walk, at, 'missing');
 }
 
 function withVariableFiles(scope: Scope, node: YamlNode): Scope {
