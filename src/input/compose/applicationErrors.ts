@@ -43,8 +43,11 @@ export function leavesNodesReadable({ code }: Diagnostic): boolean {
   return code === 'missing-password' || code === 'compose-format-1' || code === 'stray-key';
 }
 
+const lacksVariable = ({ code }: Diagnostic): boolean =>
+  code === 'missing-variable' || code === 'missing-password';
+
 export function asWarning(error: Diagnostic): Diagnostic {
-  const isNamed = error.message.startsWith('Docker');
+  const isNamed = error.code === 'refused-by-docker' || lacksVariable(error);
   const message = isNamed ? error.message : `Docker Compose refuses the file: ${error.message}`;
   return { ...error, severity: 'warning', message, rule: 'does-not-start' };
 }
@@ -56,12 +59,11 @@ export function withVariablesMerged(
   problems: readonly Diagnostic[],
   services: readonly ComposeService[],
 ): readonly Diagnostic[] {
-  const nameOf = ({ message }: Diagnostic) => /without a value for (\w+)/.exec(message)?.[1];
   const unset = problems.filter(
-    (each) => each.severity === 'warning' && nameOf(each) && isInApplication(each.at, services),
+    (each) => each.severity === 'warning' && lacksVariable(each) && isInApplication(each.at, services),
   );
   if (unset.length < 2) return problems;
-  const names = unset.slice(0, NAMED_VARIABLES).map((each) => nameOf(each)!);
+  const names = unset.slice(0, NAMED_VARIABLES).map(({ quoted }) => quoted!);
   if (unset.length > names.length) names.push(`${unset.length - names.length} more`);
   const message = `Docker Compose does not start without values for ${formatList(names)}, which other services than Redis need`;
   return [

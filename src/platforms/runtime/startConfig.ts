@@ -56,7 +56,7 @@ function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileV
 
 function refusalsOf(problems: Problems): string[] {
   const errors = problems.filter(({ severity }) => severity === 'error');
-  return errors.map(({ message }) => /'(.*)'$/.exec(message)?.[1] ?? message);
+  return errors.map(({ quoted, message }) => quoted ?? message);
 }
 
 /** Leaves symbolic links in the paths unresolved. */

@@ -27,8 +27,13 @@ export type DiagnosticCode =
   | 'duplicate-key'
   | 'unknown-target'
   | 'ignored-option'
+  /** The hint is an option to pass. */
+  | 'needs-option'
   | 'compose-format-1'
-  /** A required Compose variable that holds a password has no value. */
+  /** The message already names Docker or Compose as the program that refuses. */
+  | 'refused-by-docker'
+  /** The required Compose variable `quoted` has no value. With `missing-password`, it holds a password. */
+  | 'missing-variable'
   | 'missing-password'
   /** A misspelled key of a service, without which its server is still read correctly. */
   | 'stray-key'
@@ -75,6 +80,10 @@ export interface Diagnostic {
   readonly rule?: string;
   /** Set for a part of the input that may matter and is not simulated: its name, such as `loadmodule`. */
   readonly notChecked?: string;
+  /** What the message quotes: the error of Redis, or the name of a missing variable. */
+  readonly quoted?: string;
+  /** Set if the message names an invisible or lookalike character as the cause. */
+  readonly hasLookalike?: true;
   /** Later releases may add values. */
   readonly code?: DiagnosticCode;
 }

@@ -16,6 +16,7 @@ export interface DiagnosticDetails {
   readonly rule?: string;
   readonly code?: DiagnosticCode | undefined;
   readonly notChecked?: string;
+  readonly quoted?: string | undefined;
   /** The text to search for an invisible cause of an error, if not `found`. It is never shown. */
   readonly source?: string;
 }
@@ -46,7 +47,6 @@ export function isAboutReading({ rule }: Diagnostic): boolean {
   return rule === undefined || rule === SUBSTITUTE_FILE_RULE || rule === CHOICE_RULE;
 }
 
-const CAUSE_PREFIX = '. The text has ';
 const MAX_FOUND_LENGTH = 120;
 
 /** Collapses a text to one line and truncates it for display. */
@@ -64,8 +64,9 @@ function add(
   at: Position,
   message: string,
   details: DiagnosticDetails,
+  hasLookalike?: true,
 ): void {
-  const { found = '', expected = '', hint = '', rule, code, notChecked } = details;
+  const { found = '', expected = '', hint = '', rule, code, notChecked, quoted } = details;
   const ruleField = rule === undefined ? {} : { rule };
   const shortened = shorten(found);
   problems.push({
@@ -78,6 +79,8 @@ function add(
     ...ruleField,
     ...(code && { code }),
     ...(notChecked && { notChecked }),
+    ...(quoted && { quoted: maskKnownPasswords(quoted) }),
+    ...(hasLookalike && { hasLookalike }),
   });
 }
 
@@ -94,9 +97,20 @@ export function addError(
     const { hint = '' } = details;
     // A question suggests a spelling, which would look the same as the text that was found.
     const otherHint = hint === '' || hint.endsWith('?') ? '' : `; if that is not enough, ${hint}`;
-    const withCause = `${withoutFullStop(message)}${CAUSE_PREFIX}${cause.name}`;
-    add(problems, 'error', at, withCause, { ...details, hint: cause.fix + otherHint });
+    const withCause = `${withoutFullStop(message)}. The text has ${cause.name}`;
+    add(problems, 'error', at, withCause, { ...details, hint: cause.fix + otherHint }, true);
   }
+}
+
+/** Adds an error that ends with what Redis would print, which a simulated server logs as it exits. */
+export function addRefusal(
+  problems: Problems,
+  at: Position,
+  lead: string,
+  quoted: string,
+  details: DiagnosticDetails,
+): void {
+  addError(problems, at, `${lead} '${quoted}'`, { ...details, quoted });
 }
 
 /**
@@ -170,7 +184,7 @@ export function uniqueDiagnostics(problems: readonly Diagnostic[]): readonly Dia
 /** The warnings of {@link LOOKALIKE_RULE}, except on lines where an error already names the character. */
 export function lookalikeWarnings(problems: readonly Diagnostic[]): readonly Diagnostic[] {
   const lineOf = ({ at }: Diagnostic) => `${at.file}:${at.line}`;
-  const explained = new Set(problems.filter(({ message }) => message.includes(CAUSE_PREFIX)).map(lineOf));
+  const explained = new Set(problems.filter((problem) => problem.hasLookalike).map(lineOf));
   return problems.filter((problem) => problem.rule === LOOKALIKE_RULE && !explained.has(lineOf(problem)));
 }
 

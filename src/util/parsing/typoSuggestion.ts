@@ -58,9 +58,12 @@ export function intendedWord(word: string, candidates: readonly string[]): strin
 
 /**
  * Returns `did you mean x?`, or else lists the candidates if there are few, or else returns an empty string.
+ * `listed` replaces a list that is already shown.
  */
-export function typoSuggestion(word: string, candidates: readonly string[]): string {
+export function typoSuggestion(word: string, candidates: readonly string[], listed?: string): string {
   const nearest = intendedWord(word, candidates);
   if (nearest !== null) return `did you mean ${nearest}?`;
-  return candidates.length > 0 && candidates.length <= 12 ? `use one of ${candidates.join(', ')}` : '';
+  return candidates.length > 0 && candidates.length <= 12
+    ? `use one of ${listed ?? candidates.join(', ')}`
+    : '';
 }

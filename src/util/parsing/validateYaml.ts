@@ -122,11 +122,13 @@ function reportUnknownKeys(
   const known = knownKeys(schema, path);
   const expected = known.length > 0 ? `one of ${known.join(', ')}` : '';
   for (const key of keys.slice(0, MAX_ERRORS)) {
-    const hint = /^[\w-]+:\S/.test(key) ? 'put a space after the colon' : typoSuggestion(key, known);
+    const hint = /^[\w-]+:\S/.test(key)
+      ? 'put a space after the colon'
+      : typoSuggestion(key, known, 'these keys, or remove this one');
     addError(problems, keyPosition(locate(root, path), key), `unknown key ${withoutValue(key)}`, {
       found: withoutValue(key),
       expected,
-      hint: hint === `use ${expected}` ? 'use one of these keys, or remove this one' : hint,
+      hint,
     });
   }
 }

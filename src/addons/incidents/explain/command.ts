@@ -51,7 +51,9 @@ export function explainIncident(
   const { document } = imported;
   // A last line that begins with "Fix:" would read as the fix of the incident.
   const inline = warnings.map((each) =>
-    each.hint.startsWith('--') ? { ...each, message: `${each.message}. Pass ${each.hint}`, hint: '' } : each,
+    each.code === 'needs-option'
+      ? { ...each, message: `${each.message}. Pass ${each.hint}`, hint: '' }
+      : each,
   );
   const warningLines = [...skippedLines, ...importWarningLines(inline, request)];
   const explanation = diagnoseIncident({

@@ -147,5 +147,6 @@ function skewWarning(
     found: 'a reply logged before its request',
     expected: 'synchronised clocks',
     hint: `--offset ${sourceKeys(subject)[0]}=${ahead ? '-' : '+'}${middle}ms`,
+    code: 'needs-option',
   };
 }

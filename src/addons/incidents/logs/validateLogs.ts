@@ -60,6 +60,7 @@ function unidentifiedWarning(source: LogSource, name: string): Diagnostic {
     found: '',
     expected: isSentinel ? 'a line "Sentinel ID is ..."' : '',
     hint: isSentinel ? `--name <its id>=${name}` : `--name <its address>=${name}`,
+    code: 'needs-option',
   };
 }
 
@@ -76,6 +77,7 @@ function assumedIdentityNote(
     found: '',
     expected: '',
     hint: `--name ${key}=<node> if that is wrong`,
+    code: 'needs-option',
   };
 }
 

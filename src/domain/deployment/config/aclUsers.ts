@@ -5,7 +5,7 @@ import { type AclContext, readUser, UNKNOWN_COMMAND } from '../../../../models/a
 import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
-import { addError, addLimit, type Problems } from '../../../util/parsing/problems.ts';
+import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { MASK } from '../../../util/text/knownPasswords.ts';
 import { addNotChecked } from '../coverage.ts';
@@ -91,10 +91,11 @@ function addUser(
   }
   const wordIndex = 'error' in user ? user.word + 2 : 1;
   const error = 'error' in user ? formatError(user.error, user.word) : duplicateError;
-  addError(
+  addRefusal(
     problems,
     { ...line.at, column: line.words[wordIndex]!.column },
-    `Redis refuses the line: '${error}'`,
+    'Redis refuses the line:',
+    error,
     {
       source: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
@@ -167,7 +168,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
   }
   if ('error' in opened) {
     const reason = `Error loading ACLs, opening file '${path}': ${opened.error}`;
-    addError(problems, { ...aclfile.at, column: word.column }, `Redis does not start: '${reason}'`, {
+    addRefusal(problems, { ...aclfile.at, column: word.column }, 'Redis does not start:', reason, {
       found: word.text,
       expected: 'an ACL file with one line for each user',
       hint: opened.hint,
@@ -193,10 +194,11 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
       else addError(problems, line.at, `Redis refuses the line: it has ${blank}`, { hint: ONE_SPACE_HINT });
       warnOfLookalikeWords([line], problems);
     } else {
-      addError(
+      addRefusal(
         problems,
         line.at,
-        `Redis refuses the line: '${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}'`,
+        'Redis refuses the line:',
+        `${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}`,
         {
           source: line.text,
           expected: 'user <name> <rules> (ACL files do not allow comments)',
@@ -247,7 +249,7 @@ export function applyUsers(
   };
   const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
   if (hasFile && lines.length > 0) {
-    addError(problems, lines[0]!.at, `Redis does not start: '${USERS_AND_ACLFILE_ERROR}'`, {
+    addRefusal(problems, lines[0]!.at, 'Redis does not start:', USERS_AND_ACLFILE_ERROR, {
       found: lines[0]!.text,
       expected: 'either user lines or an aclfile',
       hint: `remove the aclfile line, or move the user lines to ${config.unmodelled.aclfile}`,

@@ -4,7 +4,7 @@
  */
 
 import { isLoopback } from '../../../../models/network/address.ts';
-import { addError, type Problems } from '../../../util/parsing/problems.ts';
+import { addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { quotedArgument, withoutValues } from './refusedLine.ts';
 
@@ -25,10 +25,11 @@ const BIND_ADDRESS = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
 export function checkBind(line: ConfLine | undefined, problems: Problems): void {
   const word = requiredBindAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
   if (line === undefined || word === undefined) return;
-  addError(
+  addRefusal(
     problems,
     { ...line.at, column: word.column },
-    `Redis does not start: it cannot bind to '${quotedArgument(word.text)}'`,
+    'Redis does not start: it cannot bind to',
+    quotedArgument(word.text),
     {
       found: withoutValues(line),
       source: line.text,

@@ -9,6 +9,7 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import {
   addError,
   addLimit,
+  addRefusal,
   MAX_ERRORS,
   type Problems,
   UNSUPPORTED_RULE,
@@ -126,7 +127,7 @@ export function parseLine(text: string, at: Position, problems: Problems): ConfL
   const words = splitWords(trimmed, column);
   rememberPasswords(findPasswordsInConfLine(trimmed));
   if (words === null) {
-    addError(problems, position, "Redis refuses the line: 'Unbalanced quotes in configuration line'", {
+    addRefusal(problems, position, 'Redis refuses the line:', 'Unbalanced quotes in configuration line', {
       source: trimmed,
       expected: 'a closing quote, followed by a space or the end of the line',
     });
@@ -178,11 +179,11 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
     });
     return;
   }
+  const details = { found: path, expected: 'a config file', hint };
+  const fatal = `Fatal error, can't open config file '${path}': ${reason}`;
   // Redis opens a directory without an error and reads no settings from it.
-  const message = isFolder
-    ? `Redis finds no settings at ${path}: ${reason}`
-    : `Redis does not start: 'Fatal error, can't open config file '${path}': ${reason}'`;
-  addError(problems, at, message, { found: path, expected: 'a config file', hint });
+  if (isFolder) addError(problems, at, `Redis finds no settings at ${path}: ${reason}`, details);
+  else addRefusal(problems, at, 'Redis does not start:', fatal, details);
 }
 
 /** The state of reading one server's configuration. */

@@ -13,7 +13,7 @@ import {
 } from '../../../../models/redis/config/directives.ts';
 import { NOT_ONE_OF } from '../../../../models/redis/config/directiveValues.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, addWarning, MAX_ERRORS, type Problems } from '../../../util/parsing/problems.ts';
+import { addRefusal, addWarning, MAX_ERRORS, type Problems } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
@@ -72,7 +72,7 @@ function errorPosition(line: ConfLine, error: string): Position {
 
 /** Reports that Redis would not start with this line, quoting Redis's error message. */
 function reportRefused(line: ConfLine, error: string, problems: Problems): void {
-  addError(problems, errorPosition(line, error), `Redis refuses the line: '${error}'`, {
+  addRefusal(problems, errorPosition(line, error), 'Redis refuses the line:', error, {
     found: withoutValues(line),
     source: line.text,
     expected: describeDirective(line.words[0]!.text),
@@ -198,15 +198,10 @@ function reportForModule(
     (!hasModules || !line.words[0]!.text.includes('.')) &&
     !reportIfUnknown(line, BAD_DIRECTIVE, version, problems)
   ) {
-    addError(
-      problems,
-      line.at,
-      `Redis refuses the unknown directive ${name} and exits: '${NO_MODULE_ERROR}'`,
-      {
-        ...details,
-        rule: 'bad-directive',
-      },
-    );
+    addRefusal(problems, line.at, `Redis refuses the unknown directive ${name} and exits:`, NO_MODULE_ERROR, {
+      ...details,
+      rule: 'bad-directive',
+    });
   }
 }
 

@@ -9,7 +9,7 @@ import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts
 import { defaultSentinelConfig, type SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { tlsOf } from '../../../../models/tls.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, type Problems } from '../../../util/parsing/problems.ts';
+import { addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
@@ -97,7 +97,7 @@ function reportRefusal(
   const message = sentinelErrorForVersion(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
   const masters = draft.masters.map(({ name }) => name);
   if (passOf(line) === 'monitor') masters.push(line.words[2]?.text ?? '');
-  addError(problems, at, `Sentinel refuses the line: '${message}'`, {
+  addRefusal(problems, at, 'Sentinel refuses the line:', message, {
     found: refusal.error === UNRESOLVED ? line.text : withoutValues(line, masters),
     source: line.text,
     expected: refusal.expected ?? '',
@@ -228,10 +228,11 @@ function supportedLines(
           : { ...line, words: [sentinel!, { ...directive!, text: canonical }, ...rest] },
       ];
     }
-    addError(
+    addRefusal(
       problems,
       { ...line.at, column: directive!.column },
-      `Sentinel refuses the line: '${UNKNOWN_STATEMENT}'`,
+      'Sentinel refuses the line:',
+      UNKNOWN_STATEMENT,
       {
         found: withoutValues(line),
         expected: `${introducedIn('sentinel.conf', name)} or later, which supports ${name}`,

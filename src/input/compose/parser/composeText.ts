@@ -29,6 +29,7 @@ export function readComposeText(file: string, namedAt: Position | null, problems
   if (encoding.startsWith('utf-32') || (encoding !== 'utf-8' && bytes[0]! < 0xfe)) {
     const name = encoding.startsWith('utf-32') ? 'UTF-32' : 'UTF-16 without a byte order mark';
     addError(problems, fileStart(file), `Docker Compose refuses a file in ${name}`, {
+      code: 'refused-by-docker',
       hint: 'save the file as UTF-8',
     });
     return null;
@@ -43,7 +44,7 @@ export function readComposeText(file: string, namedAt: Position | null, problems
     problems,
     positionAt(file, text, refused.index),
     `Docker Compose refuses ${isEncoding ? 'a file that is not UTF-8' : 'control characters'}, even in a comment`,
-    { source: refused[0] },
+    { code: 'refused-by-docker', source: refused[0] },
   );
   return null;
 }

@@ -63,7 +63,8 @@ function withVariables(parser: ParserState, start: number, text: string): string
   const replaced = replaceVariables(text, { get: (name) => known.get(name) ?? result.get(name) });
   if ('text' in replaced) return replaced.text;
   const hint = replaced.missing === null ? '' : `set ${replaced.missing}=... above this line`;
-  addError(problems, positionOf(parser, start), replaced.refusal, { source: text, hint });
+  const code = replaced.missing === null ? undefined : 'refused-by-docker';
+  addError(problems, positionOf(parser, start), replaced.refusal, { source: text, hint, code });
   return '';
 }
 

@@ -1,5 +1,5 @@
 /** Substitutes variables throughout a YAML tree. */
-import { addError, addNote, type Problems } from '../../../util/parsing/problems.ts';
+import { addError, addNote, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { knownPasswords } from '../../../util/text/knownPasswords.ts';
 import { setVariableHint } from './dotEnv.ts';
@@ -31,12 +31,16 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
   if ('refusal' in result) {
     const name = result.missing;
     if (name === null || !missing.has(name)) {
-      const hint = name === null ? '' : setVariableHint(name, folder);
-      addError(problems, node.at, result.refusal, {
-        code: /PASS|SECRET|AUTH/i.test(name ?? '') ? 'missing-password' : undefined,
-        ...(name === null ? { source: node.text } : { found: node.text }),
-        hint,
-      });
+      const details: DiagnosticDetails =
+        name === null
+          ? { source: node.text }
+          : {
+              code: /PASS|SECRET|AUTH/i.test(name) ? 'missing-password' : 'missing-variable',
+              quoted: name,
+              found: node.text,
+              hint: setVariableHint(name, folder),
+            };
+      addError(problems, node.at, result.refusal, details);
     }
     if (name === null || variables.get(name)) return node;
     missing.add(name);

@@ -192,6 +192,7 @@ function fileMount(
       {
         found: name,
         expected: `${name} with file, content or environment`,
+        code: 'refused-by-docker',
       },
     );
   } else if (source !== null && pathKind(source) === 'missing') {

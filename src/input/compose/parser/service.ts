@@ -149,6 +149,7 @@ function checkContainerName(
       {
         found: text,
         expected: 'a unique name for each container',
+        code: 'refused-by-docker',
       },
     );
   }

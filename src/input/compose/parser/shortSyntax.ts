@@ -57,6 +57,7 @@ function reportInvalidPort({ text, at }: YamlScalar, groups: PortGroups, problem
   if (isPort(range)) return;
   const isHyphenForColon = /^\d+-\d+$/.test(text);
   addError(problems, at, `Docker Compose refuses the file: 'invalid ${field}: ${range}'`, {
+    code: 'refused-by-docker',
     found: text,
     expected: `published:target, each up to ${PORT_MAX}`,
     hint: isHyphenForColon ? `use "${text.replace('-', ':')}"` : '',

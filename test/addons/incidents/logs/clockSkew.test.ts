@@ -57,6 +57,7 @@ test.each([
     const suggested = warnings
       .map(({ hint }) => /--offset (\S+)=([+-]\d+)ms/.exec(hint))
       .find((match) => match?.[1] === log);
+    expect(warnings.find(({ hint }) => hint === suggested?.input)?.code).toBe('needs-option');
     const offsetMs = Number(suggested?.[2]);
     expect(Math.abs(offsetMs + aheadMs)).toBeLessThan(500);
     expect(importWithSkew(log, aheadMs, { [log]: offsetMs }).warnings).toEqual([]);
