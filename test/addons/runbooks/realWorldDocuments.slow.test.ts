@@ -323,3 +323,15 @@ test('an endless wait and a hanging command rest on the state, unless the text e
   expect(await basesOf(markdown(hang))).toEqual(['state']);
   expect(await basesOf(markdown(`${hang} # hangs`))).toEqual([]);
 });
+
+test.each(['bash t.sh', './t.sh'])(
+  '%s finds a script beside the document that is not executable',
+  async (call) => {
+    const files = { 'docs/README.md': block(call), 'docs/t.sh': 'redis-cli ping\n' };
+    expect(await resultsOf(files)).toEqual(matching(/^ok/));
+  },
+);
+
+test('a script of the project runs although it is not executable', async () => {
+  expect(await resultsOf({ ...markdown('./t.sh'), 't.sh': 'redis-cli ping\n' })).toEqual(matching(/^ok/));
+});

@@ -46,3 +46,10 @@ test('- reads standard input', () => {
   });
   expect(causesOf(stdout)).toEqual(['crash']);
 });
+
+test('an option that a warning suggests does not read as the fix of the incident', () => {
+  const log = '1:X 09 Mar 2026 14:00:01.000 # +sdown master m 10.0.0.1 6379\n';
+  const { err } = runExplain(writeFiles({ 'a.log': log, 'b.log': log.replace('1:X', '2:X') }));
+  expect(err).toMatch(/Pass\s+--name/);
+  expect(err).not.toContain('Fix:');
+});
