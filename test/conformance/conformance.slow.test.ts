@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
 import { fisherExact } from '../../src/commands/compare/exactTests.ts';
+import { measureId } from '../../src/commands/compare/measures.ts';
 import { memoizeText } from '../../src/util/memoize.ts';
 import { shareOf } from '../support/share.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';
@@ -32,9 +33,7 @@ const comparisonOf = memoizeText(compareInTwoStages);
 describe.each(SCENARIOS)('conformance with the recordings of %s', (name) => {
   test('at least 97 % of the measures agree', () => {
     const { measures } = comparisonOf(name);
-    const differing = measures
-      .filter(({ agreement }) => !agreement.agrees)
-      .map(({ subject, part }) => `${subject} ${part}`);
+    const differing = measures.filter(({ agreement }) => !agreement.agrees).map(measureId);
     expect(measures.length).toBeGreaterThan(15);
     expect(agreeingShare(measures), differing.join(', ')).toBeGreaterThanOrEqual(MIN_AGREEING_SHARE);
   });
@@ -99,12 +98,16 @@ test('at least 98 % of the measures of all scenarios agree', () => {
 });
 
 test.each([
-  ['a kill of the master', 'client client0 CLOSED', 10],
-  ['a demotion', /^client (client1|pinned) CLOSED$/, 5],
-])('%s interrupts a write as often as in the pooled recordings', (_cause, client, minHits) => {
+  ['a kill of the master', ['client0'], 10],
+  ['a demotion', ['client1', 'pinned'], 5],
+])('%s interrupts a write as often as in the pooled recordings', (_cause, clients, minHits) => {
   const interrupted = SCENARIOS.flatMap((name) =>
     comparisonOf(name).measures.filter(
-      ({ subject, part }) => subject.match(client) !== null && part === 'count' && name !== 'master-term',
+      ({ subject, part }) =>
+        clients.includes(subject.name) &&
+        subject.error === 'CLOSED' &&
+        part === 'count' &&
+        name !== 'master-term',
     ),
   );
   const sum = (side: 'recorded' | 'simulated') => ({

@@ -26,17 +26,17 @@ type Row = Pick<ScenarioComparison, 'name' | 'recordings' | 'measures'>;
 /** Returns one row per scenario, or one per client if only clients were recorded. */
 function rowsOf(comparison: ScenarioComparison): Row[] {
   const { name, recordings, measures } = comparison;
-  if (measures.some(({ subject }) => !subject.startsWith('client '))) return [comparison];
-  const clients = new Set(measures.map(({ subject }) => subject.split(' ')[1]!));
+  if (measures.some(({ subject }) => subject.kind !== 'client')) return [comparison];
+  const clients = new Set(measures.map(({ subject }) => subject.name));
   return [...clients].map((client) => ({
     name: `${name}: ${client}`,
     recordings,
-    measures: measures.filter(({ subject }) => subject.split(' ')[1] === client),
+    measures: measures.filter(({ subject }) => subject.name === client),
   }));
 }
 
 function formatRow({ name, recordings, measures }: Row): string {
-  const client = measures.find(({ subject }) => /^client \S+$/.test(subject))?.subject ?? '';
+  const client = measures.find(({ subject }) => subject.kind === 'client')?.subject.name ?? '';
   const cells = [
     ...medianCells(measures, '+switch-master', 'first', formatSeconds),
     ...medianCells(measures, client, 'longest gap', formatSeconds),
@@ -55,11 +55,11 @@ function formatSeconds(ms: number): string {
 
 function medianCells(
   measures: readonly ComparedMeasure[],
-  subject: string,
+  name: string,
   part: string,
   format: (value: number) => string,
 ): [string, string] {
-  const measure = measures.find((each) => each.subject === subject && each.part === part);
+  const measure = measures.find((each) => each.subject.name === name && each.part === part);
   const cell = (values: readonly number[] | undefined) =>
     values === undefined || values.length === 0 ? '–' : format(median(values));
   return [cell(measure?.recorded.values), cell(measure?.simulated.values)];

@@ -5,7 +5,11 @@ import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { applicationClientsOf, gapsOfAll } from '../../domain/metrics/writeOutage.ts';
 import { isFault, isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
-import { plainFaultText, sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import {
+  actionSentence,
+  plainFaultText,
+  sentenceAbout,
+} from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
@@ -103,11 +107,11 @@ function actionText(action: RunAction, { document, prepared }: Replay): string {
   const isNode = (name: string): boolean =>
     nodeIn(prepared.scenario.deployment, name) !== undefined ||
     document.clients.some((each) => each.name === name);
-  const { plainText, description } = meaningOf(action)!;
+  const meaning = meaningOf(action)!;
   const nodes = action.pods ?? args.map(String).filter(isNode);
-  return nodes.length === 0
-    ? description
-    : sentenceAbout(nodes, action.pods ? description : (plainText ?? description));
+  if (nodes.length === 0) return meaning.description;
+  if (action.pods || meaning.plainPredicate === undefined) return actionSentence(nodes, meaning);
+  return sentenceAbout(nodes, meaning.plainPredicate);
 }
 
 export function triggerFrom(action: RunAction, run: Replay): Trigger {

@@ -3,7 +3,12 @@
  */
 
 import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
-import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
+import {
+  describeAction,
+  isFault,
+  isRepair,
+  meaningOf,
+} from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isRepeatedTilt } from '../../domain/runResult/stateSpans.ts';
@@ -29,7 +34,14 @@ export function actionStep(action: RunAction, node: string): Step {
     return step(action.t, null, `a network partition separates ${side} from all other nodes`);
   if (action.do === 'rejoin' && action.args.length > 1)
     return step(action.t, null, `${side} rejoin the network`);
-  if (right === undefined) return step(action.t, node, describeAction(action));
+  const meaning = meaningOf(action);
+  if (right === undefined)
+    return step(
+      action.t,
+      node,
+      describeAction(action),
+      meaning && !meaning.predicate ? { isClause: true } : {},
+    );
   if (action.do === 'heal')
     return step(action.t, null, `the partition that separated ${left} from ${right} heals`);
   if (action.do === 'cut') return step(action.t, null, `a network partition separates ${left} from ${right}`);

@@ -30,6 +30,8 @@ export interface Step {
   readonly importance: Importance;
   /** The event of the run that the step tells. Not every such step has it. */
   readonly event?: string;
+  /** Set if `what` has a subject of its own, such as the pod of `node`. */
+  readonly isClause?: true;
 }
 
 /**
@@ -254,7 +256,7 @@ export function step(
   at: number | null,
   node: string | null,
   what: string,
-  rest: Partial<Pick<Step, 'because' | 'rule' | 'numbers' | 'importance' | 'event'>> = {},
+  rest: Partial<Pick<Step, 'because' | 'rule' | 'numbers' | 'importance' | 'event' | 'isClause'>> = {},
 ): Step {
   return {
     at,
@@ -265,6 +267,7 @@ export function step(
     numbers: rest.numbers ?? {},
     importance: rest.importance ?? 'low',
     ...(rest.event && { event: rest.event }),
+    ...(rest.isClause && { isClause: true }),
   };
 }
 
@@ -284,10 +287,10 @@ export function stepForNodes(
     : step(at, null, `${formatList(nodes)} ${what}`, rest);
 }
 
-/** Joins the node and the text of a step. Most texts are predicates; a full sentence follows a colon. */
-export function stepSentence({ node, what }: Pick<Step, 'node' | 'what'>): string {
+/** Joins the node and the text of a step. */
+export function stepSentence({ node, what, isClause }: Step): string {
   if (node === null) return what;
-  return `${node}${/^(the|its) /.test(what) ? ':' : ''} ${what}`;
+  return `${node}${isClause ? ':' : ''} ${what}`;
 }
 
 /** Sorts steps by time and drops duplicates. A step without a time stays directly after its predecessor. */

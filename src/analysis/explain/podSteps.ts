@@ -53,7 +53,7 @@ const RESTART_EVENTS: ReadonlySet<string> = new Set(['pod-started', 'container-r
 export function podStep({ context }: Evidence, event: RunEvent): Step | null {
   const { t, node } = event;
   if (isPodEvent(event.event))
-    return step(t, node, podEventText(event), { importance: IMPORTANCE[event.event] });
+    return step(t, node, podEventText(event), { importance: IMPORTANCE[event.event], isClause: true });
   const text = podServerText(context, event);
   return text === null ? null : step(t, node, text, { importance: 'high' });
 }

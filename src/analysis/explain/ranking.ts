@@ -47,7 +47,10 @@ const SIMILAR_OUTAGE_MS = 5000;
 const writesOf = ({ numbers }: Step) => numbers.writes ?? 0;
 
 /** Returns the findings, most important first. Simulated failovers stay in order of time; outages go longest first. */
-export function rankFindings(findings: readonly Finding[], durationMs: number): Finding[] {
+export function rankFindings<Point>(
+  findings: readonly Finding<Point>[],
+  durationMs: number,
+): Finding<Point>[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
   const hasWorseHarm = findings.some(({ kind }) => kind === 'lost-writes');
   // A loss matters more than the reason for the failover that led to it.
@@ -65,7 +68,7 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     harm,
     outcome,
     lasting,
-  }: Finding) => {
+  }: Finding<Point>) => {
     if (outcome === 'cannot-start') return RANKS.get(outcome)!;
     if (outcome !== undefined && kind !== 'lost-dataset') return RANKS.get('outcome')!;
     if (isMinor) return RANKS.get('minor')!;
@@ -82,7 +85,7 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     const isOpen = until === null || (kind === 'no-failover' && !replaced.has(subject));
     return RANKS.get(isOpen ? kind : `ended:${kind}`) ?? RANKS.get(kind)!;
   };
-  const sizeOf = ({ kind, at, until, steps, harm }: Finding) => {
+  const sizeOf = ({ kind, at, until, steps, harm }: Finding<Point>) => {
     if (harm) return harm.lostMs ?? Math.floor(harm.downMs / SIMILAR_OUTAGE_MS) * SIMILAR_OUTAGE_MS;
     if (kind === 'lost-writes') return steps.reduce((sum, each) => sum + writesOf(each), 0);
     return ['failover', 'cause', 'period'].includes(kind) ? 0 : (until ?? durationMs) - at;
@@ -93,18 +96,28 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
   );
 }
 
+/** The protocol rules whose step recurs in each attempt, with another epoch or duration. */
+const ATTEMPT_RULES: ReadonlySet<string | null> = new Set([
+  'S-START-2',
+  'S-FORCE-1',
+  'S-COORD-2',
+  'S-COORD-5',
+  'S-FSM-3',
+  'S-FSM-4',
+  'S-FSM-6',
+]);
+
 /** Equal for steps that repeat each other, such as the ODOWN of each Sentinel or a retry that fails again. */
 function repetitionKey({ importance, rule, node, what }: Step): string {
   if (importance === 'medium' && rule !== null) return rule;
-  return `${rule} ${node} ${what.replaceAll(/(?<![\w-])\d[\d.,]*/g, '')}`;
+  return `${node} ${ATTEMPT_RULES.has(rule) ? rule : what}`;
 }
 
 /** Returns the steps that decided the outcome of a finding, most important first, without repetitions. */
-export function decisiveSteps({ steps, kind }: Finding): Step[] {
+export function decisiveSteps({ steps }: Finding): Step[] {
   const distinct = new Map<string, Step>();
   for (const each of steps.toSorted((a, b) => writesOf(b) - writesOf(a))) {
-    // The entries of a reply differ only in their numbers.
-    const key = kind === 'state' ? `${each.node} ${each.what}` : repetitionKey(each);
+    const key = repetitionKey(each);
     if (each.importance !== 'low' && !distinct.has(key)) distinct.set(key, each);
   }
   // A cause with a reason explains more than one of several faults.

@@ -57,9 +57,12 @@ function replyCoverageOf(states: readonly LiveState[]): ReplyCoverage {
 }
 
 /** Drops a symptom whose cause an earlier finding has named, and moves one back that this cause may explain. */
-function withoutRepeatedCauses(findings: readonly Finding[], durationMs: number): Finding[] {
+function withoutRepeatedCauses(
+  findings: readonly Finding<OpenPoint>[],
+  durationMs: number,
+): Finding<OpenPoint>[] {
   const named = new Set<string>();
-  const repeats = new Set<Finding>();
+  const repeats = new Set<Finding<OpenPoint>>();
   for (const finding of rankFindings(findings, durationMs)) {
     const { kind, causes = [], diagnosis, isMinor, unknown } = finding;
     const isSymptom =
@@ -81,19 +84,15 @@ function concluded(
 ): Pick<Report, 'findings' | 'question' | 'asked'> {
   const textOf = (point: OpenPoint) =>
     isRequest(point) && isAnswered(point) ? point.open : pointText(point);
-  const answered = new Set(drafts.flatMap(({ unknown }) => unknown.filter(isAnswered).map(textOf)));
-  const all = drafts.map((draft) => ({
-    ...draft,
-    toChange: draft.toChange.map(adviceText),
-    unknown: draft.unknown.map(textOf),
-  }));
+  const all = drafts.map((draft) => ({ ...draft, toChange: draft.toChange.map(adviceText) }));
   const findings = withoutRepeatedCauses(all, durationMs);
   const ranked = rankFindings(findings, durationMs);
-  const question = questionOf(ranked, answered);
+  const ordered = [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])];
+  const question = questionOf(ranked, isAnswered);
   return {
-    findings: [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])],
-    question,
-    asked: diagnosisAskedBy(question, drafts),
+    findings: ordered.map((each) => ({ ...each, unknown: each.unknown.map(textOf) })),
+    question: question === null ? null : pointText(question),
+    asked: question === null ? undefined : diagnosisAskedBy(question),
   };
 }
 

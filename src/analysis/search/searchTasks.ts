@@ -222,12 +222,14 @@ function judgeOf(fullPlan: EvaluablePlan, { checkIndex, minValue }: ShrinkTask):
       clauses,
       violatedAtMs,
       value = -Infinity,
+      isOpen,
     } = judgeDrawnRun(run, plan, stopsEarly).verdicts[0]!;
     if (minValue !== null) return value >= minValue ? { violation: '' } : null;
+    if (violation === null) return null;
+    const failure = { violation, clauses, violatedAtMs };
     // The text of a built-in check states how long the cluster has had to recover, which an earlier end must not change.
-    return violation === null
-      ? null
-      : { violation, clauses, violatedAtMs, isTextExact: plan.questions.length > 0 };
+    if (plan.questions.length > 0) return { ...failure, isTextExact: true };
+    return Number.isFinite(value) ? { ...failure, figure: isOpen ? 'open' : 'final' } : failure;
   });
 }
 

@@ -5,7 +5,7 @@ import type { Simulation } from '../../simulation/run/simulation.ts';
 import { formatBytes, formatNumber, formatTime } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
 import type { Exchange } from './exchangeLog.ts';
-import { messageText } from './messageKinds.ts';
+import { messageText, streamText } from './messageKinds.ts';
 import { ADDRESS_OR_ID, formatUs } from './traceLines.ts';
 
 export type Field = readonly [name: string, value: string];
@@ -43,7 +43,7 @@ function requestFields(message: Message): Field[] {
       ];
     case 'stream':
       return [
-        ['Stream', messageText(message).replaceAll(/\bBULK(?:, BULK)*/g, 'writes of other clients')],
+        ['Stream', streamText(message)],
         ['Size', formatBytes(message.items.reduce((sum, { bytes }) => sum + bytes, 0))],
       ];
     default:

@@ -113,6 +113,15 @@ function itemText(command: { readonly kind: string } & Partial<Record<'key' | 'p
   return command.key === undefined ? command.kind : `${command.kind} ${String(command.key)}`;
 }
 
+/** Formats a replication stream, with one entry for each series of writes that stand for the load. */
+export function streamText({ items }: Extract<Message, { kind: 'stream' }>): string {
+  const commands = items.map(({ command }) => command);
+  return commands
+    .filter(({ kind }, index) => kind !== 'BULK' || commands[index - 1]?.kind !== 'BULK')
+    .map((command) => (command.kind === 'BULK' ? 'writes of other clients' : itemText(command)))
+    .join(', ');
+}
+
 /** Formats a message roughly as a packet capture would show it. The arguments of `AUTH` are omitted. */
 export function messageText(message: Message): string {
   if (isReply(message)) return replyText(message);

@@ -18,11 +18,11 @@ import type { Forecast, Forecasts } from '../clients/libraryForecasts.ts';
 /** Linux drops a connection after 15 unanswered retransmissions, which takes at least 924 s. */
 const TCP_TIMEOUT_TEXT = '> 15 min';
 
-export function clientOutcomeText({ end, waitMs, lost }: ClientOutcome): string {
+export function clientOutcomeText({ end, waitMs, lost }: ClientOutcome, moreThan = '>'): string {
   if (end === 'gone') return 'client down too';
   if (end === 'masterless') return 'no failover';
   if (end === 'forsaken') return TCP_TIMEOUT_TEXT;
-  const wait = end === 'waits' ? `> ${Math.floor(waitMs / 1000)} s` : formatDowntime(waitMs);
+  const wait = end === 'waits' ? `${moreThan} ${Math.floor(waitMs / 1000)} s` : formatDowntime(waitMs);
   return lost === 0 ? wait : `${wait}, ${formatNumber(lost)} lost`;
 }
 
@@ -38,7 +38,7 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
   const outcome = outcomes[fault];
   const effect = outcome.wroteToOldMaster
     ? 'writes go to the old master and are lost'
-    : `writes stop for ${clientOutcomeText({ ...outcome, lost: 0 }).replace('>', 'over')}`;
+    : `writes stop for ${clientOutcomeText({ ...outcome, lost: 0 }, 'over')}`;
   return `${effect} when ${FAULT_CLAUSES[fault]}`;
 }
 

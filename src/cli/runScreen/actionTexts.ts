@@ -10,6 +10,7 @@ import {
 } from '../../analysis/explain/eventContext.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RespJson, RunAction } from '../../domain/runResult/runDocument.ts';
+import { type Predicate, regular } from '../../domain/scenario/actionMeaning.ts';
 import { changesMembership } from '../../domain/scenario/actionTable.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
@@ -18,16 +19,16 @@ import { formatDowntime, pluralize } from '../../util/text/format.ts';
 const MAX_REPLY_ITEMS = 3;
 
 /** Describes the restart of a master that was replaced meanwhile. Null for any other restart. */
-export function restartText(context: EventContext, node: string, at: number): string | null {
+export function restartPredicate(context: EventContext, node: string, at: number): Predicate | null {
   if (context.deployment?.kubernetes !== undefined) return null;
   const { actions, startUp, events } = context.document;
   const earlier = actions.filter(({ t, args }) => t <= at && args.includes(node));
   if (earlier.findLast((each) => changesMembership(each.do))?.do === 'remove-node')
-    return 'was removed, so start does nothing';
+    return ['was', 'were', ' removed, so start does nothing'];
   const hasEnded =
     earlier.some(endsProcess) ||
     [...startUp, ...events].some((each) => each.node === node && each.event === 'exited' && each.t <= at);
-  if (!hasEnded) return 'has not stopped, so start does nothing';
+  if (!hasEnded) return ['has', 'have', ' not stopped, so start does nothing'];
   const lastChange = context.document.failovers.findLast(
     ({ from, to, promotedAt }) => (from === node || to === node) && promotedAt !== null && promotedAt <= at,
   );
@@ -35,11 +36,14 @@ export function restartText(context: EventContext, node: string, at: number): st
   if (lastChange?.from !== node || (demotedAt !== null && demotedAt - at < 1000)) return null;
   if (findEventNear(context, 'fatal-config', node, at, 1000) !== undefined) return null;
   if (findRedisNode(context, node)?.told === 'by-sentinels')
-    return 'restarts; its start script gets the current master from Sentinel';
-  if (startsAsReplica(context, node, at)) return 'restarts as a replica';
+    return regular('restart', '; its start script gets the current master from Sentinel');
+  if (startsAsReplica(context, node, at)) return regular('restart', ' as a replica');
   const promotedAt = promotedAfter(context, node, at);
   if (promotedAt !== null && promotedAt < (demotedAt ?? Infinity))
-    return `restarts as a master, and Sentinel accepts it ${formatDowntime(promotedAt - at)} later`;
+    return regular(
+      'restart',
+      ` as a master, and Sentinel accepts it ${formatDowntime(promotedAt - at)} later`,
+    );
   const isSuccessorGone = actions.some(
     (each) =>
       each.t > lastChange.promotedAt! &&
@@ -47,7 +51,7 @@ export function restartText(context: EventContext, node: string, at: number): st
       endsProcess(each) &&
       each.args.includes(lastChange.to!),
   );
-  return `restarts as a ${isSuccessorGone ? '' : 'second '}master${writesNote(context, node)}`;
+  return regular('restart', ` as a ${isSuccessorGone ? '' : 'second '}master${writesNote(context, node)}`);
 }
 
 function writesNote(context: EventContext, node: string): string {

@@ -20,15 +20,16 @@ import {
   isFault,
   meaningOf,
 } from '../../domain/runResult/actions/classifyActions.ts';
-import { sentenceAbout, sentenceAboutParts } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { actionSentence, sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
-import { firstOfEach } from '../../util/sorted.ts';
+import { is, type Predicate } from '../../domain/scenario/actionMeaning.ts';
+import { firstOfEach, groupBy } from '../../util/sorted.ts';
 import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
-import { commandText, restartText } from './actionTexts.ts';
+import { commandText, restartPredicate } from './actionTexts.ts';
 import { podEvents, type StoryEvent } from './podStory.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 
@@ -215,17 +216,18 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   const description = describeAction(action);
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];
-  const partText = meaningOf(action)?.partText;
-  if (partText !== undefined) return [sentenceAboutParts(action.pods ?? nodes, partText)];
-  const textOf = (node: string): string => {
-    if (action.do === 'start') return restartText(context, node, action.t) ?? description;
+  const meaning = meaningOf(action);
+  if (meaning === undefined) return [sentenceAbout(nodes, [description, description, ''])];
+  if (meaning.partText !== undefined) return [actionSentence(action.pods ?? nodes, meaning)];
+  const ownPredicateOf = (node: string): Predicate | null => {
+    if (action.do === 'start') return restartPredicate(context, node, action.t);
     if (action.do === 'stop' && !action.pods && isAlreadyDown(context, node, action.t))
-      return 'is already down';
-    return description;
+      return is('already down');
+    return null;
   };
-  return [...new Set(nodes.map(textOf))].map((text) => {
-    const subjects = nodes.filter((node) => textOf(node) === text);
-    return sentenceAbout(subjects, text);
+  return [...groupBy(nodes, (node) => String(ownPredicateOf(node))).values()].map((subjects) => {
+    const predicate = ownPredicateOf(subjects[0]!);
+    return predicate === null ? actionSentence(subjects, meaning) : sentenceAbout(subjects, predicate);
   });
 }
 
@@ -393,7 +395,7 @@ function obstacleEvents(context: EventContext, namedMs: readonly number[]): Stor
         action.do === 'start' &&
         actionMentions(action, node) &&
         Math.abs(t - action.t) < START_UP_MS &&
-        restartText(context, node, action.t) !== null,
+        restartPredicate(context, node, action.t) !== null,
     );
   return OBSTACLES.flatMap(({ event, text, endedBy, rank = RANK.medium }) => {
     const first = eventsOf(context, event).find((each) => {

@@ -1,11 +1,11 @@
 /** Compares recorded runs with simulated runs, measure by measure. */
 import { checkStatusOf, decideVerdict, type Verdict } from '../../domain/verdict/verdict.ts';
 import { type Agreement, evaluateAgreement, type MeasureSample, type Unit } from './agreement.ts';
-import { measuresOf, recordableEventFilter } from './measures.ts';
+import { measureId, measuresOf, recordableEventFilter, type Subject } from './measures.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 export interface ComparedMeasure {
-  readonly subject: string;
+  readonly subject: Subject;
   readonly part: string;
   readonly unit: Unit;
   readonly recorded: MeasureSample;
@@ -54,7 +54,7 @@ export function compareRuns(
 }
 
 interface MeasureValues {
-  readonly subject: string;
+  readonly subject: Subject;
   readonly part: string;
   readonly unit: Unit;
   readonly values: number[];
@@ -68,7 +68,7 @@ function collectMeasures(
   for (const run of runs) {
     const filteredRun = { ...run, events: run.events.filter(({ event }) => isRecordable(event)) };
     for (const { subject, part, unit, value } of measuresOf(filteredRun)) {
-      const key = `${subject} ${part}`;
+      const key = measureId({ subject, part });
       const existing = collected.get(key);
       if (existing === undefined) collected.set(key, { subject, part, unit, values: [value] });
       else existing.values.push(value);

@@ -2,16 +2,31 @@
 import type { Unit } from './agreement.ts';
 import type { ObservedClient, ObservedEvent, ObservedRun } from './observedRun.ts';
 
+/** The thing measured: an event, a client or one kind of its errors, or a final node state. */
+export interface Subject {
+  readonly kind: 'event' | 'client' | 'state';
+  readonly name: string;
+  readonly error?: string;
+}
+
 export interface Measure {
-  /** The thing measured: an event, a client or one kind of its errors, or a final node state. */
-  readonly subject: string;
+  readonly subject: Subject;
   /** The quantity measured, such as `count`, `first` or `longest gap`. */
   readonly part: string;
   readonly unit: Unit;
   readonly value: number;
 }
 
-type AddMeasure = (subject: string, part: string, unit: Unit, value: number) => void;
+export const subjectName = ({ name, error }: Subject): string =>
+  error === undefined ? name : `${name} ${error}`;
+
+const ID_PREFIXES = { event: '', client: 'client ', state: 'at the end ' } as const;
+
+/** The name of a measure in JSON. */
+export const measureId = ({ subject, part }: Pick<Measure, 'subject' | 'part'>): string =>
+  `${ID_PREFIXES[subject.kind]}${subjectName(subject)} ${part}`;
+
+type AddMeasure = (subject: Subject, part: string, unit: Unit, value: number) => void;
 
 /** Events that are missing from logs at the default log level (S-EVENT-1). */
 const UNLOGGED_EVENTS = new Set(['+role-change', '-role-change']);
@@ -56,24 +71,27 @@ export function measuresOf({ events, clients, finalFacts }: ObservedRun): Measur
   const addMeasure: AddMeasure = (subject, part, unit, value) =>
     measures.push({ subject, part, unit, value });
   for (const [label, times] of timesByLabel(events)) {
-    addMeasure(label, 'count', 'count', times.length);
-    addMeasure(label, 'first', 'ms', Math.min(...times));
-    addMeasure(label, 'last', 'ms', Math.max(...times));
+    const subject: Subject = { kind: 'event', name: label };
+    addMeasure(subject, 'count', 'count', times.length);
+    addMeasure(subject, 'first', 'ms', Math.min(...times));
+    addMeasure(subject, 'last', 'ms', Math.max(...times));
   }
   for (const client of clients) measureClient(client, addMeasure);
   for (const fact of new Set(finalFacts)) {
-    addMeasure(`at the end ${fact}`, 'nodes', 'count', finalFacts.filter((other) => other === fact).length);
+    const count = finalFacts.filter((other) => other === fact).length;
+    addMeasure({ kind: 'state', name: fact }, 'nodes', 'count', count);
   }
   return measures;
 }
 
 function measureClient({ name, gaps, refusals, lost }: ObservedClient, addMeasure: AddMeasure): void {
   const lengths = gaps.map(([from, to]) => to - from);
-  addMeasure(`client ${name}`, 'gaps', 'count', lengths.length);
-  if (lengths.length > 0) addMeasure(`client ${name}`, 'longest gap', 'ms', Math.max(...lengths));
-  if (lost !== null) addMeasure(`client ${name}`, 'lost', 'lost', lost);
-  for (const [kind, { count, first, last }] of refusals) {
-    const subject = `client ${name} ${kind}`;
+  const client: Subject = { kind: 'client', name };
+  addMeasure(client, 'gaps', 'count', lengths.length);
+  if (lengths.length > 0) addMeasure(client, 'longest gap', 'ms', Math.max(...lengths));
+  if (lost !== null) addMeasure(client, 'lost', 'lost', lost);
+  for (const [error, { count, first, last }] of refusals) {
+    const subject = { ...client, error };
     addMeasure(subject, 'count', 'count', count);
     // Some recorders count refused writes without recording their times.
     if (Number.isNaN(first)) continue;

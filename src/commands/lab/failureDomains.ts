@@ -87,9 +87,11 @@ export function describeDomainAction(
   if (actionRowOf(action.do).affectsMachines)
     return { nodes, text: `${label} ${describeAction({ do: action.do, args: action.args })}` };
   if (nodes.length === 1 || action.pods?.length === 1) return null;
-  const partText = meaningOf(action)?.partText;
+  const { partText, aside } = meaningOf(action) ?? {};
   return {
     nodes,
-    text: partText ? `${label}: each ${partText}` : `every node of ${label} ${describeAction(action)}`,
+    text: partText
+      ? `${label}: each ${partText}${aside}`
+      : `every node of ${label} ${describeAction(action)}`,
   };
 }

@@ -1,4 +1,6 @@
 /** An entry in the table of known causes, which serves real logs and simulated runs alike. */
+
+import { withoutFullStop } from '../../util/text/format.ts';
 import type { FactKind } from './facts.ts';
 import type { ManualRepair } from './manualRepairs.ts';
 import type { SymptomId } from './symptoms.ts';
@@ -66,5 +68,5 @@ export function withNames(text: string, names: CauseNames = {}): string {
 
 /** The fix as a clause: in lower case and without its full stop. */
 export function fixClauseOf({ fix }: Cause): string {
-  return withNames(fix[0]!.toLowerCase() + fix.slice(1, -1));
+  return withNames(withoutFullStop(fix[0]!.toLowerCase() + fix.slice(1)));
 }

@@ -4,6 +4,17 @@
  */
 import type { ActionName } from './actionTable.ts';
 
+/** What follows the names of nodes in a sentence: the verb for one node and for several, and the rest. */
+export type Predicate = readonly [singular: string, plural: string, rest: string];
+
+export const is = (state: string): Predicate => ['is', 'are', ` ${state}`];
+
+/** For a verb whose singular adds an s. */
+export const regular = (verb: string, rest = ''): Predicate => [`${verb}s`, verb, rest];
+
+export const predicateText = ([singular, plural, rest]: Predicate, nodeCount: number): string =>
+  (nodeCount > 1 ? plural : singular) + rest;
+
 interface ActionTexts {
   /**
    * For an action with several meanings, the argument that selects this one: `disk` is a fault with `full`
@@ -13,12 +24,16 @@ interface ActionTexts {
   readonly when?: string;
   /** Describes what happens to the target nodes. */
   readonly description: string;
-  /** Set if that happens to a part of each: the description without "its", such as `pod is deleted`. */
+  /** Set if the nodes are the subject of the description. */
+  readonly predicate?: Predicate | undefined;
+  /** Set if it happens to a part of each node, such as `pod is deleted`. */
   readonly partText?: string;
+  /** What the description adds to either of these, such as ` (SIGKILL)`. */
+  readonly aside?: string;
   /** A label of at most 7 characters. */
   readonly brief: string;
-  /** A plain verb phrase that follows a node name and mentions no signals, such as `crashes`. */
-  readonly plainText?: string;
+  /** The shortest predicate, such as `is partitioned`. */
+  readonly plainPredicate?: Predicate;
   /** Whether the action stops the process from running or lets it run again. */
   readonly life?: 'ends' | 'begins';
 }

@@ -10,7 +10,9 @@ export interface Failure {
   readonly clauses?: Clauses | undefined;
   /** Left out, or the end of the run, if the check judges the finished run. */
   readonly violatedAtMs?: number | undefined;
-  /** With other numbers, `violation` would describe another failure. */
+  /** Set if a measured figure exceeds a limit, and may be smaller in the same failure. It is open if it still grows. */
+  readonly figure?: 'open' | 'final';
+  /** Set if a run with the same `violation` fails alike with other seeds. */
   readonly isTextExact?: boolean;
   /** What a failed assertion has thrown. */
   readonly cause?: unknown;

@@ -14,12 +14,8 @@ import { type ShrinkOptions, smallerFailingRun } from './simplestRun.ts';
 const MAX_LATE_SEEDS = 1;
 const MARGIN_US = 5 * SECOND_US;
 
-const withoutFigures = (text: string): string => text.replace(/[\d.,]+( ?(ms|s|min|h)\b)?/g, '');
-
 const isSameFailure = (one: Failure, other: Failure): boolean =>
-  one.isTextExact
-    ? one.violation === other.violation
-    : withoutFigures(one.violation) === withoutFigures(other.violation);
+  one.figure === other.figure && (one.figure !== undefined || one.violation === other.violation);
 
 const violationUsOf = ({ violatedAtMs = Infinity }: Failure): number => 1000 * violatedAtMs;
 

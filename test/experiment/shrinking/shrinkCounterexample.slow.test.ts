@@ -85,6 +85,19 @@ test('a fault that must hit one step of the failover waits for its event', () =>
   expect(tryOtherSeeds(run, judge).failed).toBeGreaterThanOrEqual(18);
 });
 
+test.each([
+  ['another value of its figure', () => 'final', true],
+  ['a figure that is still open', (durationUs) => (durationUs < 100_000_000 ? 'open' : 'final'), false],
+  ['another text without a figure', () => undefined, false],
+])('whether a shorter run with %s shows the same failure', (_, figureAt, isSame) => {
+  const judge = cachedJudge(({ prepared: { scenario } }) => {
+    const { timeline, durationUs } = scenario;
+    return timeline.length === 0 ? null : { violation: `${durationUs}`, figure: figureAt(durationUs) };
+  });
+  const run = shrinkCounterexample(runWith(['at: 0s, kill: redis-1'], '100s'), judge);
+  expect(run.prepared.scenario.durationUs < 100_000_000).toBe(isSame);
+});
+
 test('a check of progress is not cut to a length at which a sound cluster fails too', () => {
   const judge = cachedJudge(({ prepared, seed }) =>
     simulate(prepared, seed).document.final.some(({ role }) => role === 'master')

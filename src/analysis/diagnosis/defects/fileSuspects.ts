@@ -9,11 +9,11 @@ import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
 import { isTopologyWithTimeline } from '../../../domain/scenario/preparedRun.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
-import { repairSentence } from '../../../input/lint/repairs/repair.ts';
+import { repairClause } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { breaksLinks, losesData } from '../../../input/lint/runRules.ts';
 import { lazy, memoize } from '../../../util/memoize.ts';
-import { joinSentences, withoutFullStop } from '../../../util/text/format.ts';
+import { joinSentences } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
 import {
   limitPartsOf,
@@ -134,7 +134,7 @@ export class FileSuspects {
     const findings = this.revision
       .findings()
       .filter((each) => isReported(each) && ideal?.rules.includes(each.rule.id));
-    const own = { cause, at, fix: withoutFullStop(repairSentence(remedy)) };
+    const own = { cause, at, fix: repairClause(remedy) };
     const defect = {
       ...(findings.length > 0 ? defectOfFinding(findings[0]!) : own),
       ideal,

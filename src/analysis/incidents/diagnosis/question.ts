@@ -3,6 +3,7 @@ import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { BareAnswer } from '../../../domain/liveState/liveState.ts';
 import type { Diagnosis, Explanation, Finding } from '../../explain/explanation.ts';
 import type { Facts } from './fact.ts';
+import type { OpenPoint } from './requests.ts';
 
 /** `asked` is the diagnosis whose question the report asks, if any. */
 export type Report = Explanation & { readonly asked: Diagnosis | undefined };
@@ -35,10 +36,13 @@ export function assumptionsAbout({ file, kind }: BareAnswer, answer: Facts | nul
   return [`${file} is the ${kind === 'empty' ? 'empty ' : ''}answer to ${question}`];
 }
 
-/** The first note that is not `answered`. A finding that names its cause ends the search. */
-export function questionOf(ranked: readonly Finding[], answered: ReadonlySet<string>): string | null {
+/** The first point that is not answered. A finding that names its cause ends the search. */
+export function questionOf(
+  ranked: readonly Finding<OpenPoint>[],
+  isAnswered: (point: OpenPoint) => boolean,
+): OpenPoint | null {
   for (const { causes, unknown, isMinor } of ranked) {
-    const note = unknown.find((each) => !answered.has(each));
+    const note = unknown.find((each) => !isAnswered(each));
     if (note !== undefined) return note;
     if (causes !== undefined && !isMinor) return null;
   }

@@ -182,8 +182,14 @@ function questionsAnsweredBy(node: NodeState, { takenAt }: LiveState): Question[
   );
 }
 
+/** Any other question for a reply is named after its command. */
+const SHARED_COMMANDS: Partial<Record<Question, Question>> = {
+  'ACL LOG of a Sentinel': 'ACL LOG',
+  'SENTINEL MASTERS for a client': 'SENTINEL MASTERS',
+};
+
 function asksFor(question: Question, command: string): boolean {
-  return `${command} `.startsWith(`${question.replace(/ (?:for a client|of a Sentinel)$/, '')} `);
+  return `${command} `.startsWith(`${SHARED_COMMANDS[question] ?? question} `);
 }
 
 function ofUnreadCommands({ unreadCommands = [] }: LiveState): Facts {

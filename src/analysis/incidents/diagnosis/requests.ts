@@ -47,15 +47,8 @@ export function pointText(point: OpenPoint): string {
   return isRequest(point) ? `${point.open}. ${point.request} would settle it` : point.text;
 }
 
-/** The diagnosis whose question `note` asks, if any. */
-export function diagnosisAskedBy(
-  note: string | null,
-  drafts: readonly DraftFinding[],
-): Diagnosis | undefined {
-  return drafts
-    .flatMap(({ unknown }) => unknown.filter((point) => typeof point !== 'string' && 'diagnosis' in point))
-    .find(({ text }) => text === note)?.diagnosis;
-}
+export const diagnosisAskedBy = (point: OpenPoint): Diagnosis | undefined =>
+  typeof point === 'string' || isRequest(point) ? undefined : point.diagnosis;
 
 /** `nodes` includes those that logs only mention. */
 export function isSupplied(

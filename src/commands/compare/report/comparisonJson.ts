@@ -4,6 +4,7 @@ import { median } from '../../../domain/metrics/quantile.ts';
 import { maxOf, minOf } from '../../../util/extremes.ts';
 import type { MeasureSample } from '../agreement.ts';
 import { type ComparedMeasure, comparisonVerdictOf } from '../compareRuns.ts';
+import { measureId } from '../measures.ts';
 import type { RecordingCoverage } from '../observedRun.ts';
 
 /** Top-level fields of the JSON output. */
@@ -27,7 +28,7 @@ export function comparisonJson(measures: readonly ComparedMeasure[], header: Com
     agree: agreeing,
     differ: measures.length - agreeing,
     measures: measures.map(({ subject, part, unit, recorded, simulated, agreement }) => ({
-      measure: `${subject} ${part}`,
+      measure: measureId({ subject, part }),
       unit,
       ...agreement,
       recorded: summarizeSample(recorded),

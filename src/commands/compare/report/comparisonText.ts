@@ -3,12 +3,14 @@
 import { footerLines } from '../../../cli/footer.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { type ComparedMeasure, comparisonVerdictOf } from '../compareRuns.ts';
+import { subjectName } from '../measures.ts';
 import type { RecordingCoverage } from '../observedRun.ts';
 import type { ComparisonHeader } from './comparisonJson.ts';
 import { measureTable } from './measureTable.ts';
@@ -35,11 +37,10 @@ const METHOD_TEXT =
   'Kolmogorov-Smirnov test, 1 % level). For that test, simulated times may be shifted by up to 100 ms and lost writes by up to 3, ' +
   'or either by 5 % of the recorded median if that is more. Counts are not shifted.';
 
-/** The kinds of measure, by the prefix of their subject. The last one matches all others. */
 const KINDS = [
-  { name: 'Clients', prefix: 'client ' },
-  { name: 'Final state', prefix: 'at the end ' },
-  { name: 'Log events', prefix: '' },
+  { kind: 'client', label: 'Clients' },
+  { kind: 'state', label: 'Final state' },
+  { kind: 'event', label: 'Log events' },
 ] as const;
 
 const agrees = ({ agreement }: ComparedMeasure) => agreement.agrees;
@@ -58,20 +59,14 @@ function verdictText(measures: readonly ComparedMeasure[], least: number): strin
 
 /** How many measures of each kind agree. `withNames` also lists the subjects whose measures all agree. */
 function kindLines(measures: readonly ComparedMeasure[], withNames: boolean): string[] {
-  const kindOf = ({ subject }: ComparedMeasure) => KINDS.find(({ prefix }) => subject.startsWith(prefix));
-  const differing = new Set(measures.filter((each) => !agrees(each)).map(({ subject }) => subject));
-  return KINDS.flatMap((kind) => {
-    const own = measures.filter((each) => kindOf(each) === kind);
+  return KINDS.flatMap(({ kind, label }) => {
+    const own = measures.filter(({ subject }) => subject.kind === kind);
     if (own.length === 0) return [];
-    const names = [...new Set(own.map(({ subject }) => subject))]
-      .filter((subject) => withNames && !differing.has(subject))
-      .map((subject) => subject.slice(kind.prefix.length));
+    const names = [...groupBy(own, ({ subject }) => subjectName(subject))]
+      .filter(([, parts]) => withNames && parts.every(agrees))
+      .map(([name]) => name);
     const count = `${formatNumber(own.filter(agrees).length)} of ${formatNumber(own.length)} agree`;
-    return withLabelColumn(
-      `  ${kind.name}`,
-      [count, ...wrapItems(names, PAGE_WIDTH - KIND_WIDTH)],
-      KIND_WIDTH,
-    );
+    return withLabelColumn(`  ${label}`, [count, ...wrapItems(names, PAGE_WIDTH - KIND_WIDTH)], KIND_WIDTH);
   });
 }
 

@@ -18,12 +18,12 @@ const CLIENT_LABELS: Readonly<Record<string, string>> = {
   lost: 'lost writes',
 };
 
-/** A measure keeps its subject and part in JSON, and has this name in text. */
+/** The name of a measure in text. */
 function labelOf({ subject, part }: ComparedMeasure): string {
-  if (part === 'nodes') return `nodes with the final state "${subject.replace(/^at the end /, '')}"`;
-  if (part in CLIENT_LABELS) return `${CLIENT_LABELS[part]} of ${subject}`;
-  const [, client, error] = /^(client \S+) (.+)$/.exec(subject) ?? [];
-  const [noun, owner] = client === undefined ? [`${subject} event`, ''] : [`${error} error`, ` of ${client}`];
+  const { kind, name, error } = subject;
+  if (kind === 'state') return `nodes with the final state "${name}"`;
+  if (part in CLIENT_LABELS) return `${CLIENT_LABELS[part]} of client ${name}`;
+  const [noun, owner] = kind === 'event' ? [`${name} event`, ''] : [`${error} error`, ` of client ${name}`];
   return part === 'count' ? `number of ${noun}s${owner}` : `time of the ${part} ${noun}${owner}`;
 }
 

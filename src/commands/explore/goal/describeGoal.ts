@@ -26,16 +26,10 @@ import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts'
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { instructionFor } from '../../../input/lint/repairs/instruction.ts';
-import { repairSentence } from '../../../input/lint/repairs/repair.ts';
+import { repairClause } from '../../../input/lint/repairs/repair.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
-import {
-  asLowerBound,
-  formatDowntime,
-  formatList,
-  pluralize,
-  withoutFullStop,
-} from '../../../util/text/format.ts';
+import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
 import { failureOfFiles, isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
@@ -79,10 +73,7 @@ function editOf(change: Change, { repaired, prepared }: GoalResult): Edit {
   );
   const steps = name === 'appendonly' ? (['enable-aof'] as const) : [];
   return {
-    text: repairSentence({ text: repaired.read(() => instructionFor(context, settings)), steps }).slice(
-      0,
-      -1,
-    ),
+    text: repairClause({ text: repaired.read(() => instructionFor(context, settings)), steps }),
     at: firstOfEach(
       settings.map(({ at }) => at),
       ({ file, line }) => `${file} ${line}`,
@@ -206,7 +197,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
   const changes = result.changes.filter(({ name }) => name !== 'client');
   const edits: Edit[] = [
     ...repaired.repairs.map((each) => ({
-      text: withoutFullStop(repairSentence(each)),
+      text: repairClause(each),
       at: [each.at],
       move: each.move,
     })),

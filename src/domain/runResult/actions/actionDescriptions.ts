@@ -3,7 +3,13 @@
 import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
-import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
+import {
+  type ActionMeaning,
+  is,
+  type Predicate,
+  predicateText,
+  regular,
+} from '../../scenario/actionMeaning.ts';
 import type { Action, ActionOf } from '../../scenario/actionSyntax.ts';
 import type { ActionName, PodActionName } from '../../scenario/actionTable.ts';
 import { rateText } from '../../scenario/byteRates.ts';
@@ -21,10 +27,25 @@ export interface ActionDescription<V extends Action> {
   instruction(action: V): string;
   readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
   /** Replaces the texts of the meaning if the action affected pods. A graceful end takes time there, as does a start. */
-  readonly onPods?: Pick<ActionMeaning, 'description' | 'partText' | 'life'>;
+  readonly onPods?: Wording & Pick<ActionMeaning, 'life'>;
 }
 
-const ofPart = (partText: string) => ({ description: `its ${partText}`, partText });
+type Wording = Pick<ActionMeaning, 'description' | 'predicate' | 'partText' | 'aside'>;
+
+const ofNode = (predicate: Predicate, aside = ''): Wording => ({
+  description: predicateText(predicate, 1) + aside,
+  predicate,
+  aside,
+});
+
+const ofPart = (partText: string, aside = ''): Wording => ({
+  description: `its ${partText}${aside}`,
+  predicate: undefined,
+  partText,
+  aside,
+});
+
+const CRASHES: Predicate = ['crashes', 'crash', ''];
 
 const between = ([left, right]: TargetGroups, link: string) =>
   `${formatList(left!)} ${link} ${formatList(right!)}`;
@@ -52,15 +73,18 @@ function podFault<V extends ActionOf<PodActionName>>(
 }
 
 /** A run result has the steps of an operation, such as `stop` and `start`, in its place. */
-function operation<V extends ActionOf<OperationName>>(verb: string, plainText: string): ActionDescription<V> {
+function operation<V extends ActionOf<OperationName>>(
+  verb: string,
+  predicate: Predicate,
+): ActionDescription<V> {
   return {
     instruction: ({ target }) => `${verb} ${target.includes(ALL_NODES) ? 'all nodes' : formatList(target)}`,
     meanings: [
       {
         effect: 'fault',
         endedBy: null,
-        description: plainText,
-        plainText,
+        ...ofNode(predicate),
+        plainPredicate: predicate,
         meanwhile: 'was restarted',
         brief: 'restart',
       },
@@ -71,13 +95,13 @@ function operation<V extends ActionOf<OperationName>>(verb: string, plainText: s
 export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
   kill: {
     instruction: ({ target }) => `kill ${formatList(target)} (SIGKILL)`,
-    onPods: { ...ofPart('pod is killed (SIGKILL, no hooks)'), life: 'ends' },
+    onPods: { ...ofPart('pod is killed', ' (SIGKILL, no hooks)'), life: 'ends' },
     meanings: [
       {
         effect: 'fault',
         endedBy: 'start',
-        description: 'crashes (SIGKILL)',
-        plainText: 'crashes',
+        ...ofNode(CRASHES, ' (SIGKILL)'),
+        plainPredicate: CRASHES,
         meanwhile: 'was down',
         brief: 'crash',
         life: 'ends',
@@ -86,13 +110,13 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   stop: {
     instruction: ({ target }) => `stop ${formatList(target)} (SIGTERM)`,
-    onPods: { ...ofPart('pod is deleted, and is not replaced yet') },
+    onPods: ofPart('pod is deleted', ', and is not replaced yet'),
     meanings: [
       {
         effect: 'fault',
         endedBy: 'start',
-        description: 'is shut down (SIGTERM)',
-        plainText: 'is shut down',
+        ...ofNode(is('shut down'), ' (SIGTERM)'),
+        plainPredicate: is('shut down'),
         meanwhile: 'was down',
         brief: 'stops',
         life: 'ends',
@@ -101,8 +125,8 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   start: {
     instruction: ({ target }) => `start ${formatList(target)}`,
-    onPods: { ...ofPart('pod may start again') },
-    meanings: [{ effect: 'repair', description: 'restarts', brief: 'starts', life: 'begins' }],
+    onPods: ofPart('pod may start again'),
+    meanings: [{ effect: 'repair', ...ofNode(regular('restart')), brief: 'starts', life: 'begins' }],
   },
   pause: {
     instruction: ({ target }) => `pause ${formatList(target)}`,
@@ -110,8 +134,8 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       {
         effect: 'fault',
         endedBy: 'resume',
-        description: 'is paused (SIGSTOP)',
-        plainText: 'is paused',
+        ...ofNode(is('paused'), ' (SIGSTOP)'),
+        plainPredicate: is('paused'),
         meanwhile: 'was paused',
         brief: 'paused',
         life: 'ends',
@@ -120,7 +144,9 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   resume: {
     instruction: ({ target }) => `resume ${formatList(target)}`,
-    meanings: [{ effect: 'repair', description: 'resumes (SIGCONT)', brief: 'resumed', life: 'begins' }],
+    meanings: [
+      { effect: 'repair', ...ofNode(regular('resume'), ' (SIGCONT)'), brief: 'resumed', life: 'begins' },
+    ],
   },
   isolate: {
     instruction: ({ target }) => `partition ${formatList(target)} from all other nodes`,
@@ -128,8 +154,8 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       {
         effect: 'fault',
         endedBy: 'rejoin',
-        description: 'is partitioned from all other nodes',
-        plainText: 'is partitioned',
+        ...ofNode(is('partitioned from all other nodes')),
+        plainPredicate: is('partitioned'),
         meanwhile: 'was partitioned from all other nodes',
         brief: 'no net',
       },
@@ -137,7 +163,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   rejoin: {
     instruction: ({ target }) => `reconnect ${formatList(target)}`,
-    meanings: [{ effect: 'repair', description: 'rejoins the network', brief: 'rejoins' }],
+    meanings: [{ effect: 'repair', ...ofNode(regular('rejoin', ' the network')), brief: 'rejoins' }],
   },
   cut: cutDescription(({ groups }) => `partition ${between(groups, 'from')}`, {
     description: 'network partition',
@@ -156,11 +182,11 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   command: {
     recordedArgs: ({ words }, [names = []]) => [...names, ...words],
     instruction: ({ target, words }) => `send ${words.join(' ')} to ${formatList(target)}`,
-    meanings: [{ effect: 'change', description: 'receives a command', brief: 'command' }],
+    meanings: [{ effect: 'change', ...ofNode(regular('receive', ' a command')), brief: 'command' }],
   },
   'redis-cli': {
     instruction: ({ target, words }) => `on ${formatList(target)}: ${shellCommand(['redis-cli', ...words])}`,
-    meanings: [{ effect: 'change', description: 'runs redis-cli', brief: 'command' }],
+    meanings: [{ effect: 'change', ...ofNode(regular('run', ' redis-cli')), brief: 'command' }],
   },
   network: {
     recordedArgs: () => [],
@@ -188,8 +214,8 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       {
         effect: 'fault',
         endedBy: 'start',
-        description: 'loses power and any data not synced to disk',
-        plainText: 'loses power',
+        ...ofNode(regular('lose', ' power and any data not synced to disk')),
+        plainPredicate: regular('lose', ' power'),
         meanwhile: 'was down',
         brief: 'off',
         life: 'ends',
@@ -205,11 +231,16 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
         when: 'full',
         effect: 'fault',
         endedBy: 'disk',
-        description: 'runs out of disk space',
+        ...ofNode(regular('run', ' out of disk space')),
         meanwhile: 'could not write to its disk',
         brief: 'disk',
       },
-      { when: 'writable', effect: 'repair', description: 'has free disk space again', brief: 'disk' },
+      {
+        when: 'writable',
+        effect: 'repair',
+        ...ofNode(['has', 'have', ' free disk space again']),
+        brief: 'disk',
+      },
     ],
   },
   names: {
@@ -235,51 +266,57 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     ],
   },
   'crash-container': podFault('kill the container of', {
-    ...ofPart('container crashes (SIGKILL)'),
-    plainText: 'has a container crash',
+    ...ofPart('container crashes', ' (SIGKILL)'),
+    plainPredicate: ['has', 'have', ' a container crash'],
     meanwhile: 'was down',
     brief: 'crash',
     life: 'ends',
   }),
   'delete-pod': podFault('delete the pod of', {
     ...ofPart('pod is deleted'),
-    plainText: 'is deleted',
+    plainPredicate: is('deleted'),
     meanwhile: 'was deleted',
     brief: 'delete',
   }),
   drain: podFault('drain the Kubernetes node of', {
     ...ofPart('Kubernetes node is drained'),
-    plainText: 'is drained',
+    plainPredicate: is('drained'),
     meanwhile: 'was drained',
     brief: 'drain',
   }),
   rollout: podFault('start a rolling update of', {
     ...ofPart('workload gets a rolling update'),
-    plainText: 'gets a rolling update',
+    plainPredicate: regular('get', ' a rolling update'),
     meanwhile: 'got a rolling update',
     brief: 'rollout',
   }),
-  restart: operation('restart', 'is restarted'),
-  recreate: operation('recreate', 'is recreated'),
-  'rolling-restart': operation('start a rolling restart of', 'gets a rolling restart'),
-  'rolling-reboot': operation('start rebooting the hosts of', 'is rebooted host by host'),
-  deploy: operation('start deploying', 'is deployed again'),
+  restart: operation('restart', is('restarted')),
+  recreate: operation('recreate', is('recreated')),
+  'rolling-restart': operation('start a rolling restart of', regular('get', ' a rolling restart')),
+  'rolling-reboot': operation('start rebooting the hosts of', is('rebooted host by host')),
+  deploy: operation('start deploying', is('deployed again')),
   'add-node': {
     instruction: ({ target }) => `add ${formatList(target)}`,
-    onPods: { ...ofPart('pod is added') },
+    onPods: ofPart('pod is added'),
     meanings: [
-      { effect: 'change', description: 'is added', plainText: 'is added', brief: 'added', life: 'begins' },
+      {
+        effect: 'change',
+        ...ofNode(is('added')),
+        plainPredicate: is('added'),
+        brief: 'added',
+        life: 'begins',
+      },
     ],
   },
   'remove-node': {
     instruction: ({ target }) => `remove ${formatList(target)}`,
-    onPods: { ...ofPart('pod is removed permanently') },
+    onPods: ofPart('pod is removed permanently'),
     meanings: [
       {
         effect: 'fault',
         endedBy: 'start',
-        description: 'is removed permanently (SIGTERM)',
-        plainText: 'is removed',
+        ...ofNode(is('removed permanently'), ' (SIGTERM)'),
+        plainPredicate: is('removed'),
         meanwhile: 'was removed',
         brief: 'removed',
         life: 'ends',

@@ -5,12 +5,15 @@ import type { Deployment } from '../../deployment/deployment.ts';
 import { podOfNode } from '../../deployment/platforms/pods.ts';
 import { isKubeletAction, isPowerLoss, type KubeletActionName } from '../../scenario/actionTable.ts';
 
-const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
+const SINGLE_ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
   ['@master', 'the master'],
-  ['@replicas', 'each replica'],
-  ['@sentinels', 'each Sentinel'],
   ['@leader', 'the leader'],
   ['@selected', 'the selected replica'],
+]);
+const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
+  ...SINGLE_ROLE_TEXTS,
+  ['@replicas', 'each replica'],
+  ['@sentinels', 'each Sentinel'],
 ]);
 
 const distinct = (names: readonly string[]) => [...new Set(names)];
@@ -22,11 +25,8 @@ function ofPods(outcome: string): Describe {
   return (target, deployment) => {
     const pods = distinct(target.map((word) => podOfNode(deployment, word)?.pod.name ?? word));
     const isNamed = target.every((word) => podOfNode(deployment, word) !== undefined);
-    if (!isNamed)
-      return `each pod of ${formatList(pods.map(wordText))} is ${outcome}`.replace(
-        'each pod of the',
-        'the pod of the',
-      );
+    const article = SINGLE_ROLE_TEXTS.has(pods[0]!) ? 'the' : 'each';
+    if (!isNamed) return `${article} pod of ${formatList(pods.map(wordText))} is ${outcome}`;
     return pods.length === 1 ? `pod ${pods[0]} is ${outcome}` : `pods ${formatList(pods)} are ${outcome}`;
   };
 }

@@ -144,8 +144,10 @@ export function repairScopesOf(context: LintContext): RepairScope[] {
 export const isUnsafeRepair = ({ steps = [] }: Repair): boolean => steps.length > 0;
 
 /** The repair as a sentence. A server that restarts with the AOF newly on starts empty, so that step cannot wait for `--fix`. */
-export const repairSentence = ({ text, steps }: Pick<Repair, 'text' | 'steps'>): string =>
-  `${text}${steps?.includes('enable-aof') ? AOF_PRECAUTION : ''}.`;
+export const repairClause = ({ text, steps }: Pick<Repair, 'text' | 'steps'>): string =>
+  `${text}${steps?.includes('enable-aof') ? AOF_PRECAUTION : ''}`;
+
+export const repairSentence = (repair: Pick<Repair, 'text' | 'steps'>): string => `${repairClause(repair)}.`;
 
 export const nodeDraftsOf = ({ draft }: LintContext): NodeDraft[] => [...draft.redis, ...draft.sentinels];
 

@@ -8,6 +8,7 @@ import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTra
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
 import { MIN_GAP_US } from '../../../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
+import { predicateText } from '../../../../domain/scenario/actionMeaning.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
 import { formatDowntime, formatList, formatNumber, pluralize } from '../../../../util/text/format.ts';
 import { describeDomainAction } from '../../failureDomains.ts';
@@ -72,17 +73,10 @@ function markerText(action: RunAction): string {
   if (action.do === 'cut') return `${side} cut off from ${rest}`;
   if (action.do === 'heal') return 'the partition heals';
   const meaning = meaningOf(action);
-  const [happens = ''] = (meaning?.partText ?? meaning?.description ?? action.do).split(/[:,]| \(/);
   const names = args.filter((word) => !/^-?\d/.test(word) && word !== meaning?.when);
-  if (meaning?.partText !== undefined) return `${formatList(names)}: ${happens}`;
-  return `${formatList(names)} ${names.length > 1 ? withPluralVerb(happens) : happens}`;
-}
-
-function withPluralVerb(phrase: string): string {
-  return phrase.replace(
-    /^\w+/,
-    (verb) => ({ is: 'are', has: 'have' })[verb] ?? verb.replace(/(?<=sh)es$|s$/, ''),
-  );
+  if (meaning?.predicate) return `${formatList(names)} ${predicateText(meaning.predicate, names.length)}`;
+  if (meaning?.partText) return `${formatList(names)}: ${meaning.partText}`;
+  return `${formatList(names)} ${meaning?.description ?? action.do}`;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Formats a scenario's actions as items of the report's timeline. */
 
 import { type EventContext, findEventNear, shortLabel } from '../../../../analysis/explain/eventContext.ts';
-import { commandText, restartText } from '../../../../cli/runScreen/actionTexts.ts';
+import { commandText, restartPredicate } from '../../../../cli/runScreen/actionTexts.ts';
 import {
   describeAction,
   endsProcess,
@@ -9,6 +9,7 @@ import {
 } from '../../../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../../../domain/runResult/runDocument.ts';
 import type { ActionMeaning } from '../../../../domain/scenario/actionMeaning.ts';
+import { predicateText } from '../../../../domain/scenario/actionMeaning.ts';
 import { createTimelineItem, type TimelineItem, type Tone } from './timelineRows.ts';
 
 const TONES: Readonly<Record<ActionMeaning['effect'], Tone>> = {
@@ -30,7 +31,8 @@ export function appendActionItems(context: EventContext, action: RunAction, item
   const meaning = meaningOf(action);
   const defaultText = describeAction(action, (name) => shortLabel(context, name));
   for (const node of nodes.length === 0 ? [''] : nodes) {
-    const text = (action.do === 'start' ? restartText(context, node, action.t) : null) ?? defaultText;
+    const restart = action.do === 'start' ? restartPredicate(context, node, action.t) : null;
+    const text = restart === null ? defaultText : predicateText(restart, 1);
     items.push(
       createTimelineItem({
         at: action.t,
