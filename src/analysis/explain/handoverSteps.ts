@@ -54,9 +54,8 @@ export function deniedRightsOf({ deployment }: EventContext, failover: RunFailov
   const receiver = deployment.redis.filter(({ name }) => name === (coordinated ? from : to));
   const missing = missingFailoverRights(sentinel, master, receiver, coordinated);
   const lacks = (rule: string): boolean => missing?.rules.split(' ').includes(rule) ?? false;
-  // The rights for cleaning up after a handover do not prevent it. Without MULTI, SLAVEOF runs on its own.
-  const isFatal = coordinated
-    ? ['+multi', '+exec', '+failover', '+client|pause'].some(lacks)
-    : lacks('+slaveof') || !lacks('+multi');
-  return isFatal ? missing : null;
+  // Without MULTI, each command runs on its own.
+  if (lacks('+multi')) return lacks(coordinated ? '+failover' : '+slaveof') ? missing : null;
+  // The rights for cleaning up after a handover do not prevent it.
+  return !coordinated || ['+exec', '+failover', '+client|pause'].some(lacks) ? missing : null;
 }

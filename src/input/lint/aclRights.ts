@@ -52,6 +52,7 @@ function replicaCommands(replica: RedisNode, master: RedisNode): readonly Requir
 
 const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';
 const NO_PROMOTION = 'cannot promote a replica';
+const NO_DEMOTION = 'cannot make it a replica after a failover, so it stays a second master';
 
 /** The commands with which a Sentinel monitors a server, most important first. */
 const MONITORING_COMMANDS: readonly RequiredCommand[] = [
@@ -119,8 +120,19 @@ export function promotionCommandsOf({ server }: SentinelNode): readonly Required
     : PROMOTION_COMMANDS;
 }
 
-function sentinelCommandsOf(sentinel: SentinelNode): readonly RequiredCommand[] {
-  return [...MONITORING_COMMANDS, ...promotionCommandsOf(sentinel)];
+/** If the replicas allow a promotion, a denied command on the master only prevents its demotion. */
+function sentinelCommandsOf(monitor: Monitor, { replicas }: ReplicationGroup): readonly RequiredCommand[] {
+  const promotion = promotionCommandsOf(monitor.sentinel.node);
+  const canPromote = replicas.every(({ node }) => {
+    const limits = loginAsSentinel(monitor, node)?.limits ?? null;
+    const denied = promotion.find(
+      ({ request }) => limits !== null && refuseByLimits(limits, request) !== null,
+    );
+    return denied === undefined || denied.request.kind === 'MULTI';
+  });
+  const withConsequence = (each: RequiredCommand): RequiredCommand =>
+    canPromote && each.request.kind !== 'MULTI' ? { ...each, consequence: NO_DEMOTION } : each;
+  return [...MONITORING_COMMANDS, ...promotion.map(withConsequence)];
 }
 
 /** The ACL rule without which a Sentinel gets neither a peer's opinion of the master nor its vote. */
@@ -230,18 +242,19 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Permis
   const futureHits = denials.map(
     ({ hit }): Hit => ({ ...hit, severity: 'warning', consequence: { breaks } }),
   );
-  const sentinelHits = group.monitors.flatMap((monitor) =>
-    servers.flatMap((server) =>
+  const sentinelHits = group.monitors.flatMap((monitor) => {
+    const commands = sentinelCommandsOf(monitor, group);
+    return servers.flatMap((server) =>
       permissionHits(
         'Sentinels',
-        sentinelCommandsOf(monitor.sentinel.node),
+        commands,
         server,
         monitor.master.authUser,
         loginAsSentinel(monitor, server.node),
         monitor.at,
       ),
-    ),
-  );
+    );
+  });
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
   const sentinelHit =
     sentinelHits.find(({ fault }) => fault !== null) ??

@@ -158,6 +158,8 @@ test.each([
   ['-multi -slaveof', '-multi -slaveof', 'error'],
   ['-multi -config -client', '-multi -config -client', 'error'],
   ['-multi', '-config', 'error'],
+  ['-config', '', 'error'],
+  ['-slaveof', '-multi', 'error'],
   ['-multi', '-multi -client', 'error'],
 ])('the ACL rules "%s" on the master and "%s" on the replicas give %s', async (master, replica, severity) => {
   const user = (rules) => `"user watch on >example &* +@all ${rules}"`;

@@ -109,6 +109,17 @@ describe('SENTINEL FAILOVER COORDINATED', () => {
     );
   });
 
+  test.each(['-multi', '-exec', '-failover', '-client|pause', '-multi -client|pause', '-multi -failover'])(
+    'blames the ACL for a timeout only if %s prevents a handover on its own',
+    (rules) => {
+      const plan = { ...withRights(`+failover +client|pause +client|unpause ${rules}`), durationS: 15 };
+      const isPrevented = play([COORDINATED], plan).failovers[0].promotedAt === null;
+      const timeline = [{ at: '0.5s', pause: ['r2', 'r3'] }, COORDINATED];
+      expect(play(timeline, plan).failovers).toMatchObject([{ outcome: 'replica-timeout' }]);
+      expect(explain(timeline, plan).includes('The ACL user watcher lacks')).toBe(isPrevented);
+    },
+  );
+
   test.each([
     ['no fault', []],
     [
