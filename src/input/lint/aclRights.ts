@@ -52,7 +52,7 @@ function replicaCommands(replica: RedisNode, master: RedisNode): readonly Requir
 
 const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';
 const NO_PROMOTION = 'cannot promote a replica';
-const NO_DEMOTION = 'cannot make it a replica after a failover, so it stays a second master';
+const NO_ROLE_CHANGE = 'can neither promote that server nor make it follow a new master';
 
 /** The commands with which a Sentinel monitors a server, most important first. */
 const MONITORING_COMMANDS: readonly RequiredCommand[] = [
@@ -120,10 +120,10 @@ export function promotionCommandsOf({ server }: SentinelNode): readonly Required
     : PROMOTION_COMMANDS;
 }
 
-/** If the replicas allow a promotion, a denied command on the master only prevents its demotion. */
+/** If some replica allows its promotion, a denied command does not prevent every failover. */
 function sentinelCommandsOf(monitor: Monitor, { replicas }: ReplicationGroup): readonly RequiredCommand[] {
   const promotion = promotionCommandsOf(monitor.sentinel.node);
-  const canPromote = replicas.every(({ node }) => {
+  const canPromote = replicas.some(({ node }) => {
     const limits = loginAsSentinel(monitor, node)?.limits ?? null;
     const denied = promotion.find(
       ({ request }) => limits !== null && refuseByLimits(limits, request) !== null,
@@ -131,7 +131,7 @@ function sentinelCommandsOf(monitor: Monitor, { replicas }: ReplicationGroup): r
     return denied === undefined || denied.request.kind === 'MULTI';
   });
   const withConsequence = (each: RequiredCommand): RequiredCommand =>
-    canPromote && each.request.kind !== 'MULTI' ? { ...each, consequence: NO_DEMOTION } : each;
+    canPromote && each.request.kind !== 'MULTI' ? { ...each, consequence: NO_ROLE_CHANGE } : each;
   return [...MONITORING_COMMANDS, ...promotion.map(withConsequence)];
 }
 
@@ -313,7 +313,9 @@ export function findUnrestrictedSentinel({ master, monitors }: ReplicationGroup)
 
 /** The exact ACL rules that a Sentinel needs, including those for a coordinated failover if it has one. */
 export function sentinelAclRules(sentinel: SentinelNode): string {
-  const needed = sentinelCommandsOf(sentinel).flatMap(({ rule }) => rule.split(' '));
+  const needed = [...MONITORING_COMMANDS, ...promotionCommandsOf(sentinel)].flatMap(({ rule }) =>
+    rule.split(' '),
+  );
   const coordinated = serverHas(sentinel.server, 'coordinatedFailover') ? COORDINATED_COMMANDS : [];
   return [
     ...new Set([

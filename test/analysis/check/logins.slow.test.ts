@@ -171,7 +171,7 @@ test.each([
   const finding = findings.find(({ rule }) => rule === 'command-renamed');
   expect(finding?.severity).toBe(severity);
   const isPromoted = promotionsOf(simulate(prepare(target), 1).document).length > 0;
-  expect(/cannot promote/.test(JSON.stringify(finding))).toBe(!isPromoted);
+  expect(/cannot promote a replica/.test(JSON.stringify(finding))).toBe(!isPromoted);
 });
 
 test.each([
