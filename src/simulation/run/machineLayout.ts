@@ -138,7 +138,7 @@ export function hostFor(
   return name !== node && machine === numberOf.get(client) ? LOOPBACK : name;
 }
 
-export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
+export const machineLayoutOf = /* @__PURE__ */ memoize((scenario: Scenario): MachineLayout => {
   const { deployment } = scenario;
   const { wiring, addresses } = deployment;
   const machineNames = machineNamesOf(scenario);

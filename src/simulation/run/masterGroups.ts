@@ -68,7 +68,7 @@ export const masterGroupsOf = memoize((deployment: Deployment): readonly MasterG
  * Returns the master names that different Sentinels use for unrelated masters, so that a client may be sent
  * to any of them.
  */
-const ambiguousNames = memoize((deployment: Deployment): ReadonlySet<string> => {
+const ambiguousNames = /* @__PURE__ */ memoize((deployment: Deployment): ReadonlySet<string> => {
   const roots = replicationRootsOf(deployment);
   const rootByName = new Map<string, string>();
   const ambiguous = new Set<string>();
