@@ -16,12 +16,12 @@ import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { Forecast, Forecasts } from '../clients/libraryForecasts.ts';
 
 /** Linux drops a connection after 15 unanswered retransmissions, which takes at least 924 s. */
-const TCP_TIMEOUT_TEXT = '> 15 min';
+const TCP_TIMEOUT_TEXT = '15 min';
 
 export function clientOutcomeText({ end, waitMs, lost }: ClientOutcome, moreThan = '>'): string {
   if (end === 'gone') return 'client down too';
   if (end === 'masterless') return 'no failover';
-  if (end === 'forsaken') return TCP_TIMEOUT_TEXT;
+  if (end === 'forsaken') return `${moreThan} ${TCP_TIMEOUT_TEXT}`;
   const wait = end === 'waits' ? `${moreThan} ${Math.floor(waitMs / 1000)} s` : formatDowntime(waitMs);
   return lost === 0 ? wait : `${wait}, ${formatNumber(lost)} lost`;
 }

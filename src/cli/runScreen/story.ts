@@ -20,7 +20,11 @@ import {
   isFault,
   meaningOf,
 } from '../../domain/runResult/actions/classifyActions.ts';
-import { actionSentence, sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import {
+  actionSentence,
+  namesText,
+  sentenceAbout,
+} from '../../domain/runResult/actions/timelineEntryText.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
@@ -217,7 +221,7 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];
   const meaning = meaningOf(action);
-  if (meaning === undefined) return [sentenceAbout(nodes, [description, description, ''])];
+  if (meaning === undefined) return [`${namesText(nodes)} ${description}`];
   if (meaning.partText !== undefined) return [actionSentence(action.pods ?? nodes, meaning)];
   const ownPredicateOf = (node: string): Predicate | null => {
     if (action.do === 'start') return restartPredicate(context, node, action.t);

@@ -80,7 +80,8 @@ export function describeChange(change: ScenarioChange): string {
       change.entries.map((entry) => `at ${formatTime(entry.atUs / 1000)} ${timelineEntryText(entry)}`),
     );
   if (change.kind === 'without') return `without ${change.node}`;
-  const { label, text } = PARAMETERS[change.dial];
+  const { label, text, choices } = PARAMETERS[change.dial];
   const value = text(change.value);
-  return value.endsWith(label) ? value : `${label} ${value}`;
+  // The text of a node count names the nodes.
+  return choices.length === 0 ? value : `${label} ${value}`;
 }

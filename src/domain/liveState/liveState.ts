@@ -48,6 +48,8 @@ export interface AclDenial {
 export interface NodeState {
   /** What reports call the node. Distinct within a state. */
   readonly name: string;
+  /** Set if pasted replies ask this node several times, so that `name` also has the place in the input. */
+  readonly sharedName?: string;
   readonly kind: 'sentinel' | 'server' | 'unknown';
   /** Where it was asked, as `host:port`. In a snapshot, these are the addresses that the cluster uses. */
   readonly addresses: readonly string[];

@@ -66,8 +66,9 @@ export function withVariablesMerged(
   const names = unset.slice(0, NAMED_VARIABLES).map(({ quoted }) => quoted!);
   if (unset.length > names.length) names.push(`${unset.length - names.length} more`);
   const message = `Docker Compose does not start without values for ${formatList(names)}, which other services than Redis need`;
+  const { quoted: _, ...first } = unset[0]!;
   return [
     ...problems.filter((each) => !unset.includes(each)),
-    { ...unset[0]!, message, hint: 'set them in .env' },
+    { ...first, message, hint: 'set them in .env' },
   ];
 }

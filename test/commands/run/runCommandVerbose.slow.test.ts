@@ -56,6 +56,7 @@ describe('examples/redis-ha', () => {
     const outcome = await outcomeOf('examples/redis-ha --client ioredis');
     expectOneScreen(outcome);
     expect(outcome.out).toMatch(/\nioredis 6\.2 .*> 15 min +failoverDetector/);
+    expect(outcome.out).toMatch(/writes\s+stop\s+for\s+over\s+15\s+min/);
     expect(outcome.out).not.toContain('--client NAME');
   });
 

@@ -126,7 +126,7 @@ export function separateReplies(files: readonly LogFile[], hasSnapshot = false):
   const assumptions = sessions.flatMap((session, index) =>
     session.replies.slice(1).some(({ typed }) => !typed?.address)
       ? [
-          `the replies at lines ${session.replies.map(({ line }) => line).join(', ')} all come from ${names[index]}`,
+          `the replies at lines ${session.replies.map(({ line }) => line).join(', ')} all come from ${nodes[index]!.name}`,
         ]
       : [],
   );
@@ -225,7 +225,7 @@ function sessionsOf(path: string, replies: readonly PastedReply[]): Session[] {
 }
 
 /** A node is named after its address, its heading or its file. The line tells equal names apart. */
-function namesOf(sessions: readonly Session[]): string[] {
+function namesOf(sessions: readonly Session[]): Names[] {
   const plain = sessions.map(({ path, place, address }) => {
     const isRemote = address !== null && !isLoopback(parseEndpoint(address)!.host);
     if (isRemote) return address;
@@ -235,12 +235,15 @@ function namesOf(sessions: readonly Session[]): string[] {
   const groups = groupBy(plain, (name) => name);
   return plain.map((name, index) => {
     const { path, replies } = sessions[index]!;
-    if (groups.get(name)!.length === 1) return name;
-    return name === basename(path) ? `${path}:${replies[0]!.line}` : `${name} (${path}:${replies[0]!.line})`;
+    if (groups.get(name)!.length === 1) return { name };
+    const place = `${path}:${replies[0]!.line}`;
+    return name === basename(path) ? { name: place } : { name: `${name} (${place})`, sharedName: name };
   });
 }
 
-function nodeOf({ path, address, kind, replies }: Session, name: string): NodeState {
+type Names = Pick<NodeState, 'name' | 'sharedName'>;
+
+function nodeOf({ path, address, kind, replies }: Session, names: Names): NodeState {
   const fieldsOf = (wanted: string) =>
     replies.flatMap(({ body }) => (body.kind === wanted && 'fields' in body ? [body.fields] : []));
   const bodies = replies.map(({ body }) => body);
@@ -252,7 +255,7 @@ function nodeOf({ path, address, kind, replies }: Session, name: string): NodeSt
       : [],
   );
   return {
-    name,
+    ...names,
     kind,
     addresses: address === null ? [] : [address],
     info,

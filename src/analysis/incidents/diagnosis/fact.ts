@@ -68,6 +68,8 @@ export interface MemberEntry extends Pick<Fact, 'node' | 't' | 'source' | 'perio
   readonly wasConverted?: true | undefined;
   /** Set if a reply shows it, so that it is the present state. */
   readonly isReply?: true;
+  /** The name of a Sentinel that was asked several times. */
+  readonly sharedName?: string | undefined;
 }
 
 /** The ID that a Sentinel gives as its own: in its log, in its config file, or else in a reply. */

@@ -172,9 +172,9 @@ export function sentinelFacts(node: NodeState, view: MonitoredMaster, state: Liv
       const address = addressIn(entry);
       const quorum = numberIn(entry, 'quorum') ?? undefined;
       const downAfterMs = numberIn(entry, 'down-after-milliseconds') ?? undefined;
-      return address === null || name === ''
-        ? []
-        : [{ ...from(reply), role, address, quorum, downAfterMs, state: stateOf(entry), isReply: true }];
+      if (address === null || name === '') return [];
+      const observer = { ...from(reply), sharedName: node.sharedName };
+      return [{ ...observer, role, address, quorum, downAfterMs, state: stateOf(entry), isReply: true }];
     });
   return {
     memberEntries: [

@@ -35,8 +35,7 @@ export function viewFacts(memberEntries: readonly MemberEntry[]): Fact[] {
   const masters = memberEntries.filter(
     ({ role, downAfterMs }) => role === 'master' && downAfterMs !== undefined,
   );
-  // A Sentinel that was asked twice has its place in the input after its name.
-  const latest = new Map(masters.map((each) => [`${each.node.replace(/ \(.*/, '')} ${each.name}`, each]));
+  const latest = new Map(masters.map((each) => [`${each.sharedName ?? each.node} ${each.name}`, each]));
   return [
     ...groupBy(
       [...latest.values()],

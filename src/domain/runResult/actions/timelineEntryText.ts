@@ -27,7 +27,7 @@ export function plainFaultText(entry: TimelineEntry): string {
 
 const MAX_NAMES = 3;
 
-function namesText(names: readonly string[]): string {
+export function namesText(names: readonly string[]): string {
   if (names.length <= MAX_NAMES + 1) return formatList(names);
   return formatList([...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`]);
 }

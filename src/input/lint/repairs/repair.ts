@@ -143,7 +143,7 @@ export function repairScopesOf(context: LintContext): RepairScope[] {
 
 export const isUnsafeRepair = ({ steps = [] }: Repair): boolean => steps.length > 0;
 
-/** The repair as a sentence. A server that restarts with the AOF newly on starts empty, so that step cannot wait for `--fix`. */
+/** A server that restarts with the AOF newly on starts empty, so that step cannot wait for `--fix`. */
 export const repairClause = ({ text, steps }: Pick<Repair, 'text' | 'steps'>): string =>
   `${text}${steps?.includes('enable-aof') ? AOF_PRECAUTION : ''}`;
 

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { looksLikeReplies, separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
+import { replyFacts } from '../../../../src/analysis/incidents/diagnosis/replyFacts.ts';
+import { viewFacts } from '../../../../src/analysis/incidents/diagnosis/viewFacts.ts';
 import { stateFindings } from '../../../../src/analysis/incidents/liveState/stateFindings.ts';
 import { hasProgram } from '../../../support/programs.ts';
 import {
@@ -193,4 +195,17 @@ test('a repeated command, another pod or a heading begins another node', () => {
 
 test('too many replies are refused with their position', () => {
   expect(() => read('role:master\n'.repeat(3000))).toThrow(/paste.txt:2001.*more than 2,000 replies/);
+});
+
+test('a Sentinel that was asked twice counts once', () => {
+  const reply = ([host, flags]) =>
+    `$ redis-cli -h ${host} -p 26379 SENTINEL MASTER m\nname\nm\nip\n10.0.0.1\nport\n6379\nflags\n${flags}\nlast-ok-ping-reply\n100\ndown-after-milliseconds\n5000\nquorum\n2\n`;
+  const asked = [
+    ['10.0.1.1', 'master,s_down'],
+    ['10.0.1.2', 'master,s_down'],
+    ['10.0.1.1', 'master,s_down'],
+  ];
+  const { state } = read(asked.map(reply).join(''));
+  expect(state.nodes).toHaveLength(3);
+  expect(viewFacts(replyFacts(state).memberEntries)[0].text).toContain('2 of 2 Sentinels');
 });

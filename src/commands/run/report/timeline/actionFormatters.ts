@@ -8,8 +8,7 @@ import {
   meaningOf,
 } from '../../../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../../../domain/runResult/runDocument.ts';
-import type { ActionMeaning } from '../../../../domain/scenario/actionMeaning.ts';
-import { predicateText } from '../../../../domain/scenario/actionMeaning.ts';
+import { type ActionMeaning, predicateText } from '../../../../domain/scenario/actionMeaning.ts';
 import { createTimelineItem, type TimelineItem, type Tone } from './timelineRows.ts';
 
 const TONES: Readonly<Record<ActionMeaning['effect'], Tone>> = {
