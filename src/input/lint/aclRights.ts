@@ -2,138 +2,30 @@
 
 import { CHANNEL_DENIED, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
-import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
+import type { Request } from '../../../models/commands.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
-import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
-import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
-import { serverHas, usesDualChannel } from '../../domain/deployment/versions/versions.ts';
+import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel, peerCredentials } from './logins.ts';
+import {
+  COORDINATED_COMMANDS,
+  HARMS_IF_LEFT_OUT,
+  NO_DEMOTION,
+  NO_DISCOVERY,
+  NO_PROMOTION,
+  NO_ROLE_CHANGE,
+  promotionCommandsOf,
+  type RequiredCommand,
+  replicaCommands,
+  sentinelCommandsOf,
+} from './requiredCommands.ts';
 import type { Hit } from './rule.ts';
 import type { BrokenLinks } from './writeObstacles.ts';
-
-/**
- * A command that a replica or Sentinel must run, the ACL rules that allow it, and the consequence if it is
- * denied.
- */
-interface RequiredCommand {
-  readonly request: Request;
-  readonly rule: string;
-  readonly consequence: string;
-}
-
-const REPLICA_COMMANDS: readonly RequiredCommand[] = [
-  {
-    request: { kind: 'PSYNC', replId: '?', offset: -1, failover: false },
-    rule: '+psync',
-    consequence: 'cannot sync',
-  },
-  {
-    request: { kind: 'REPLCONF', option: 'ACK', offset: 0 },
-    rule: '+replconf',
-    consequence: 'are disconnected repeatedly',
-  },
-];
-
-/** R-DUAL-6. */
-const DUAL_CHANNEL_SYNC: RequiredCommand = {
-  request: { kind: 'SYNC' },
-  rule: '+sync',
-  consequence: 'cannot do a full resync with dual-channel replication',
-};
-
-function replicaCommands(replica: RedisNode, master: RedisNode): readonly RequiredCommand[] {
-  return usesDualChannel(replica, master) ? [...REPLICA_COMMANDS, DUAL_CHANNEL_SYNC] : REPLICA_COMMANDS;
-}
-
-const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';
-const NO_PROMOTION = 'cannot promote a replica';
-const NO_ROLE_CHANGE = 'can neither promote that server nor make it follow a new master';
-
-/** The commands with which a Sentinel monitors a server, most important first. */
-const MONITORING_COMMANDS: readonly RequiredCommand[] = [
-  { request: { kind: 'PING' }, rule: '+ping', consequence: 'mark a healthy server as down' },
-  { request: { kind: 'INFO', sections: [] }, rule: '+info', consequence: 'cannot discover replicas' },
-  {
-    request: { kind: 'SUBSCRIBE', channels: [HELLO_CHANNEL] },
-    rule: `+subscribe &${HELLO_CHANNEL}`,
-    consequence: NO_DISCOVERY,
-  },
-  {
-    request: { kind: 'PUBLISH', channel: HELLO_CHANNEL, payload: '' },
-    rule: `+publish &${HELLO_CHANNEL}`,
-    consequence: NO_DISCOVERY,
-  },
-];
-
-/**
- * Sentinel sends these as one transaction, which runs only if all are allowed. Without MULTI each runs on its own,
- * and SLAVEOF is enough. So the first that is denied decides the consequence.
- */
-const PROMOTION_COMMANDS: readonly RequiredCommand[] = [
-  {
-    request: { kind: 'REPLICAOF', word: 'SLAVEOF', to: null },
-    rule: '+slaveof',
-    consequence: NO_PROMOTION,
-  },
-  {
-    request: { kind: 'MULTI' },
-    rule: '+multi',
-    consequence: 'change a role without a transaction, so each command that is denied is left out',
-  },
-  { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
-  { request: { kind: 'CONFIG REWRITE' }, rule: '+config|rewrite', consequence: NO_PROMOTION },
-  {
-    request: { kind: 'CLIENT KILL', type: 'normal', skipMe: true },
-    rule: '+client|kill',
-    consequence: NO_PROMOTION,
-  },
-];
-
-const HARMS_IF_LEFT_OUT: Partial<Record<Request['kind'], string>> = {
-  'CONFIG REWRITE': 'A restart can undo a promotion.',
-  'CLIENT KILL': 'Clients can stay on the old master.',
-};
-
-/** S-COORD-8. */
-const ABORT_COMMAND: RequiredCommand = {
-  request: FAILOVER_ABORT,
-  rule: '+failover',
-  consequence: `${NO_PROMOTION}, because Valkey 9.0.0 sends FAILOVER ABORT with every change of role`,
-};
-
-/** What the two transactions of a coordinated failover need beyond a promotion (S-COORD-3, S-COORD-4). */
-export const COORDINATED_COMMANDS: readonly Omit<RequiredCommand, 'consequence'>[] = [
-  { request: FAILOVER_ABORT, rule: '+failover' },
-  { request: { kind: 'CLIENT PAUSE', timeoutMs: 0, writesOnly: true }, rule: '+client|pause' },
-  { request: { kind: 'CLIENT UNPAUSE' }, rule: '+client|unpause' },
-];
-
-/** The commands of the transaction with which this Sentinel promotes a replica. */
-export function promotionCommandsOf({ server }: SentinelNode): readonly RequiredCommand[] {
-  return serverHas(server, 'alwaysAbortsFailover')
-    ? [...PROMOTION_COMMANDS, ABORT_COMMAND]
-    : PROMOTION_COMMANDS;
-}
-
-/** If some replica allows its promotion, a denied command does not prevent every failover. */
-function sentinelCommandsOf(monitor: Monitor, { replicas }: ReplicationGroup): readonly RequiredCommand[] {
-  const promotion = promotionCommandsOf(monitor.sentinel.node);
-  const canPromote = replicas.some(({ node }) => {
-    const limits = loginAsSentinel(monitor, node)?.limits ?? null;
-    const denied = promotion.find(
-      ({ request }) => limits !== null && refuseByLimits(limits, request) !== null,
-    );
-    return denied === undefined || denied.request.kind === 'MULTI';
-  });
-  const withConsequence = (each: RequiredCommand): RequiredCommand =>
-    canPromote && each.request.kind !== 'MULTI' ? { ...each, consequence: NO_ROLE_CHANGE } : each;
-  return [...MONITORING_COMMANDS, ...promotion.map(withConsequence)];
-}
 
 /** The ACL rule without which a Sentinel gets neither a peer's opinion of the master nor its vote. */
 export const PEER_QUESTION_RULE = '+sentinel|is-master-down-by-addr';
@@ -168,6 +60,27 @@ export function maxAnsweringSentinels(sentinels: readonly SentinelNode[]): numbe
 /** `fault` is null if a failover succeeds all the same. */
 type PermissionHit = Hit & { readonly fault?: null };
 
+function missingCommands(
+  commands: readonly RequiredCommand[],
+  session: LoginResult,
+): (RequiredCommand & { readonly missingRules: readonly string[] })[] {
+  const limits = session?.limits ?? null;
+  return commands.flatMap((command) => {
+    const refusal = limits === null ? null : refuseByLimits(limits, command.request);
+    if (refusal === null) return [];
+    // If the command itself is allowed, only the channel permission is missing.
+    const missingRules = command.rule
+      .split(' ')
+      .filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
+    return [{ ...command, missingRules }];
+  });
+}
+
+function addRulesText({ node }: RedisDraft | SentinelDraft, user: string, rules: readonly string[]): string {
+  const kind = node.kind === 'redis' ? 'server' : 'Sentinel';
+  return `Add these ACL rules to the user ${user || DEFAULT_USER} on every ${kind}: ${[...new Set(rules)].join(' ')}`;
+}
+
 function permissionHits(
   subject: string,
   commands: readonly RequiredCommand[],
@@ -176,14 +89,7 @@ function permissionHits(
   session: LoginResult,
   fallbackPosition: Position,
 ): readonly PermissionHit[] {
-  const { limits } = session ?? { limits: null };
-  const missing = commands.flatMap(({ request, rule, consequence }) => {
-    const refusal = limits === null ? null : refuseByLimits(limits, request);
-    if (refusal === null) return [];
-    // If the command itself is allowed, only the channel permission is missing.
-    const missingRules = rule.split(' ').filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
-    return [{ missingRules, consequence, request }];
-  });
+  const missing = missingCommands(commands, session);
   if (missing.length === 0) return [];
   const name = user === '' ? DEFAULT_USER : user;
   const rules = [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
@@ -195,13 +101,60 @@ function permissionHits(
     {
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
       message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}.`,
-      detail: [`They ${missing[0]!.consequence}.`, ...harms].join(' ') + version,
+      detail: [`They ${missing[0]!.consequence}${missing[0]!.reason ?? ''}.`, ...harms].join(' ') + version,
       ...(canPromote && { fault: null }),
       ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
-      fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
+      fix: addRulesText(
+        server,
+        user,
+        missing.flatMap(({ missingRules }) => missingRules),
+      ),
     },
   ];
+}
+
+function deniesPromotion(monitor: Monitor, { node }: RedisDraft): boolean {
+  const [denied] = missingCommands(
+    promotionCommandsOf(monitor.sentinel.node),
+    loginAsSentinel(monitor, node),
+  );
+  return denied !== undefined && denied.request.kind !== 'MULTI';
+}
+
+/** Tells the server that matters most for a failover. The fix has the missing rules of all servers. */
+function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefined {
+  const eligible = group.replicas.filter(({ node }) => node.config.replicaPriority !== 0);
+  const denials = group.monitors.flatMap((monitor) => {
+    const isBlocked = eligible.every((replica) => deniesPromotion(monitor, replica));
+    return serversOf(group).flatMap((server) => {
+      const own = server === group.master ? NO_DEMOTION : NO_ROLE_CHANGE;
+      const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
+      const { authUser } = monitor.master;
+      const session = loginAsSentinel(monitor, server.node);
+      const blocks = eligible.includes(server) && deniesPromotion(monitor, server);
+      const rules = missingCommands(commands, session).flatMap(({ missingRules }) => missingRules);
+      return permissionHits('Sentinels', commands, server, authUser, session, monitor.at).map((hit) => ({
+        hit,
+        server,
+        authUser,
+        rules,
+        blocks,
+        isBlocked,
+      }));
+    });
+  });
+  const blocking = denials.find(({ blocks }) => blocks);
+  const main =
+    // If all servers deny the same, the master stands for them.
+    (blocking?.isBlocked ? denials.find(({ rules }) => rules.join() === blocking.rules.join()) : blocking) ??
+    denials.find(({ hit }) => hit.fault !== null) ??
+    denials.find(({ hit }) => hit.severity !== 'warning') ??
+    denials[0];
+  if (main === undefined) return undefined;
+  const ofUser = [main, ...denials].filter(({ authUser }) => authUser === main.authUser);
+  const rules = ofUser.flatMap((each) => each.rules);
+  return { ...main.hit, fix: addRulesText(main.server, main.authUser, rules) };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
@@ -242,24 +195,8 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Permis
   const futureHits = denials.map(
     ({ hit }): Hit => ({ ...hit, severity: 'warning', consequence: { breaks } }),
   );
-  const sentinelHits = group.monitors.flatMap((monitor) => {
-    const commands = sentinelCommandsOf(monitor, group);
-    return servers.flatMap((server) =>
-      permissionHits(
-        'Sentinels',
-        commands,
-        server,
-        monitor.master.authUser,
-        loginAsSentinel(monitor, server.node),
-        monitor.at,
-      ),
-    );
-  });
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
-  const sentinelHit =
-    sentinelHits.find(({ fault }) => fault !== null) ??
-    sentinelHits.find(({ severity }) => severity !== 'warning') ??
-    sentinelHits[0];
+  const sentinelHit = sentinelPermissionHit(group);
   return [
     ...replicaHits.slice(0, 1).map((hit) => ({ ...hit, cause: replicaRights })),
     ...(sentinelHit === undefined ? [] : [{ cause: sentinelRights, ...sentinelHit }]),
@@ -313,9 +250,7 @@ export function findUnrestrictedSentinel({ master, monitors }: ReplicationGroup)
 
 /** The exact ACL rules that a Sentinel needs, including those for a coordinated failover if it has one. */
 export function sentinelAclRules(sentinel: SentinelNode): string {
-  const needed = [...MONITORING_COMMANDS, ...promotionCommandsOf(sentinel)].flatMap(({ rule }) =>
-    rule.split(' '),
-  );
+  const needed = sentinelCommandsOf(sentinel).flatMap(({ rule }) => rule.split(' '));
   const coordinated = serverHas(sentinel.server, 'coordinatedFailover') ? COORDINATED_COMMANDS : [];
   return [
     ...new Set([

@@ -3,8 +3,8 @@ import { refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
-import { COORDINATED_COMMANDS, promotionCommandsOf } from './aclRights.ts';
 import { loginAsSentinel } from './logins.ts';
+import { COORDINATED_COMMANDS, promotionCommandsOf } from './requiredCommands.ts';
 
 export interface MissingRights {
   readonly user: string;
