@@ -1,6 +1,6 @@
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
 
-import { CHANNEL_DENIED, refuseByLimits } from '../../../models/acl/access.ts';
+import { refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Request } from '../../../models/commands.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
@@ -10,6 +10,8 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deployme
 import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { formatList } from '../../util/text/format.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel, peerCredentials } from './logins.ts';
 import {
@@ -60,26 +62,30 @@ export function maxAnsweringSentinels(sentinels: readonly SentinelNode[]): numbe
 /** `fault` is null if a failover succeeds all the same. */
 type PermissionHit = Hit & { readonly fault?: null };
 
-function missingCommands(
-  commands: readonly RequiredCommand[],
-  session: LoginResult,
-): (RequiredCommand & { readonly missingRules: readonly string[] })[] {
+type MissingCommand = RequiredCommand & { readonly missingRules: readonly string[] };
+
+function missingCommands(commands: readonly RequiredCommand[], session: LoginResult): MissingCommand[] {
   const limits = session?.limits ?? null;
-  return commands.flatMap((command) => {
-    const refusal = limits === null ? null : refuseByLimits(limits, command.request);
-    if (refusal === null) return [];
-    // If the command itself is allowed, only the channel permission is missing.
-    const missingRules = command.rule
-      .split(' ')
-      .filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
-    return [{ ...command, missingRules }];
-  });
+  if (limits === null) return [];
+  const root = limits[0]!;
+  // Redis refuses to start if a channel is added after `&*`.
+  const lacks = (rule: string, request: Request): boolean =>
+    rule.startsWith('&')
+      ? refuseByLimits([{ ...root, commands: ['+@all'] }], request) !== null
+      : refuseByLimits([{ ...root, channels: ['*'] }], request) !== null;
+  return commands
+    .filter(({ request }) => refuseByLimits(limits, request) !== null)
+    .map((each) => ({
+      ...each,
+      missingRules: each.rule.split(' ').filter((rule) => lacks(rule, each.request)),
+    }));
 }
 
-function addRulesText({ node }: RedisDraft | SentinelDraft, user: string, rules: readonly string[]): string {
-  const kind = node.kind === 'redis' ? 'server' : 'Sentinel';
-  return `Add these ACL rules to the user ${user || DEFAULT_USER} on every ${kind}: ${[...new Set(rules)].join(' ')}`;
-}
+const rulesText = (missing: readonly MissingCommand[]): string =>
+  [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
+
+const addRulesText = (user: string, rules: string): string =>
+  `Add these ACL rules to the user ${user || DEFAULT_USER} ${rules}`;
 
 function permissionHits(
   subject: string,
@@ -92,7 +98,7 @@ function permissionHits(
   const missing = missingCommands(commands, session);
   if (missing.length === 0) return [];
   const name = user === '' ? DEFAULT_USER : user;
-  const rules = [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
+  const rules = rulesText(missing);
   const canPromote = missing[0]!.request.kind === 'MULTI';
   const harms = canPromote ? missing.flatMap(({ request }) => HARMS_IF_LEFT_OUT[request.kind] ?? []) : [];
   // Before Redis 7, a user has all channels by default.
@@ -105,11 +111,7 @@ function permissionHits(
       ...(canPromote && { fault: null }),
       ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
-      fix: addRulesText(
-        server,
-        user,
-        missing.flatMap(({ missingRules }) => missingRules),
-      ),
+      fix: addRulesText(user, `on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`),
     },
   ];
 }
@@ -122,39 +124,60 @@ function deniesPromotion(monitor: Monitor, { node }: RedisDraft): boolean {
   return denied !== undefined && denied.request.kind !== 'MULTI';
 }
 
-/** Tells the server that matters most for a failover. The fix has the missing rules of all servers. */
-function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefined {
+/** What one server denies to one Sentinel. */
+interface Denial {
+  readonly hit: PermissionHit;
+  readonly server: RedisDraft;
+  readonly user: string;
+  readonly missing: readonly MissingCommand[];
+  /** Set for a replica that could be selected, but not promoted. */
+  readonly preventsPromotion: boolean;
+}
+
+function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
   const eligible = group.replicas.filter(({ node }) => node.config.replicaPriority !== 0);
-  const denials = group.monitors.flatMap((monitor) => {
-    const isBlocked = eligible.every((replica) => deniesPromotion(monitor, replica));
-    return serversOf(group).flatMap((server) => {
-      const own = server === group.master ? NO_DEMOTION : NO_ROLE_CHANGE;
-      const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
-      const { authUser } = monitor.master;
-      const session = loginAsSentinel(monitor, server.node);
-      const blocks = eligible.includes(server) && deniesPromotion(monitor, server);
-      const rules = missingCommands(commands, session).flatMap(({ missingRules }) => missingRules);
-      return permissionHits('Sentinels', commands, server, authUser, session, monitor.at).map((hit) => ({
-        hit,
-        server,
-        authUser,
-        rules,
-        blocks,
-        isBlocked,
-      }));
-    });
+  const refusing = eligible.filter((replica) => deniesPromotion(monitor, replica));
+  const isBlocked = refusing.length > 0 && refusing.length === eligible.length;
+  const user = monitor.master.authUser;
+  return serversOf(group).flatMap((server) => {
+    const own = server === group.master ? NO_DEMOTION : NO_ROLE_CHANGE;
+    const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
+    const session = loginAsSentinel(monitor, server.node);
+    const missing = missingCommands(commands, session);
+    const hits = permissionHits('Sentinels', commands, server, user, session, monitor.at);
+    return hits.map((hit) => ({ hit, server, user, missing, preventsPromotion: refusing.includes(server) }));
   });
-  const blocking = denials.find(({ blocks }) => blocks);
-  const main =
-    // If all servers deny the same, the master stands for them.
-    (blocking?.isBlocked ? denials.find(({ rules }) => rules.join() === blocking.rules.join()) : blocking) ??
+}
+
+/** The master stands for a replica that denies the same, and comes first if it cannot be monitored. */
+function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | undefined {
+  const refusal = denials.find(({ preventsPromotion }) => preventsPromotion);
+  const isGraver = ({ server, missing }: Denial): boolean =>
+    server === master &&
+    (['PING', 'INFO'].includes(missing[0]!.request.kind) ||
+      (refusal !== undefined &&
+        refusal.missing[0]!.consequence === missing[0]!.consequence &&
+        rulesText(refusal.missing) === rulesText(missing)));
+  return (
+    denials.find(isGraver) ??
+    refusal ??
     denials.find(({ hit }) => hit.fault !== null) ??
     denials.find(({ hit }) => hit.severity !== 'warning') ??
-    denials[0];
+    denials[0]
+  );
+}
+
+/** Tells the gravest denial. The fix has the missing rules of each server. */
+function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefined {
+  const denials = group.monitors.flatMap((monitor) => denialsOf(monitor, group));
+  const main = gravestOf(denials, group.master);
   if (main === undefined) return undefined;
-  const ofUser = [main, ...denials].filter(({ authUser }) => authUser === main.authUser);
-  const rules = ofUser.flatMap((each) => each.rules);
-  return { ...main.hit, fix: addRulesText(main.server, main.authUser, rules) };
+  const ofUser = denials.filter(({ user }) => user === main.user);
+  const places = [...groupBy(ofUser, ({ missing }) => rulesText(missing))].map(([rules, same]) => {
+    const names = [...new Set(same.map(({ server }) => nameOf(server)))];
+    return `on ${names.length === serversOf(group).length ? 'every server' : formatList(names)}: ${rules}`;
+  });
+  return { ...main.hit, fix: addRulesText(main.user, places.join(', and ')) };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */

@@ -174,13 +174,15 @@ test.each([
   expect(/cannot promote a replica/.test(JSON.stringify(finding))).toBe(!isPromoted);
 });
 
-const DENIALS = ['', '-slaveof', '-config', 'resetchannels'];
+const DENIALS = ['', '-slaveof', '-subscribe', 'resetchannels'];
 
 test.each(DENIALS.flatMap((r1) => DENIALS.flatMap((r2) => ['', '-exec'].map((r3) => [r1, r2, r3]))).slice(1))(
   'the fix for the ACL rules "%s", "%s" and "%s" leaves no denial',
   async (...denials) => {
     const findingWith = async (added) => {
-      const [r1, r2, r3] = denials.map((rules) => `"user watch on >example &* +@all ${rules} ${added}"`);
+      const [r1, r2, r3] = denials.map(
+        (rules, index) => `"user watch on >example &* +@all ${rules} ${added(`r${index + 1}`)}"`,
+      );
       const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
         .replace(/"user watch.*"/, r1)
         .replace('*all', r2)
@@ -188,8 +190,9 @@ test.each(DENIALS.flatMap((r1) => DENIALS.flatMap((r2) => ['', '-exec'].map((r3)
       const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
       return JSON.parse(out).findings.find(({ rule }) => rule === 'command-renamed');
     };
-    const { mend } = await findingWith('');
-    expect(await findingWith(mend.split('server: ')[1])).toBeUndefined();
+    const { mend } = await findingWith(() => '');
+    const rulesFor = (server) => new RegExp(`(?:${server}|every server)[^:]*: ([^,]+)`).exec(mend)?.[1] ?? '';
+    expect(await findingWith(rulesFor)).toBeUndefined();
   },
 );
 
