@@ -140,7 +140,7 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
   const isBlocked = refusing.length > 0 && refusing.length === eligible.length;
   const user = monitor.master.authUser;
   return serversOf(group).flatMap((server) => {
-    const own = server === group.master ? NO_DEMOTION : NO_ROLE_CHANGE;
+    const own = server === group.master && eligible.length > 0 ? NO_DEMOTION : NO_ROLE_CHANGE;
     const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
     const session = loginAsSentinel(monitor, server.node);
     const missing = missingCommands(commands, session);
@@ -149,7 +149,7 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
   });
 }
 
-/** The master stands for a replica that denies the same, and comes first if it cannot be monitored. */
+/** The master stands for a replica with the same denial and consequence, and comes first if it cannot be monitored. */
 function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | undefined {
   const refusal = denials.find(({ preventsPromotion }) => preventsPromotion);
   const isGraver = ({ server, missing }: Denial): boolean =>
@@ -167,17 +167,23 @@ function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | und
   );
 }
 
-/** Tells the gravest denial. The fix has the missing rules of each server. */
+function rulesByServerText(denials: readonly Denial[], group: ReplicationGroup): string {
+  const texts = [...groupBy(denials, ({ missing }) => rulesText(missing))].map(([rules, same]) => {
+    const names = [...new Set(same.map(({ server }) => nameOf(server)))];
+    return `on ${names.length === serversOf(group).length ? 'every server' : formatList(names)}: ${rules}`;
+  });
+  return texts.join(', and ');
+}
+
+/** Tells the gravest denial. The fix has the missing rules of each user and server. */
 function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefined {
   const denials = group.monitors.flatMap((monitor) => denialsOf(monitor, group));
   const main = gravestOf(denials, group.master);
   if (main === undefined) return undefined;
-  const ofUser = denials.filter(({ user }) => user === main.user);
-  const places = [...groupBy(ofUser, ({ missing }) => rulesText(missing))].map(([rules, same]) => {
-    const names = [...new Set(same.map(({ server }) => nameOf(server)))];
-    return `on ${names.length === serversOf(group).length ? 'every server' : formatList(names)}: ${rules}`;
-  });
-  return { ...main.hit, fix: addRulesText(main.user, places.join(', and ')) };
+  const fixes = [...groupBy(denials, ({ user }) => user)].map(([user, own]) =>
+    addRulesText(user, rulesByServerText(own, group)),
+  );
+  return { ...main.hit, fix: fixes.join('. ') };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */

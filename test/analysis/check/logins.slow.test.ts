@@ -174,6 +174,17 @@ test.each([
   expect(/cannot promote a replica/.test(JSON.stringify(finding))).toBe(!isPromoted);
 });
 
+test('the fix names each ACL user of the Sentinels that lacks a rule', async () => {
+  const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
+    .replace(/"user watch.*"/, (line) => `${line}\n        - "user other on >example &* +@all -info"`)
+    .replace(
+      's3: *sentinel',
+      's3: [sentinel monitor mymaster 10.0.0.11 6379 2, sentinel auth-user mymaster other, sentinel auth-pass mymaster example]',
+    );
+  const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
+  expect(out).toMatch(/user watch on every server: \+slaveof.*user other on every server: \+info/);
+});
+
 const DENIALS = ['', '-slaveof', '-subscribe', 'resetchannels'];
 
 test.each(DENIALS.flatMap((r1) => DENIALS.flatMap((r2) => ['', '-exec'].map((r3) => [r1, r2, r3]))).slice(1))(
