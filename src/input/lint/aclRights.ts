@@ -84,9 +84,6 @@ function missingCommands(commands: readonly RequiredCommand[], session: LoginRes
 const rulesText = (missing: readonly MissingCommand[]): string =>
   [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
 
-const addRulesText = (user: string, rules: string): string =>
-  `Add these ACL rules to the user ${user || DEFAULT_USER} ${rules}`;
-
 function permissionHits(
   subject: string,
   commands: readonly RequiredCommand[],
@@ -111,7 +108,7 @@ function permissionHits(
       ...(canPromote && { fault: null }),
       ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
-      fix: addRulesText(user, `on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`),
+      fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
   ];
 }
@@ -129,6 +126,8 @@ interface Denial {
   readonly hit: PermissionHit;
   readonly server: RedisDraft;
   readonly user: string;
+  /** Set if the Sentinel sends no password. */
+  readonly isAnonymous: boolean;
   readonly missing: readonly MissingCommand[];
   /** Set for a replica that could be selected, but not promoted. */
   readonly preventsPromotion: boolean;
@@ -139,13 +138,21 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
   const refusing = eligible.filter((replica) => deniesPromotion(monitor, replica));
   const isBlocked = refusing.length > 0 && refusing.length === eligible.length;
   const user = monitor.master.authUser;
+  const isAnonymous = monitor.master.authPass === '';
   return serversOf(group).flatMap((server) => {
     const own = server === group.master && eligible.length > 0 ? NO_DEMOTION : NO_ROLE_CHANGE;
     const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
     const session = loginAsSentinel(monitor, server.node);
     const missing = missingCommands(commands, session);
     const hits = permissionHits('Sentinels', commands, server, user, session, monitor.at);
-    return hits.map((hit) => ({ hit, server, user, missing, preventsPromotion: refusing.includes(server) }));
+    return hits.map((hit) => ({
+      hit,
+      server,
+      user,
+      isAnonymous,
+      missing,
+      preventsPromotion: refusing.includes(server),
+    }));
   });
 }
 
@@ -172,7 +179,7 @@ function rulesByServerText(denials: readonly Denial[], group: ReplicationGroup):
     const names = [...new Set(same.map(({ server }) => nameOf(server)))];
     return `on ${names.length === serversOf(group).length ? 'every server' : formatList(names)}: ${rules}`;
   });
-  return texts.join(', and ');
+  return texts.join(' and ');
 }
 
 /** Tells the gravest denial. The fix has the missing rules of each user and server. */
@@ -180,10 +187,15 @@ function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefin
   const denials = group.monitors.flatMap((monitor) => denialsOf(monitor, group));
   const main = gravestOf(denials, group.master);
   if (main === undefined) return undefined;
-  const fixes = [...groupBy(denials, ({ user }) => user)].map(([user, own]) =>
-    addRulesText(user, rulesByServerText(own, group)),
+  const byUser = [...groupBy(denials, ({ user }) => user || DEFAULT_USER)].map(
+    ([user, own]) => `to the user ${user} ${rulesByServerText(own, group)}`,
   );
-  return { ...main.hit, fix: fixes.join('. ') };
+  // Punctuation after a rule would be copied with it.
+  const rules = `these ACL rules ${byUser.join(' and ')}`;
+  const fix = denials.some(({ isAnonymous }) => isAnonymous)
+    ? `Set sentinel auth-user and auth-pass to a user with the missing rights. Or, if every client without a password may have them, add ${rules}`
+    : `Add ${rules}`;
+  return { ...main.hit, fix };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */

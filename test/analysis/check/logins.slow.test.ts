@@ -182,7 +182,15 @@ test('the fix names each ACL user of the Sentinels that lacks a rule', async () 
       's3: [sentinel monitor mymaster 10.0.0.11 6379 2, sentinel auth-user mymaster other, sentinel auth-pass mymaster example]',
     );
   const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
-  expect(out).toMatch(/user watch on every server: \+slaveof.*user other on every server: \+info/);
+  expect(out).toMatch(/user watch on every server: \+slaveof and to the user other on every server: \+info"/);
+});
+
+test('for Sentinels without a password, the fix begins with a user of their own', async () => {
+  const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
+    .replace('user watch on >example', 'user default on nopass ~*')
+    .replaceAll(/.*sentinel auth-.*\n/g, '');
+  const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
+  expect(out).toMatch(/"Set sentinel auth-user [^"]*user default on every server: \+slaveof"/);
 });
 
 const DENIALS = ['', '-slaveof', '-subscribe', 'resetchannels'];
@@ -202,7 +210,8 @@ test.each(DENIALS.flatMap((r1) => DENIALS.flatMap((r2) => ['', '-exec'].map((r3)
       return JSON.parse(out).findings.find(({ rule }) => rule === 'command-renamed');
     };
     const { mend } = await findingWith(() => '');
-    const rulesFor = (server) => new RegExp(`(?:${server}|every server)[^:]*: ([^,]+)`).exec(mend)?.[1] ?? '';
+    const rulesFor = (server) =>
+      new RegExp(`(?:${server}|every server)[^:]*: (.+?)( and |$)`).exec(mend)?.[1] ?? '';
     expect(await findingWith(rulesFor)).toBeUndefined();
   },
 );
