@@ -1,6 +1,6 @@
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
 
-import { refuseByLimits } from '../../../models/acl/access.ts';
+import { needsNoAuth, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Request } from '../../../models/commands.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
@@ -13,7 +13,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
-import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel, peerCredentials } from './logins.ts';
+import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel } from './logins.ts';
 import {
   COORDINATED_COMMANDS,
   HARMS_IF_LEFT_OUT,
@@ -84,17 +84,22 @@ function missingCommands(commands: readonly RequiredCommand[], session: LoginRes
 const rulesText = (missing: readonly MissingCommand[]): string =>
   [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
 
+const isAnonymous = ({ node }: RedisDraft | SentinelDraft, user: string): boolean =>
+  user === DEFAULT_USER && needsNoAuth(node.config);
+
+const ANONYMOUS_CAVEAT =
+  'Every client has the rights of the user default without a password, so a separate user is safer. ';
+
 function permissionHits(
   subject: string,
   commands: readonly RequiredCommand[],
   server: RedisDraft | SentinelDraft,
-  user: string,
   session: LoginResult,
   fallbackPosition: Position,
 ): readonly PermissionHit[] {
   const missing = missingCommands(commands, session);
   if (missing.length === 0) return [];
-  const name = user === '' ? DEFAULT_USER : user;
+  const name = session!.user;
   const rules = rulesText(missing);
   const canPromote = missing[0]!.request.kind === 'MULTI';
   const harms = canPromote ? missing.flatMap(({ request }) => HARMS_IF_LEFT_OUT[request.kind] ?? []) : [];
@@ -108,7 +113,7 @@ function permissionHits(
       ...(canPromote && { fault: null }),
       ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
-      fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
+      fix: `${isAnonymous(server, name) ? ANONYMOUS_CAVEAT : ''}Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
   ];
 }
@@ -126,8 +131,6 @@ interface Denial {
   readonly hit: PermissionHit;
   readonly server: RedisDraft;
   readonly user: string;
-  /** Set if the Sentinel sends no password. */
-  readonly isAnonymous: boolean;
   readonly missing: readonly MissingCommand[];
   /** Set for a replica that could be selected, but not promoted. */
   readonly preventsPromotion: boolean;
@@ -137,19 +140,16 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
   const eligible = group.replicas.filter(({ node }) => node.config.replicaPriority !== 0);
   const refusing = eligible.filter((replica) => deniesPromotion(monitor, replica));
   const isBlocked = refusing.length > 0 && refusing.length === eligible.length;
-  const user = monitor.master.authUser;
-  const isAnonymous = monitor.master.authPass === '';
   return serversOf(group).flatMap((server) => {
     const own = server === group.master && eligible.length > 0 ? NO_DEMOTION : NO_ROLE_CHANGE;
     const commands = sentinelCommandsOf(monitor.sentinel.node, isBlocked ? NO_PROMOTION : own);
     const session = loginAsSentinel(monitor, server.node);
     const missing = missingCommands(commands, session);
-    const hits = permissionHits('Sentinels', commands, server, user, session, monitor.at);
+    const hits = permissionHits('Sentinels', commands, server, session, monitor.at);
     return hits.map((hit) => ({
       hit,
       server,
-      user,
-      isAnonymous,
+      user: session!.user,
       missing,
       preventsPromotion: refusing.includes(server),
     }));
@@ -187,29 +187,25 @@ function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefin
   const denials = group.monitors.flatMap((monitor) => denialsOf(monitor, group));
   const main = gravestOf(denials, group.master);
   if (main === undefined) return undefined;
-  const byUser = [...groupBy(denials, ({ user }) => user || DEFAULT_USER)].map(
+  const byUser = [...groupBy(denials, ({ user }) => user)].map(
     ([user, own]) => `to the user ${user} ${rulesByServerText(own, group)}`,
   );
+  const caveat = denials.some(({ server, user }) => isAnonymous(server, user)) ? ANONYMOUS_CAVEAT : '';
   // Punctuation after a rule would be copied with it.
-  const rules = `these ACL rules ${byUser.join(' and ')}`;
-  const fix = denials.some(({ isAnonymous }) => isAnonymous)
-    ? `Set sentinel auth-user and auth-pass to a user with the missing rights. Or, if every client without a password may have them, add ${rules}`
-    : `Add ${rules}`;
-  return { ...main.hit, fix };
+  return { ...main.hit, fix: `${caveat}Add these ACL rules ${byUser.join(' and ')}` };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
 export function findMissingPermissions(group: ReplicationGroup): readonly PermissionHit[] {
   const servers = serversOf(group);
   const currentHits = group.replicas.flatMap((replica) => {
-    const { replicaof, masteruser } = replica.node.config;
+    const { replicaof } = replica.node.config;
     const master = servers.find((server) => server === group.master)!;
     if (replicaof === null) return [];
     return permissionHits(
       'Replicas',
       replicaCommands(replica.node, master.node),
       master,
-      masteruser,
       loginAsReplica(replica.node, master.node),
       replica.node.at,
     );
@@ -225,7 +221,6 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Permis
             `If ${nameOf(next)} is promoted, replicas`,
             replicaCommands(server.node, next.node),
             next,
-            server.node.config.masteruser,
             loginAsReplica(server.node, next.node),
             next.node.at,
           ).map((hit) => ({ hit, server, next })),
@@ -256,14 +251,7 @@ export function findMissingPeerPermissions({ monitors }: ReplicationGroup): read
     sentinels
       .filter((asker) => asker !== peer)
       .flatMap(({ node }) =>
-        permissionHits(
-          'Other Sentinels',
-          PEER_COMMANDS,
-          peer,
-          peerCredentials(node).user,
-          loginAsPeer(node, peer.node),
-          peer.node.at,
-        ),
+        permissionHits('Other Sentinels', PEER_COMMANDS, peer, loginAsPeer(node, peer.node), peer.node.at),
       ),
   );
   if (hit === undefined) return [];

@@ -34,17 +34,17 @@ interface Credentials {
   readonly password: string;
 }
 
-export type LoginResult = { readonly limits: Limits } | null;
+export type LoginResult = { readonly user: string; readonly limits: Limits } | null;
 
 function tryLogin(server: Accounts, { user, password }: Credentials): LoginResult {
   const answer = logIn(server, { kind: 'AUTH', user: user === '' ? null : user, password });
-  return 'limits' in answer ? answer : null;
+  return 'limits' in answer ? { user: user || DEFAULT_USER, limits: answer.limits } : null;
 }
 
 /** Logs in like a client that carries on as the default user if AUTH fails. */
 function loginOrDefault(server: Accounts, login: Credentials): LoginResult {
   const session = login.password === '' ? null : tryLogin(server, login);
-  return session ?? (needsNoAuth(server) ? { limits: defaultLimits(server) } : null);
+  return session ?? (needsNoAuth(server) ? { user: DEFAULT_USER, limits: defaultLimits(server) } : null);
 }
 
 function replicaCredentials({ config }: RedisNode): Credentials {

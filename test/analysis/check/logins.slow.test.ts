@@ -185,13 +185,16 @@ test('the fix names each ACL user of the Sentinels that lacks a rule', async () 
   expect(out).toMatch(/user watch on every server: \+slaveof and to the user other on every server: \+info"/);
 });
 
-test('for Sentinels without a password, the fix begins with a user of their own', async () => {
-  const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
-    .replace('user watch on >example', 'user default on nopass ~*')
-    .replaceAll(/.*sentinel auth-.*\n/g, '');
-  const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
-  expect(out).toMatch(/"Set sentinel auth-user [^"]*user default on every server: \+slaveof"/);
-});
+test.each([/.*sentinel auth-.*\n/g, /.*sentinel auth-user.*\n/g, /.*sentinel auth-pass.*\n/g])(
+  'without %s, Sentinels are the user default, and the fix says that every client is',
+  async (omitted) => {
+    const text = readFileSync('examples/causes/sentinel-rights.yaml', 'utf8')
+      .replace('user watch on >example', 'user default on nopass ~*')
+      .replaceAll(omitted, '');
+    const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
+    expect(out).toMatch(/"Every client has the rights[^"]*user default on every server: \+slaveof"/);
+  },
+);
 
 const DENIALS = ['', '-slaveof', '-subscribe', 'resetchannels'];
 
