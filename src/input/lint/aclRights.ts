@@ -88,7 +88,7 @@ const isAnonymous = ({ node }: RedisDraft | SentinelDraft, user: string): boolea
   user === DEFAULT_USER && needsNoAuth(node.config);
 
 const ANONYMOUS_CAVEAT =
-  'Every client has the rights of the user default without a password, so a separate user is safer. ';
+  'The user default needs no password, so every client has its rights. It is safer to log in as another user. ';
 
 function permissionHits(
   subject: string,

@@ -209,9 +209,7 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
 }
 
 /** Sentinels log in to each other with `sentinel-pass`, or else with their own password (S-LINK-12). */
-export function peerCredentials({
-  config: { sentinelUser, sentinelPass, requirepass },
-}: SentinelNode): Credentials {
+function peerCredentials({ config: { sentinelUser, sentinelPass, requirepass } }: SentinelNode): Credentials {
   return sentinelPass === ''
     ? { user: '', password: requirepass }
     : { user: sentinelUser, password: sentinelPass };

@@ -192,7 +192,7 @@ test.each([/.*sentinel auth-.*\n/g, /.*sentinel auth-user.*\n/g, /.*sentinel aut
       .replace('user watch on >example', 'user default on nopass ~*')
       .replaceAll(omitted, '');
     const { out } = await runCli(['check', join(writeFiles({ 's.yaml': text }), 's.yaml'), '--json']);
-    expect(out).toMatch(/"Every client has the rights[^"]*user default on every server: \+slaveof"/);
+    expect(out).toMatch(/"The user default needs no password[^"]*user default on every server: \+slaveof"/);
   },
 );
 
