@@ -6,7 +6,7 @@ export const sentinelPassword: Cause = {
   title: 'a server rejects the login of the Sentinels',
   meaning:
     'An error is not a valid reply to PING, so Sentinel marks the healthy server as down and learns nothing from it.',
-  fix: 'Set sentinel auth-pass <name> to the password of <master> on every Sentinel.',
+  fix: 'Set sentinel auth-pass <name> to the password of <master> (or of auth-user, if that is set) on every Sentinel.',
   symptoms: ['master-silent', 'saved-nodes-silent', 'replica-silent', 'no-good-replica'],
   sideEffects: ['master-down', 'no-agreement', 'replicas-unknown', 'peers-unknown'],
   confirmedBy: ['sentinel-lacks-password'],
@@ -96,7 +96,7 @@ export const replicaPassword: Cause = {
   id: 'replica-password',
   title: 'the master rejects the login of a replica',
   meaning: 'The replica gets no data. Its masterauth does not match what the master requires.',
-  fix: 'Set masterauth to the password of <master> on every server, and give all servers that password.',
+  fix: 'Set masterauth to the password of <master> (or of masteruser, if that is set) on every server, and make all servers accept it.',
   symptoms: ['no-link', 'replicas-unknown', 'too-few-replicas'],
   confirmedBy: ['logged', 'replica-lacks-password'],
   typicalFacts: ['login-refused', 'master-lacks-masterauth'],

@@ -164,6 +164,15 @@ export function missingSettings(context: LintContext, settings: readonly NodeSet
 export const settingOn = (nodes: readonly NodeDraft[], name: string, value: string | null): NodeSetting[] =>
   nodes.map((each) => ({ node: nameOf(each), name, value }));
 
+export const perMaster = (
+  monitors: readonly Monitor[],
+  directive: string,
+  valueFor: (master: Monitor['master']) => string,
+): NodeSetting[] =>
+  monitors.flatMap(({ sentinel, master }) =>
+    settingOn([sentinel], `sentinel ${directive} ${master.name}`, valueFor(master)),
+  );
+
 /** Null if the nodes have these settings. `{nodes}` in the texts stands for those that do not. `text` defaults to the lines to write. */
 export function settingsRepair(
   context: LintContext,

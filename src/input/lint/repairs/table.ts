@@ -11,15 +11,15 @@ import { formatList, pluralize, spellCount } from '../../../util/text/format.ts'
 import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
 import { lacksDataVolume, serversSharingData } from '../dataFolders.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
-import { areAllNodesKnown, hostAsWritten, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
-import { loginAsReplica, loginAsSentinel } from '../logins.ts';
+import { areAllNodesKnown, hostAsWritten, type LintContext, nameOf } from '../lintContext.ts';
 import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
 import { podDataFolder } from '../podDetails.ts';
 import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
+import { repairAuthPass, repairMasterauth } from './passwords.ts';
 import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
-import { missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { missingSettings, perMaster, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import { raiseBacklog, raiseOutputLimit } from './replicationBuffers.ts';
 
 export const DOWN_AFTER_MS = 5000;
@@ -34,26 +34,6 @@ interface RepairRow {
   readonly enabledBy?: RepairId;
   readonly isTradeOff?: true;
 }
-
-const perMaster = (
-  monitors: readonly Monitor[],
-  directive: string,
-  valueFor: (master: Monitor['master']) => string,
-) =>
-  monitors.flatMap(({ sentinel, master }) =>
-    settingOn([sentinel], `sentinel ${directive} ${master.name}`, valueFor(master)),
-  );
-
-/** Null unless the servers that have a password agree on it. */
-function passwordOf({ servers }: RepairScope): string | null {
-  const [password, other] = new Set(
-    servers.flatMap(({ node }) => settingsOfNode(node).get('requirepass') ?? []),
-  );
-  return other === undefined ? (password ?? null) : null;
-}
-
-/** Any other user has its own password, which `requirepass` must not replace. */
-const isDefaultUser = (name: string): boolean => name === '' || name === 'default';
 
 function timeoutRow(
   directive: SettingMove['setting'],
@@ -150,41 +130,8 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     },
   },
   'add-replica': { plan: addReplicas, enabledBy: 'server-config-volumes' },
-  masterauth: {
-    plan(scope) {
-      const { context, servers } = scope;
-      const password = passwordOf(scope);
-      const refused = servers.filter(
-        (from) =>
-          password !== null &&
-          isDefaultUser(from.node.config.masteruser) &&
-          servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
-      );
-      return settingsRepair(context, settingOn(refused, 'masterauth', password), {
-        text: "Set masterauth to the servers' password on {nodes}",
-        cause: '{nodes} cannot log in to a new master',
-      });
-    },
-  },
-  'auth-pass': {
-    plan(scope) {
-      const password = passwordOf(scope);
-      const refused = scope.monitors.filter(
-        (each) =>
-          password !== null &&
-          isDefaultUser(each.master.authUser) &&
-          scope.servers.some(({ node }) => loginAsSentinel(each, node) === null),
-      );
-      return settingsRepair(
-        scope.context,
-        perMaster(refused, 'auth-pass', () => password!),
-        {
-          text: "Give {nodes} the servers' password with auth-pass",
-          cause: '{nodes} cannot log in to the servers',
-        },
-      );
-    },
-  },
+  masterauth: { plan: repairMasterauth },
+  'auth-pass': { plan: repairAuthPass },
   'separate-data': {
     plan({ context, servers }) {
       const shared = serversSharingData(context);

@@ -1,0 +1,49 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { commandProject, SENTINEL_CONF } from './projects.ts';
+import { withAllRepairs } from './repairedFiles.ts';
+
+const PASSWORD = 'Heron4417copy';
+const USERS = '--user copy on ">$COPY" +psync +replconf +ping --user watch on ">Wren9921" allchannels +@all';
+const DEFAULT_USERS = ['--requirepass Stork5520', '--user default on ">Stork5520" allkeys +@all'];
+const MASTER_LOGINS = ['', '--masteruser copy', '--masteruser gone --masterauth x', '--masterauth $COPY'];
+
+function repaired(defaultUser, masterLogin, replicaPassword) {
+  const folder = commandProject({
+    options: ` ${USERS} ${defaultUser}`,
+    masterOptions: masterLogin && ` ${masterLogin}`,
+    files: {
+      'sentinel.conf': `${SENTINEL_CONF}sentinel auth-user main watch\nsentinel auth-pass main Wren9921\n`,
+      '.env': `COPY=${PASSWORD}\n`,
+    },
+  });
+  const file = join(folder, 'compose.yaml');
+  const login = `db 6379 --masteruser copy --masterauth ${replicaPassword}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll('db 6379', login));
+  return withAllRepairs(folder, {}, { ids: ['masterauth'] });
+}
+
+const loginFixesOf = (revision) =>
+  revision
+    .findings()
+    .filter(({ rule }) => ['passwords-differ', 'master-without-masterauth'].includes(rule.id))
+    .map(({ fix }) => fix);
+
+test.each(DEFAULT_USERS.flatMap((user) => MASTER_LOGINS.map((login) => [user, login])))(
+  'with %s and "%s" on the master, the repair gives it the login of the replicas',
+  (defaultUser, masterLogin) => {
+    const { before, after } = repaired(defaultUser, masterLogin, '$COPY');
+    expect(loginFixesOf(before)).toEqual(['Copy masteruser and masterauth from db-1 to db.']);
+    expect(loginFixesOf(after)).toEqual([]);
+    const text = [...after.files.values()].join('');
+    expect(text.match(/--masterauth \$COPY/g)).toHaveLength(3);
+    expect(text).not.toContain(PASSWORD);
+  },
+);
+
+test('a login that the servers reject is not copied', () => {
+  const { before, after } = repaired(DEFAULT_USERS[1], '', 'wrong');
+  expect(loginFixesOf(before)[0]).toMatch(/^Set masterauth .*or of masteruser/);
+  expect(after.files.size).toBe(0);
+});
