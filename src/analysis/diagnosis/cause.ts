@@ -7,7 +7,7 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
 import type { Defect, FoundDefects } from './defects/defect.ts';
-import { defectText, NO_DEFECTS } from './defects/defect.ts';
+import { defectsFixText, defectText, NO_DEFECTS } from './defects/defect.ts';
 import type { DefectSources } from './defects/findDefects.ts';
 import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
@@ -61,8 +61,8 @@ function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
 }
 
 /**
- * Explains a further harm: the defects that the Cause does not have yet, then the reason. Suspects are
- * replayed only for a replica that stays out of sync.
+ * Explains a further harm: the defects that the Cause does not have yet, then the reason. Only for a replica
+ * that stays out of sync are suspects replayed, and their fix follows.
  */
 function explainFurtherHarm(
   harm: Harm,
@@ -80,7 +80,9 @@ function explainFurtherHarm(
   const isNew = ({ cause, choice }: Defect): boolean =>
     defects.every((each) => each.cause !== cause) && (choice === undefined || choice !== reason.setting);
   const own = found.evidence === 'likely' ? [] : found.defects.filter(isNew);
-  return { text: joinSentences([...own.map(defectText), reason.text]), isMinor: !isLoss && !harm.needsFix };
+  const fix = needsFix ? defectsFixText({ ...found, defects: own }) : undefined;
+  const text = joinSentences([...own.map(defectText), reason.text, fix]);
+  return { text, isMinor: !isLoss && !harm.needsFix };
 }
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */

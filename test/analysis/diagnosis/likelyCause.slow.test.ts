@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
 import { FORMS } from '../../mutations/forms.ts';
-import { soundLayout, targetsOf } from '../../mutations/layout.ts';
+import { set, soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { runWithoutReplay } from '../../support/stages.ts';
@@ -65,6 +65,18 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
     expect(await textOf('run', path)).toMatch(
       /(Cause|Also) redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
     );
+  },
+);
+
+test.each([2000, 30_000])(
+  'with down-after-milliseconds %i, the fix of a rejected login is replayed',
+  async (downAfterMs) => {
+    const layout = soundLayout();
+    DEFECTS['no masterauth on the first master'].plant(targetsOf(layout, 0));
+    set(layout.sentinels, 'sentinel down-after-milliseconds main', String(downAfterMs));
+    const text = await textOf('run', FORMS.Compose(layout));
+    expect(text).toContain("Set masterauth to the servers' password on redis-0. Replayed: ");
+    expect(text).not.toContain('not confirmed by a replay');
   },
 );
 

@@ -199,11 +199,11 @@ export function findDefects(
   const canReplay = harm !== undefined && run.prepared.scenario.next === undefined;
   const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, fitting[0]) : null;
   if (replayed !== null) return replayed;
-  const isRefuted = ({ finding }: FittingDefect): boolean =>
-    finding !== undefined && mayHaveDefect(harm, run) && suspects.ofFinding(finding) !== null;
-  const first = fitting.find((each) => each.isProven || !isRefuted(each));
+  const hasReplay = ({ finding }: FittingDefect): boolean =>
+    canReplay && finding !== undefined && suspects.ofFinding(finding) !== null;
+  const first = fitting.find((each) => each.isProven || !hasReplay(each));
   if (first === undefined) return NO_DEFECTS;
-  const proof = isRefuted(first) ? 'insufficient' : 'proven';
+  const proof = mayHaveDefect(harm, run) && hasReplay(first) ? 'insufficient' : 'proven';
   return { defects: [first.defect], evidence: first.isProven ? proof : 'likely' };
 }
 
