@@ -5,7 +5,7 @@ import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Request } from '../../../models/commands.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
-import type { SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
@@ -79,6 +79,12 @@ function missingCommands(commands: readonly RequiredCommand[], session: LoginRes
       ...each,
       missingRules: each.rule.split(' ').filter((rule) => lacks(rule, each.request)),
     }));
+}
+
+/** True if `master` accepts the login of `replica`, and allows it the commands of replication. */
+export function mayReplicate(replica: RedisNode, master: RedisNode): boolean {
+  const session = loginAsReplica(replica, master);
+  return session !== null && missingCommands(replicaCommands(replica, master), session).length === 0;
 }
 
 const rulesText = (missing: readonly MissingCommand[]): string =>

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 
@@ -9,7 +10,7 @@ const USERS = '--user copy on ">$COPY" +psync +replconf +ping --user watch on ">
 const DEFAULT_USERS = ['--requirepass Stork5520', '--user default on ">Stork5520" allkeys +@all'];
 const MASTER_LOGINS = ['', '--masteruser copy', '--masteruser gone --masterauth x', '--masterauth $COPY'];
 
-function repaired(defaultUser, masterLogin, replicaPassword) {
+function repaired(defaultUser, masterLogin, replicaPassword, replicaUser = 'copy') {
   const folder = commandProject({
     options: ` ${USERS} ${defaultUser}`,
     masterOptions: masterLogin && ` ${masterLogin}`,
@@ -19,7 +20,7 @@ function repaired(defaultUser, masterLogin, replicaPassword) {
     },
   });
   const file = join(folder, 'compose.yaml');
-  const login = `db 6379 --masteruser copy --masterauth ${replicaPassword}`;
+  const login = `db 6379 --masteruser ${replicaUser} --masterauth ${replicaPassword}`;
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll('db 6379', login));
   return withAllRepairs(folder, {}, { ids: ['masterauth'] });
 }
@@ -42,8 +43,27 @@ test.each(DEFAULT_USERS.flatMap((user) => MASTER_LOGINS.map((login) => [user, lo
   },
 );
 
-test('a login that the servers reject is not copied', () => {
-  const { before, after } = repaired(DEFAULT_USERS[1], '', 'wrong');
+test.each(DEFAULT_USERS)('with %s, a login that the servers reject is not copied', (defaultUser) => {
+  const { before, after } = repaired(defaultUser, '', 'wrong');
   expect(loginFixesOf(before)[0]).toMatch(/^Set masterauth .*or of masteruser/);
   expect(after.files.size).toBe(0);
+});
+
+test('a user that may not replicate is not copied', () => {
+  const { before } = repaired(`${DEFAULT_USERS[0]} --user idle on ">$COPY" +ping`, '', '$COPY', 'idle');
+  expect(loginFixesOf(before)).toEqual(["Set masterauth to the servers' password on db."]);
+});
+
+test('a server keeps a user of its own', () => {
+  const { after } = repaired(DEFAULT_USERS[0], '--masteruser watch --masterauth typo', '$COPY');
+  expect(after.files.size).toBe(0);
+});
+
+test.each([
+  ['--masterauth Stork5520', 0],
+  ['--masteruser copy --masterauth typo', 2],
+])('with "%s" on the master, %i reverts copy a password between it and the replicas', (login, count) => {
+  const { context } = repaired(DEFAULT_USERS[0], login, '$COPY').before;
+  const texts = revertRepairs(context).map(({ plan }) => plan(context)?.text ?? '');
+  expect(texts.filter((text) => text.includes('set masterauth as on'))).toHaveLength(count);
 });

@@ -50,6 +50,14 @@ function makesUnreachable(context: LintContext, settings: readonly NodeSetting[]
   return draft.redis.some(({ node }) => isReachable(node) && !isReachable(withNodeSettings(node, settings)));
 }
 
+/** True if `name` is a password that this node has for another user than the one that `model` logs in as. */
+function isPasswordOfOtherUser(name: string, { node }: NodeDraft, model: NodeDraft | null): boolean {
+  const userSetting = name.replace('masterauth', 'masteruser').replace('-pass', '-user');
+  const own = settingsOfNode(node);
+  if (model === null || userSetting === name || !own.has(name)) return false;
+  return own.get(userSetting) !== settingsOfNode(model.node).get(userSetting);
+}
+
 function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | null): RepairCandidate {
   const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
   // The default of protected-mode depends on the image.
@@ -67,7 +75,8 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
     cause: `${name} is ${state === 'set' && model !== null ? 'different' : state} on {nodes}`,
     steps: stepsOf(name),
   };
-  const settings = settingOn(nodes, name, value);
+  const changed = nodes.filter((each) => !isPasswordOfOtherUser(name, each, model));
+  const settings = settingOn(changed, name, value);
   return {
     key: `revert ${name} ${nodes.map(nameOf)} ${model && nameOf(model)}`,
     needs: [],
