@@ -96,7 +96,7 @@ export const replicaPassword: Cause = {
   id: 'replica-password',
   title: 'the master rejects the login of a replica',
   meaning: 'The replica gets no data. Its masterauth does not match what the master requires.',
-  fix: 'Set masterauth to the password of <master> (or of masteruser, if that is set) on every server, and make all servers accept it.',
+  fix: 'Set masterauth to the password of <master> (or of masteruser, if that is set) on every server, and make all servers accept that user and password.',
   symptoms: ['no-link', 'replicas-unknown', 'too-few-replicas'],
   confirmedBy: ['logged', 'replica-lacks-password'],
   typicalFacts: ['login-refused', 'master-lacks-masterauth'],

@@ -67,3 +67,9 @@ test.each([
   const texts = revertRepairs(context).map(({ plan }) => plan(context)?.text ?? '');
   expect(texts.filter((text) => text.includes('set masterauth as on'))).toHaveLength(count);
 });
+
+test('a revert takes masteruser default for no masteruser', () => {
+  const { context } = repaired(DEFAULT_USERS[1], '--masterauth typo', 'Stork5520', 'default').before;
+  const texts = revertRepairs(context).map(({ plan }) => plan(context)?.text);
+  expect(texts).toContain('On db, set masterauth as on db-1');
+});

@@ -1,5 +1,6 @@
 /** Reverts a setting to its default, or to the value of other nodes. This finds causes for which there is no rule. */
 
+import { DEFAULT_USER } from '../../../../models/acl/user.ts';
 import { isLoopback } from '../../../../models/network/address.ts';
 import { isReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
 import type { NodeSetting } from '../../../domain/deployment/config/nodeSettings.ts';
@@ -50,12 +51,15 @@ function makesUnreachable(context: LintContext, settings: readonly NodeSetting[]
   return draft.redis.some(({ node }) => isReachable(node) && !isReachable(withNodeSettings(node, settings)));
 }
 
-/** True if `name` is a password that this node has for another user than the one that `model` logs in as. */
-function isPasswordOfOtherUser(name: string, { node }: NodeDraft, model: NodeDraft | null): boolean {
+/**
+ * True if `name` is a password that the node has for another user than `model`. A node without one may take
+ * both the user and the password.
+ */
+function isPasswordOfOtherUser(name: string, draft: NodeDraft, model: NodeDraft | null): boolean {
   const userSetting = name.replace('masterauth', 'masteruser').replace('-pass', '-user');
-  const own = settingsOfNode(node);
-  if (model === null || userSetting === name || !own.has(name)) return false;
-  return own.get(userSetting) !== settingsOfNode(model.node).get(userSetting);
+  if (model === null || userSetting === name || !settingsOfNode(draft.node).has(name)) return false;
+  const userOf = ({ node }: NodeDraft): string => settingsOfNode(node).get(userSetting) ?? DEFAULT_USER;
+  return userOf(draft) !== userOf(model);
 }
 
 function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | null): RepairCandidate {
