@@ -34,12 +34,16 @@ class LongFilesFirst extends BaseSequencer {
   }
 }
 
-/** Appends the time of each test file to `file`, from which .ci/run lists the slowest. */
+/** Appends the processor time and the duration of each test file to `file`, from which .ci/run lists the slowest. */
 const timesReporter = (file: string): Reporter => ({
   onTestModuleEnd(module) {
     const { collectDuration, duration } = module.diagnostic();
-    const seconds = ((collectDuration + duration) / 1000).toFixed(1);
-    appendFileSync(file, `${seconds.padStart(5)} s  ${module.relativeModuleId}\n`);
+    const seconds = [
+      Reflect.get(module.meta(), 'processorSeconds') ?? 0,
+      (collectDuration + duration) / 1000,
+    ];
+    const columns = seconds.map((each) => `${each.toFixed(1).padStart(5)} s`);
+    appendFileSync(file, `${[...columns, module.relativeModuleId].join('  ')}\n`);
   },
 });
 const { TEST_TIMES_FILE } = process.env;

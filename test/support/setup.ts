@@ -8,8 +8,16 @@ import { afterAll } from 'vitest';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { setFileOverrides } from '../../src/util/parsing/readFiles.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
+import { processorSeconds } from './processorTime.ts';
 import { HELM } from './programs.ts';
 import { removeTemporaryFolders } from './temporaryFolder.ts';
+
+const startSeconds = processorSeconds();
+// For TEST_TIMES_FILE; see vitest.config.ts. vitest requires a pattern as the first parameter of a hook.
+// biome-ignore lint/correctness/noEmptyPattern: see above
+afterAll(({}, file) => {
+  file.meta.processorSeconds = processorSeconds() - startSeconds;
+});
 
 tuneV8ForManyRuns();
 // Commands would print annotations for GitHub.
