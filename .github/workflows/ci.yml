@@ -11,14 +11,14 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.group == 'sweeps' && 60 || 30 }}
+    timeout-minutes: ${{ (matrix.group == 'sweeps' || startsWith(matrix.group, 'laws')) && 60 || 30 }}
     strategy:
       fail-fast: false
       matrix:
         # Only a release runs the groups whose inputs vary.
         group: >-
           ${{ fromJSON(github.ref_type == 'tag'
-          && '["quick", "slow 1/2", "slow 2/2", "cases", "sweeps", "rest", "recording"]'
+          && '["quick", "slow 1/2", "slow 2/2", "cases", "sweeps", "laws 1/2", "laws 2/2", "rest", "recording"]'
           || '["quick", "slow 1/2", "slow 2/2", "cases"]') }}
     container:
       # Debian 12 has Redis 7.0.15, the simulated version. Recording a real cluster needs network namespaces.

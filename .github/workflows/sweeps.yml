@@ -11,6 +11,10 @@ jobs:
   sweeps:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [sweeps, laws 1/2, laws 2/2]
     container:
       image: node:20-bookworm
       options: --privileged
@@ -20,5 +24,5 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Each run takes another share, even of the same commit.
-      - run: SHARE=$GITHUB_RUN_NUMBER .ci/run sweeps
+      # Each run takes another share of the sweeps, even of the same commit.
+      - run: SHARE=$GITHUB_RUN_NUMBER .ci/run ${{ matrix.group }}

@@ -14,6 +14,13 @@ export function shareOf(inputs, oneIn: number, env = process.env) {
   return inputs.filter((_, index) => SHARE === 'all' || index % step === Number(SHARE) % step);
 }
 
+/** With `SHARD=2/5`, the second of every five inputs. It divides the inputs of one test file among processes. */
+export function shardOf(inputs, { SHARD = '1/1' } = process.env) {
+  const [, number, count] = (/^(\d+)\/(\d+)$/.exec(SHARD) ?? []).map(Number);
+  if (!(number >= 1 && number <= count)) throw new Error('SHARD must be a part of a whole, such as 2/5');
+  return inputs.filter((_, index) => index % count === number - 1);
+}
+
 const testsOf = (task) => task.tasks?.flatMap(testsOf) ?? [task];
 
 /** The options of a test that `runShareOfTests` never skips. */

@@ -29,11 +29,12 @@ import { diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
 import { searchTest } from '../../support/judging.ts';
 import { blockOf, rowOf, screenOf, unwrapped } from './screenRows.ts';
 
-export function observe(args) {
+/** To ask the other entry points for their Cause takes longer than all the rest. */
+export function observe(args, { comparesEntryPoints }) {
   const diagnosis = diagnosisOf(args);
   const [run, advice] = [diagnosis.original(), diagnosis.advice()];
   const observed = { args, run, advice, figure: advice.harm?.figure, screen: screenOf(diagnosis) };
-  return { ...observed, otherCauses: lazy(() => otherCausesOf(observed)) };
+  return { ...observed, otherCauses: lazy(() => (comparesEntryPoints ? otherCausesOf(observed) : [])) };
 }
 
 /** The ms in one unit of each timer. */
@@ -344,7 +345,7 @@ async function otherCausesOf(observed) {
   return causes;
 }
 
-/** Precondition: the run does harm. The texts include the defects. */
+/** Precondition: the run does harm, and the entry points are compared. The texts include the defects. */
 async function hasOneCause({ otherCauses }) {
   const causes = await otherCauses();
   if (causes.length === 0) return null;
