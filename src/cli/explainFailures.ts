@@ -3,7 +3,7 @@
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import { generateRun } from '../analysis/search/generateRuns.ts';
 import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
-import { isNextCrashFailure } from '../analysis/verdict/nextCrashFailures.ts';
+import { isNextCrashFailure } from '../analysis/verdict/followUpFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
 import { type JudgedTest, type TestSetup, testDeployment } from '../analysis/verdict/testDeployment.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -21,7 +21,7 @@ interface FailureSources {
   /** The test that another command has seen fail. */
   readonly test?: { readonly base: PreparedRun; readonly setup: TestSetup };
   readonly splitVoteReplay?: string | null | undefined;
-  readonly search?: Pick<JudgedTest, 'plan' | 'summary' | 'nextCrash'>;
+  readonly search?: Pick<JudgedTest, 'plan' | 'summary' | 'afterRun'>;
 }
 
 /** The advice of `run` on the seed that ends badly, without its search for fixes. */
@@ -46,7 +46,7 @@ async function adviceOn(
     return adviceOnRun(generateRun(search.plan, seed - search.plan.seed).prepared, seed, outcome);
   }
   if (isNextCrashFailure(failure) && search?.plan.space.kind === 'around')
-    return adviceOnRun(search.plan.space.base, search.nextCrash()!.seed!);
+    return adviceOnRun(search.plan.space.base, search.afterRun().nextCrash!.seed!);
   if (failure.code === 'split-vote' && splitVoteReplay) return { replay: splitVoteReplay };
   if (isOperationFailure(failure) && operation) {
     const { state, replay, cause, defects } = operation;

@@ -98,6 +98,7 @@ function orderOf({
   const own = typeof result === 'string' ? [result] : result;
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
+    if (unread.source === 'run') return { lead: [unread.text], second: own, paragraphs: [reason, ...notes] };
     if (unread.code === notCheckedId(LOGIN_ITEM))
       return {
         lead: ['The servers refused the login of the snapshot.', 'Set REDISCLI_AUTH, and take it again.'],

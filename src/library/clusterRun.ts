@@ -22,7 +22,8 @@ import { withTestClients } from '../experiment/faults/testClients.ts';
 import { breakdownOf } from '../simulation/conditions/breakdown.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
-import { copyOfRun, judgeNextCrash } from '../simulation/run/nextCrash.ts';
+import { judgeNextCrash } from '../simulation/run/nextCrash.ts';
+import { copyOfRun } from '../simulation/run/referenceRun.ts';
 import { Simulation, simulatorFor } from '../simulation/run/simulation.ts';
 import { lazy, memoize } from '../util/memoize.ts';
 import {

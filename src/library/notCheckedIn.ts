@@ -5,7 +5,7 @@ import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { scriptAssumptionsOf } from '../simulation/run/scriptAssumptions.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
 
-/** What is not checked in the input, the scripts that the run has not simulated so far, and its actions without effect. */
+/** What is not checked in the input, the scripts and commands that the run has not simulated so far, and its actions without effect. */
 export function notCheckedIn(
   { cluster, said, prepared }: Simulation,
   hasRandomFaults = false,
@@ -14,6 +14,7 @@ export function notCheckedIn(
   return gatherEvidence('assertions', {
     prepared: prepareScenario(scenario),
     ineffectiveActions: hasRandomFaults ? [] : intendedActionsOf(said, prepared.scenario),
+    unsimulatedCommands: said.unsimulatedCommands ?? [],
     scriptAssumptions: scriptAssumptionsOf(world),
   });
 }

@@ -1,11 +1,14 @@
-/** Tries the next crash at the end of a runbook. */
+/** Tries the next crash and the other follow-up faults at the end of a runbook. */
 
+import { worstAfterRun } from '../../analysis/verdict/followUpFailures.ts';
 import { asSentence } from '../../cli/causeAndFix.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
-import { worstNextCrash } from '../../domain/runResult/nextCrash.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
-import { obstacleOfNextCrash } from '../../simulation/conditions/nextCrashObstacle.ts';
+import { judgeAfterRun } from '../../experiment/followUps/afterRun.ts';
+import { obstacleOfNextCrash } from '../../simulation/conditions/trialObstacle.ts';
 import { judgeNextCrash } from '../../simulation/run/nextCrash.ts';
+import type { Simulate } from '../../simulation/run/referenceRun.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import type { DockerHost } from './host/dockerHost.ts';
@@ -18,8 +21,7 @@ import type { StepRun } from './stepRun.ts';
 /** Each takes a replay of the runbook. */
 const MAX_OMITTED_STEPS = 6;
 
-export interface RunbookEnd {
-  readonly nextCrash: NextCrash;
+export interface RunbookEnd extends AfterRun {
   /** Set if the runbook has spoilt the next failover. Sentences. */
   readonly cause?: string;
 }
@@ -30,15 +32,20 @@ function withoutRestarts({ runtime }: DockerHost): Simulation {
   return runtime.simulation;
 }
 
-function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined {
-  // The last step may have begun a failover or a resync.
-  host.runtime.advance(1000 * recoveryMs(host.runtime.simulation.cluster.scenario, 'failoverAndRepair'));
-  return judgeNextCrash(withoutRestarts(host), ({ scenario }) => {
+/** A fresh host, with the entries of a timeline in place of the runbook. */
+const simulatorOn =
+  (stage: Stage): Simulate =>
+  ({ scenario }) => {
     const simulation = withoutRestarts(stage.openHost());
     simulation.endAt(scenario.durationUs);
     for (const entry of scenario.timeline) simulation.add(entry);
     return simulation;
-  });
+  };
+
+function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined {
+  // The last step may have begun a failover or a resync.
+  host.runtime.advance(1000 * recoveryMs(host.runtime.simulation.cluster.scenario, 'failoverAndRepair'));
+  return judgeNextCrash(withoutRestarts(host), simulatorOn(stage));
 }
 
 /** The last step of a Markdown runbook without which the failover is not spoilt. */
@@ -58,25 +65,28 @@ async function spoilingStepOf(runbook: Runbook, { runs }: Play, stage: Stage): P
 const endsTakenDown = (runs: readonly StepRun[]): boolean =>
   runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
 
-/** Of a Makefile, the worst target. Where the state is unknown, only a spoilt failover is told, with that doubt. */
-export async function endOfRunbook(
-  runbook: Runbook,
-  play: Play,
-  stage: Stage,
-): Promise<RunbookEnd | undefined> {
-  const ends = new Map<NextCrash, Play['ends'][number]>();
-  for (const end of play.ends.filter(({ runs }) => !endsTakenDown(runs))) {
-    const next = nextCrashOnHost(end.host, stage);
-    if (next !== undefined && (end.isKnown || next.isSpoilt)) ends.set(next, end);
-  }
-  const nextCrash = worstNextCrash([...ends.keys()]);
-  if (nextCrash === undefined) return undefined;
-  const { host, isKnown } = ends.get(nextCrash)!;
-  if (!nextCrash.isSpoilt) return { nextCrash };
+/** Where the state is unknown, only what got worse is told, with that doubt. */
+function afterRunOn({ host, runs, isKnown }: Play['ends'][number], stage: Stage): AfterRun {
+  const next = nextCrashOnHost(host, stage);
+  if (next === undefined) return {};
+  const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage) };
+  const after = judgeAfterRun(run, next, isKnown && runs.some(changesCluster));
+  if (isKnown || next.unsimulatedCommands) return after;
+  return next.isSpoilt ? { nextCrash: { ...after.nextCrash!, unsimulatedCommands: ['a command'] } } : {};
+}
 
-  const reason = obstacleOfNextCrash(host.runtime.simulation, nextCrash)?.reason;
+/** Of a Makefile, the worst target. */
+export async function endOfRunbook(runbook: Runbook, play: Play, stage: Stage): Promise<RunbookEnd> {
+  const ends = play.ends.filter(({ runs }) => !endsTakenDown(runs));
+  const worst = worstAfterRun(ends.map((end) => ({ ...afterRunOn(end, stage), end })));
+  if (worst === undefined) return {};
+  const { end, ...after } = worst;
+  if (!after.nextCrash!.isSpoilt) return after;
+
+  const reason = obstacleOfNextCrash(end.host.runtime.simulation, after.nextCrash!)?.reason;
   const step = await spoilingStepOf(runbook, play, stage);
   const trigger = step && `it begins with step ${step.n} (line ${step.line})`;
-  const doubt = isKnown ? undefined : 'a command that was not simulated may change that';
-  return { nextCrash, cause: asSentence(joinSentences([trigger, reason, doubt])) };
+  const doubt = end.isKnown ? undefined : 'a command that was not simulated may change that';
+  const cause = joinSentences([trigger, reason, doubt]);
+  return cause === '' ? after : { ...after, cause: asSentence(cause) };
 }

@@ -2,11 +2,11 @@
 
 import { relative, resolve } from 'node:path';
 import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import { isNextCrashFailure } from '../../analysis/verdict/nextCrashFailures.ts';
+import { isNextCrashFailure } from '../../analysis/verdict/followUpFailures.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
-import { afterText } from '../../domain/runResult/nextCrashText.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
+import { afterText } from '../../domain/runResult/followUpText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
@@ -68,7 +68,7 @@ export interface RehearsalReport {
   /** True if a slow DNS failure, which is not simulated, could prevent a failover. */
   readonly needsFastDns: boolean;
   readonly knownFailures: readonly KnownFailure[];
-  readonly nextCrash: NextCrash | undefined;
+  readonly afterRun: AfterRun;
   /** The sentences of the row `After`. Empty without a next crash. */
   readonly after: string;
   readonly seed: number;
@@ -176,8 +176,12 @@ export async function rehearse(
   const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
   const { prepared, play } = rehearsal.simulated ?? {};
   const deployment = prepared?.scenario.deployment;
-  const { nextCrash, cause } = (await rehearsal.end?.()) ?? {};
-  const evidence = prepared ? gatherEvidence('rehearse', { prepared, nextCrash: nextCrash ?? null }) : [];
+  const { cause, ...afterRun } = (await rehearsal.end?.()) ?? {};
+  const unsimulated = play?.ends.flatMap(
+    ({ host }) => host.runtime.simulation.said.unsimulatedCommands ?? [],
+  );
+  const facts = { afterRun, unsimulatedCommands: [...new Set(unsimulated)] };
+  const evidence = prepared ? gatherEvidence('rehearse', { prepared, ...facts }) : [];
   return {
     file,
     text: runbook.text,
@@ -198,8 +202,8 @@ export async function rehearse(
     assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
     needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
     knownFailures: evidence.map((each) => (isNextCrashFailure(each) ? { ...each, cause } : each)),
-    nextCrash,
-    after: nextCrash ? afterText(nextCrash, masterGroupsOf(deployment!).length > 1) : '',
+    afterRun,
+    after: deployment ? afterText(afterRun, masterGroupsOf(deployment).length > 1) : '',
     seed,
   };
 }

@@ -2,6 +2,7 @@
 
 import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import { FOLLOW_UP_FAULTS } from '../../domain/runResult/followUp.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
@@ -42,7 +43,8 @@ const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
  */
 function validateExtension(context: LintContext): void {
   const problems: Problems = [];
-  const ids = [...LINT_RULES.map(({ id }) => id), SURVIVES_RESTARTS, SURVIVES_ROLLOUT, SURVIVES_NEXT_CRASH];
+  const ofRuns = [SURVIVES_RESTARTS, SURVIVES_ROLLOUT, SURVIVES_NEXT_CRASH, FOLLOW_UP_FAULTS];
+  const ids = [...LINT_RULES.map(({ id }) => id), ...ofRuns];
   for (const { id, at } of context.draft.allowed ?? []) {
     if (ids.includes(id) || id.startsWith(notCheckedId(''))) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };

@@ -102,7 +102,7 @@ export function diagnoseCause(run: Replay, { missed = [], ...sources }: CauseInp
   const harms = harmsOf(run, missed);
   const [harm] = harms;
   const observed = observedCauseOf(harm, run);
-  if (hasUnknownRoles(run.prepared.scenario.deployment))
+  if (hasUnknownRoles(run.prepared.scenario.deployment) || run.document.unsimulatedCommands)
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
   const undone = missed.length === 0 ? undoneFailoverOf(run) : undefined;
   if (undone !== undefined) {

@@ -1,12 +1,12 @@
 /** What `run` and `explain` both find out about one run. */
 
-import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { afterRunOf } from '../../experiment/followUps/afterRun.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
-import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
 import { lazy } from '../../util/memoize.ts';
 import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { withoutFullStop } from '../../util/text/format.ts';
@@ -26,7 +26,7 @@ import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
 import { outlookAfterDuration } from './outlook.ts';
 import { type Replay, replay } from './replay.ts';
 
-export interface RunDiagnosis {
+export interface RunDiagnosis extends AfterRun {
   /** Why no replica was promoted. */
   readonly noFailover: readonly NoFailover[];
 
@@ -34,8 +34,6 @@ export interface RunDiagnosis {
   readonly problemWithoutFaults: string | null;
   /** A remark on a write outage that still lasts when the run ends, from `outlookAfterDuration`. */
   readonly outlook: string | null;
-  /** What a further crash of the master would do. Undefined without a Sentinel. */
-  readonly nextCrash: NextCrash | undefined;
   /** The functions below run simulations, so their results are computed only on demand. */
   original(): Replay;
   explanation(): Explanation;
@@ -96,7 +94,7 @@ export function diagnoseRun(
     })),
     problemWithoutFaults: mayBeBroken(prepared, result) ? problemWithoutFaults(prepared.scenario) : null,
     outlook: outlookAfterDuration(prepared, document),
-    nextCrash: nextCrashOfRun(prepared, document.seed),
+    ...afterRunOf(prepared, document.seed),
     original,
     explanation: () => explanationOfRun(original()),
     otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),

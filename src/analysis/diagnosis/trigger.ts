@@ -10,6 +10,7 @@ import {
   plainFaultText,
   sentenceAbout,
 } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { commandName } from '../../domain/runResult/actions/unsimulatedCommands.ts';
 import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
@@ -82,12 +83,6 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
     latestMs: failover?.sdownAt ?? durationMs,
     occursIn: ({ document }) => promotionsOf(document).length >= count,
   };
-}
-
-/** The name of a command and its subcommand, without values, which can be secrets. */
-export function commandName([name = '', second = '', third = '']: readonly string[]): string {
-  if (/^config set$/i.test(`${name} ${second}`)) return `CONFIG SET ${third}`;
-  return (/^(?:sentinel|config|client|acl|debug)$/i.test(name) ? `${name} ${second}` : name).toUpperCase();
 }
 
 function actionText(action: RunAction, { document, prepared }: Replay): string {

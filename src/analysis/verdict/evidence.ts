@@ -18,14 +18,15 @@ import { applicationFailures } from './applicationFailures.ts';
 import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
 import { shortageFailures } from './exhaustedResources.ts';
 import { type Facts, factsOf, type KnownFacts } from './facts.ts';
+import { followUpFailures } from './followUpFailures.ts';
 import { ineffectiveActionFailures } from './ineffectiveActionFailures.ts';
 import { lintFailures } from './lintFailures.ts';
-import { nextCrashFailures } from './nextCrashFailures.ts';
 import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
+import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
 
 /**
  * `test` includes `--baseline`, `explore` and `check --fix`. `simulate` includes the `knownFailures` of a defined cluster
@@ -85,6 +86,13 @@ const failedTest = (clauses: Clauses, code = 'test-fails'): KnownFailure => ({
 
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */
 export const EVIDENCE = {
+  unsimulatedCommands: {
+    when: 'A [command of your timeline](not-checked.md#commands) is not simulated. A failure then gives INCONCLUSIVE.',
+    find: ({ unsimulatedCommands }) => unsimulatedCommandFailures(unsimulatedCommands()),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [['They run no timeline.', 'check', 'survive']],
+  },
   ineffectiveActions: {
     when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
     find: ({ ineffectiveActions, deployment }) => ineffectiveActionFailures(ineffectiveActions, deployment),
@@ -106,9 +114,9 @@ export const EVIDENCE = {
     isPerRun: true,
     skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab'], [NO_THRESHOLDS[0], 'survive', 'simulate']],
   },
-  nextCrash: {
-    when: 'Your actions leave a cluster that does much worse in [the next crash](#the-next-crash).',
-    find: ({ nextCrash, deployment }) => nextCrashFailures(nextCrash(), deployment),
+  followUps: {
+    when: 'Your actions leave a cluster that does much worse in [the next crash](#the-next-crash), or in another [follow-up fault](#follow-up-faults).',
+    find: ({ afterRun, deployment }) => followUpFailures(afterRun(), deployment),
     rank: () => 'leading',
     skippedBy: [
       [OWN_CODE[0], 'assertions'],
@@ -256,10 +264,13 @@ export const COMMAND_EVIDENCE = {
 export const ROWS: readonly Row[] = Object.values(EVIDENCE);
 /** What a report tells with any verdict, or without one. */
 export const LEADING_ROWS: readonly Row[] = [
+  EVIDENCE.unsimulatedCommands,
   EVIDENCE.ineffectiveActions,
   EVIDENCE.failedStarts,
   EVIDENCE.refutingInput,
 ];
+/** What may make a result untrue. */
+export const REFUTING_ROWS: readonly Row[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
 const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>

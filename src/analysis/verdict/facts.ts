@@ -1,19 +1,20 @@
 /** What the rows of `evidence.ts` judge. A fact that the caller has not measured is measured when a row reads it. */
 
 import { intendedActionsOf } from '../../domain/runResult/actions/ineffectiveActions.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
+import { afterRunOf } from '../../experiment/followUps/afterRun.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { withoutFaultOptions } from '../../experiment/requirements/namedFaults.ts';
 import { type Application, untestedLibrariesOf } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
-import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
-import { nextCrashOfRun } from '../../simulation/run/simulation.ts';
+import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
@@ -21,7 +22,6 @@ import type { BadEnd } from '../search/badEnds.ts';
 import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { filesOf } from './filesOf.ts';
-import type { NextCrashOfSeed } from './nextCrashFailures.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
 import { independentFailuresOfRun } from './unknownValues.ts';
 
@@ -54,7 +54,8 @@ export interface KnownFacts {
   readonly forecasts?: Forecasts | null;
   readonly operations?: OperationResults | null;
   readonly splitVote?: SplitVote | null;
-  readonly nextCrash?: NextCrashOfSeed | null;
+  readonly afterRun?: AfterRun;
+  readonly unsimulatedCommands?: readonly string[];
 }
 
 const knownOr = <Fact>(known: Fact | undefined, measure: () => Fact): (() => Fact) =>
@@ -91,9 +92,13 @@ export function factsOf(known: KnownFacts) {
     lintContext: lazy(() => filesOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
     operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),
-    nextCrash: knownOr(known.nextCrash, () => {
-      if (run === undefined && !hasTimeline(prepared)) return null;
-      return nextCrashOfRun(prepared, seed) ?? null;
+    afterRun: knownOr(known.afterRun, () =>
+      run === undefined && !hasTimeline(prepared) ? {} : afterRunOf(prepared, seed),
+    ),
+    unsimulatedCommands: knownOr(known.unsimulatedCommands, () => {
+      if (!prepared.scenario.timeline.some(({ verb }) => verb.do === 'command' || verb.do === 'redis-cli'))
+        return [];
+      return (run ?? simulateLazily(prepared, seed)).document.unsimulatedCommands ?? [];
     }),
     splitVote: knownOr(known.splitVote, () =>
       requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),

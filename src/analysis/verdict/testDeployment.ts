@@ -1,5 +1,6 @@
 /** The test of a deployment: its plan, search, evidence and verdict. It seeks no cause or fix, and prints nothing. */
 
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
@@ -19,7 +20,7 @@ import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureClauses } from './faultSummary.ts';
-import { type NextCrashOfSeed, nextCrashOfRuns } from './nextCrashFailures.ts';
+import { afterRunsOf } from './followUpFailures.ts';
 import { withOtherValues } from './unknownValues.ts';
 
 /** The test that a command would run. */
@@ -31,8 +32,8 @@ export interface TestSetup {
 }
 
 export interface DeploymentTest extends RecordedSearch {
-  /** The worst after the runs of the user's timeline. Takes further runs. Undefined without a timeline. */
-  nextCrash(): NextCrashOfSeed | undefined;
+  /** The worst after the runs of the user's timeline. Takes further runs. Empty without a timeline. */
+  afterRun(): AfterRun;
   /** Takes further runs, which a search spares the candidates that it discards. `files` are edits in memory. */
   judge(files?: ReadonlyMap<string, string>): Promise<JudgedTest>;
 }
@@ -59,16 +60,12 @@ function operationsOf(prepared: PreparedRun, { plan, summary }: RecordedSearch):
 }
 
 /** Random faults are not the user's actions, so the timeline is then tried alone. */
-function nextCrashOfTest({
-  plan: { space, seed },
-  outcomes,
-  summary,
-}: RecordedSearch): NextCrashOfSeed | undefined {
-  if (space.kind !== 'around' || !hasTimeline(space.base) || summary.interrupted) return undefined;
+function afterRunOfTest({ plan: { space, seed }, outcomes, summary }: RecordedSearch): AfterRun {
+  if (space.kind !== 'around' || !hasTimeline(space.base) || summary.interrupted) return {};
   const runs = outcomes.flatMap(({ index, endState }) =>
     endState === undefined ? [] : { seed: seed + index, endState },
   );
-  return nextCrashOfRuns(space.base, runs.length > 0 ? runs : [{ seed, endState: '' }]);
+  return afterRunsOf(space.base, runs.length > 0 ? runs : [{ seed, endState: '' }]);
 }
 
 /** A test with the generic client says little about an application whose library keeps waiting for the old master. */
@@ -141,7 +138,7 @@ async function judgeTest(
     prepared,
     splitVote,
     operations,
-    nextCrash: (await interruptibly(test.nextCrash)) ?? null,
+    afterRun: await interruptibly(test.afterRun),
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     independentFailures: await independentFailuresOfTest(test, setup),
     unboundedFigures: summary.figures.unbounded,
@@ -180,7 +177,7 @@ export async function testDeployment(
   };
   const summary = await search(plan, options, setup.stop);
   const judge: DeploymentTest['judge'] = (files) => judgeTest(prepared, test, setup, files);
-  const nextCrash = lazy(() => nextCrashOfTest({ plan, summary, outcomes }));
-  const test = { plan, summary, outcomes, nextCrash, judge };
+  const afterRun = lazy(() => afterRunOfTest({ plan, summary, outcomes }));
+  const test = { plan, summary, outcomes, afterRun, judge };
   return test;
 }

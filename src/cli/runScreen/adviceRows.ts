@@ -159,9 +159,10 @@ export function fullAdviceParagraphs(advice: RunAdvice): string[][] {
   ];
 }
 
-export function afterRowOf({ nextCrash, deployment, tests }: ReportContext): string[] {
+export function afterRowOf(context: ReportContext): string[] {
+  const { deployment, tests } = context;
   // A `--fault` would replace the built-in failover test.
-  return deployment === undefined ? [] : afterLines(nextCrash, deployment, tests.length === 0);
+  return deployment === undefined ? [] : afterLines(context, deployment, tests.length === 0);
 }
 
 export function otherSeedsLines({ otherEndings }: Pick<ReportContext, 'otherEndings'>): string[] {

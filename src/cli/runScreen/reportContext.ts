@@ -8,13 +8,13 @@ import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { Footer } from '../footer.ts';
 import type { RunNote } from './runNote.ts';
 
-export interface ReportContext extends VerdictContext {
+export interface ReportContext extends VerdictContext, AfterRun {
   /** What is wrong even without a fault. Only looked for after a failure. */
   readonly problemWithoutFaults?: string | null;
   readonly deployment?: Deployment;
@@ -42,7 +42,6 @@ export interface ReportContext extends VerdictContext {
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */
   readonly advice?: () => RunAdvice;
-  readonly nextCrash?: NextCrash | undefined;
   readonly otherEndings?: () => OtherEndings | null;
   /** Set by `explain`, which gives no verdict: the steps of the protocol that it adds. */
   readonly steps?: readonly Step[];

@@ -4,7 +4,7 @@ import { harmText } from '../../analysis/diagnosis/harmText.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
 import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
-import { isNextCrashFailure } from '../../analysis/verdict/nextCrashFailures.ts';
+import { isFollowUpFailure } from '../../analysis/verdict/followUpFailures.ts';
 import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
@@ -17,7 +17,8 @@ import {
   longestOutageMs,
   writeDowntimeOf,
 } from '../../domain/metrics/writeOutage.ts';
-import { spoiltText } from '../../domain/runResult/nextCrashText.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
+import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
 import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
@@ -160,16 +161,13 @@ function leadingTexts(
   ];
 }
 
-/** Undefined if the headline has the same as the reason of its WARN. */
-export function spoiltClauseOf({
-  nextCrash,
-  verdict,
-  knownFailures: [first] = [],
-}: Pick<ReportContext, 'nextCrash' | 'knownFailures'> & { readonly verdict: Verdict | null }):
-  | string
-  | undefined {
-  if (!nextCrash?.isSpoilt || (verdict === 'WARN' && first && isNextCrashFailure(first))) return undefined;
-  return spoiltText(nextCrash);
+/** What the actions have made worse. Undefined if the headline has the same as the reason of its WARN. */
+export function spoiltClauseOf(
+  context: AfterRun & Pick<ReportContext, 'knownFailures'> & { readonly verdict: Verdict | null },
+): string | undefined {
+  const [first] = context.knownFailures ?? [];
+  if (context.verdict === 'WARN' && first && isFollowUpFailure(first)) return undefined;
+  return worseningText(context);
 }
 
 /** True for a WARN that is only about the files, and not about this run. */

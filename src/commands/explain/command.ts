@@ -5,6 +5,7 @@ import { diagnoseRun, type RunDiagnosis } from '../../analysis/diagnosis/diagnos
 import { explainWithFixes } from '../../analysis/diagnosis/explainWithFixes.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { diagnose } from '../../analysis/incidents/diagnose.ts';
+import { gatherEvidence, REFUTING_ROWS } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import {
@@ -21,7 +22,7 @@ import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
-import { refutingInputOf, uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
+import { uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
 import {
   builtInFaultsOf,
   withNamedFault,
@@ -150,18 +151,21 @@ function simulationText(
   { json, verbose, client }: ExplainRequest,
   output: Output,
 ): string {
-  const { scenario } = diagnosis.original().prepared;
+  const { prepared } = diagnosis.original();
+  const { scenario } = prepared;
   // The short screen has these below its headline.
-  const unknown = json || verbose ? refutingInputOf(scenario.deployment).map(({ text }) => text) : [];
+  const facts = { prepared, run: result };
+  const unknown = json || verbose ? gatherEvidence('run', facts, REFUTING_ROWS).map(({ text }) => text) : [];
   const warnings = printWarnings(output, [...unknown, ...uncheckedOptionTexts(scenario)]);
-  const { ineffectiveActions } = result.document;
+  const { ineffectiveActions, unsimulatedCommands } = result.document;
+  const { nextCrash, followUp } = diagnosis;
   if (json)
     return explanationJson(
       {
         ...explainWithFixes(diagnosis),
         ...(thresholds.length > 0 && { thresholds }),
       },
-      { ineffectiveActions, nextCrash: diagnosis.nextCrash },
+      { ineffectiveActions, unsimulatedCommands, nextCrash, followUp },
     );
   const paint = createPaint(output.colour);
   const head = thresholdLines(thresholds, paint);

@@ -5,8 +5,7 @@ import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import type { NextCrashOfSeed } from '../../analysis/verdict/nextCrashFailures.ts';
-import { nextCrashOfRuns } from '../../analysis/verdict/nextCrashFailures.ts';
+import { afterRunsOf } from '../../analysis/verdict/followUpFailures.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import { independentFailuresOfRun } from '../../analysis/verdict/unknownValues.ts';
@@ -41,6 +40,7 @@ import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
+import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
@@ -48,6 +48,7 @@ import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
+import { afterRunOf } from '../../experiment/followUps/afterRun.ts';
 import {
   type RunWithThresholds,
   separateThresholdsOf,
@@ -61,7 +62,7 @@ import { breakdownOf, largestPartTexts } from '../../simulation/conditions/break
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
-import { nextCrashOfRun, withEventTimes } from '../../simulation/run/simulation.ts';
+import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -173,7 +174,7 @@ async function runOnce(
     ...cornerFields(prepared.scenario.deployment, evidence),
     ...(staleReads && { staleReads }),
     ...(breakdown && { breakdown }),
-    nextCrash: isStored ? nextCrashOfRun(prepared, request.seed) : undefined,
+    ...(isStored && afterRunOf(prepared, request.seed)),
   };
   if (isStored) checkMasking(prepared, result.document.seed);
   const text = isStored ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields) : '';
@@ -269,11 +270,10 @@ function printLoadNotes({ json, verbose }: RunRequest, notes: readonly Diagnosti
   else printWarnings(output, briefLoadNoteLines(notes));
 }
 
-interface Batch extends Required<VerdictContext> {
+interface Batch extends Required<VerdictContext>, AfterRun {
   readonly first: RunResult;
   readonly runs: readonly RunSummary[];
   readonly verdict: Verdict | null;
-  readonly nextCrash: NextCrashOfSeed | undefined;
 }
 
 /** The paragraphs of a summary besides its figures: the diagnosis of the worst run, and lint warnings. */
@@ -362,15 +362,14 @@ async function runMany(
     const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);
     context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
   }
-  const nextCrash = interrupted.aborted ? undefined : nextCrashOfRuns(prepared, runs);
-  const facts = { prepared, nextCrash: nextCrash ?? null };
-  context = withFailures(context, gatherEvidence('run', facts, [EVIDENCE.nextCrash]));
+  const afterRun = interrupted.aborted ? {} : afterRunsOf(prepared, runs);
+  context = withFailures(context, gatherEvidence('run', { prepared, afterRun }, [EVIDENCE.followUps]));
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {
     ...verdictFields(interrupted.aborted ? null : verdict, context.knownFailures),
     ...cornerFields(prepared.scenario.deployment, context),
-    nextCrash,
+    ...afterRun,
   };
   if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
   else
@@ -378,7 +377,7 @@ async function runMany(
       request,
       withSharedThresholds(prepared, namedRuns),
       output,
-      { ...context, first, runs, verdict, nextCrash },
+      { ...context, ...afterRun, first, runs, verdict },
       speed,
       interrupted.aborted,
     );
@@ -414,7 +413,7 @@ function printSummary(
     ...batch,
     ...summaryTexts(request, prepared, batch),
     scenario: prepared.scenario.name,
-    after: afterLines(batch.nextCrash, prepared.scenario.deployment, false),
+    after: afterLines(batch, prepared.scenario.deployment, !prepared.isDeployment),
     isInterrupted,
     replay: (seed: number) => replayCommand(request, seed),
     speed,

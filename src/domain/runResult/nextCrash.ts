@@ -13,14 +13,20 @@ export interface CrashedClient {
   readonly isStandIn?: true;
 }
 
-/** One crash of the master, in a copy of a run. */
+/** One crash of the master, or another follow-up fault, in a copy of a run. */
 export interface CrashTrial {
   readonly master: string;
   /** In ms after time zero. */
   readonly atMs: number;
+  /** The values of `--fault` that add it to the run. */
+  readonly faults?: readonly string[];
+  /** Set if this replica was given the lowest run ID, so that Sentinel selects it among equals. */
+  readonly preferred?: string;
+  /** Set if the trial is that of another seed, whose run IDs select a worse replica. */
+  readonly seed?: number;
   /** How long the copy went on after the crash. */
   readonly waitedMs: number;
-  /** The server that the Sentinels made the master. Null if none. */
+  /** The only master at the end, if the Sentinels report it. Null if there is none. */
   readonly promoted: string | null;
   /** From the crash until a Sentinel saw the promotion. Null if none did. */
   readonly failoverMs: number | null;
@@ -31,7 +37,27 @@ export interface CrashTrial {
   readonly clients: readonly CrashedClient[];
   /** The writes that this crash lost. Null without a new master. */
   readonly lostWrites: number | null;
+  /** Set if the master has fewer keys afterwards. */
+  readonly keys?: { readonly before: number; readonly after: number } | undefined;
+  /** After a fault that ends: the servers that were in sync, and do not get in sync again. Absent if there are none. */
+  readonly outOfSync?: readonly string[] | undefined;
+  /** In a report, if writes do not resume: the condition for a write that stays unmet. */
+  readonly obstacle?: string;
 }
+
+/** How a trial can be worse than another, the gravest first. */
+export const TRIAL_HARMS = [
+  'lost-keys',
+  'writes-stop',
+  'no-master',
+  'lost-writes',
+  'out-of-sync',
+  'downtime',
+] as const;
+
+export type TrialHarm = (typeof TRIAL_HARMS)[number];
+
+export const missingKeysOf = ({ keys }: CrashTrial): number => (keys ? keys.before - keys.after : 0);
 
 export type NoTrialReason =
   | 'unfinished-timeline'
@@ -58,10 +84,16 @@ export interface NextCrash {
   readonly trial: CrashTrial | null;
   /** Set if `trial` is null. */
   readonly noTrial?: NoTrialReason;
+  /** Set if `isSpoilt`: the gravest respect in which the crash is worse. */
+  readonly harm?: TrialHarm;
   /** Set if `isSpoilt`: the same crash of the untouched deployment, with only the faults that the run left open. */
   readonly reference?: CrashTrial;
   /** Set if this master's failover is only slower, and `survives` is false because of that other master. */
   readonly other?: NextCrash;
+  /** Set if it is that of one of several runs. */
+  readonly seed?: number;
+  /** Set if the run has sent commands that were not simulated. They might change any of this, so nothing is spoilt. */
+  readonly unsimulatedCommands?: readonly string[];
 }
 
 export const hasResumed = ({ downtimeMs }: CrashedClient): boolean => downtimeMs !== null;
@@ -69,29 +101,6 @@ export const hasResumed = ({ downtimeMs }: CrashedClient): boolean => downtimeMs
 /** Of the clients whose writes resumed. */
 export const longestDowntimeMsOf = ({ clients }: CrashTrial): number =>
   Math.max(0, ...clients.map(({ downtimeMs }) => downtimeMs ?? 0));
-
-/** The clients that are clearly worse off in `trial`. Writes that resume up to `marginMs` later are not. */
-export function harmedClientsOf(trial: CrashTrial, reference: CrashTrial, marginMs: number): CrashedClient[] {
-  return trial.clients.filter(({ name, downtimeMs, hadStopped }) => {
-    const before = reference.clients.find((each) => each.name === name)?.downtimeMs ?? null;
-    if (before === null || hadStopped) return false;
-    return downtimeMs === null || downtimeMs > before + marginMs;
-  });
-}
-
-/** True if `trial` lacks the promotion that `reference` has, or a client is clearly worse off. */
-export function isWorseTrial(trial: CrashTrial, reference: CrashTrial, marginMs = Infinity): boolean {
-  if (trial.promoted === null && reference.promoted !== null) return true;
-  return harmedClientsOf(trial, reference, marginMs).length > 0;
-}
-
-/** The client with the longest downtime in the trial, among those that are worse off than in a reference. */
-export function mostHarmedClientOf({ trial, reference }: NextCrash): CrashedClient {
-  const harmed = reference ? harmedClientsOf(trial!, reference, 0) : [];
-  const writing = trial!.clients.filter(({ hadStopped }) => !hadStopped);
-  const lengthOf = ({ downtimeMs }: CrashedClient): number => downtimeMs ?? trial!.waitedMs + 1;
-  return (harmed.length > 0 ? harmed : writing).toSorted((a, b) => lengthOf(b) - lengthOf(a))[0]!;
-}
 
 function severityOf({ isSpoilt, trial, survives }: NextCrash): number {
   if (isSpoilt) return 3;

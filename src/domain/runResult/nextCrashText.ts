@@ -1,4 +1,4 @@
-/** The words of the row `After`, and of the warning about a spoilt failover. */
+/** The words for the next crash: in the row `After`, and in the warning about a spoilt failover. */
 
 import {
   capitalize,
@@ -10,8 +10,9 @@ import {
   pluralize,
 } from '../../util/text/format.ts';
 import type { CrashedClient, CrashTrial, NextCrash, NoTrialReason } from './nextCrash.ts';
-import { hasResumed, longestDowntimeMsOf, mostHarmedClientOf } from './nextCrash.ts';
+import { hasResumed, longestDowntimeMsOf, missingKeysOf } from './nextCrash.ts';
 import { MINOR_LOSS_WRITES } from './runDocument.ts';
+import { mostHarmedClientOf } from './trialHarm.ts';
 
 const NO_TRIAL_TEXTS: Readonly<Record<NoTrialReason, string>> = {
   'unfinished-timeline': 'the run ends before its timeline is over',
@@ -23,29 +24,42 @@ const NO_TRIAL_TEXTS: Readonly<Record<NoTrialReason, string>> = {
 
 const namesOf = (clients: readonly CrashedClient[]): string => formatList(clients.map(({ name }) => name));
 
-function trialText(trial: CrashTrial): string {
-  const { master, clients, waitedMs, lostWrites, promoted } = trial;
+/** It follows a clause about writes that do not resume. */
+export const obstacleText = ({ obstacle }: CrashTrial): string => (obstacle ? `, because ${obstacle}` : '');
+
+/** Such as ", and lose 349". Where the loss spoils the crash, that of the reference follows. */
+function lossText({ trial, harm, reference }: NextCrash): string {
+  const lostWrites = trial!.lostWrites ?? 0;
+  if (harm === 'lost-keys')
+    return `, and lose ${pluralize(missingKeysOf(trial!), 'key')} instead of ${formatNumber(missingKeysOf(reference!))}`;
+  if (harm === 'lost-writes')
+    return `, and lose ${formatNumber(lostWrites)} instead of ${formatNumber(reference!.lostWrites!)}`;
+  return lostWrites > MINOR_LOSS_WRITES ? `, and lose ${formatNumber(lostWrites)}` : '';
+}
+
+function trialText(next: NextCrash): string {
+  const trial = next.trial!;
+  const { master, clients, waitedMs, promoted } = trial;
   const stopped = clients.filter((each) => !hasResumed(each));
   if (stopped.length === clients.length) {
     const what =
       promoted === null
         ? 'no replica would take over'
         : `${promoted} would take over, but writes would not resume`;
-    return `if ${master} crashed, ${what} within ${formatExactMs(waitedMs)}`;
+    return `if ${master} crashed, ${what} within ${formatExactMs(waitedMs)}${obstacleText(trial)}`;
   }
   const isGeneric = stopped.length > 0 && clients.filter(hasResumed).every(({ isStandIn }) => isStandIn);
   const whose = isGeneric ? 'the writes of a client that asks the Sentinels' : 'writes';
-  const loss = (lostWrites ?? 0) > MINOR_LOSS_WRITES ? `, and lose ${formatNumber(lostWrites!)}` : '';
   const vote = trial.splitVotes > 0 ? ' (with a split vote)' : '';
-  const rest = stopped.length === 0 ? '' : `; those of ${namesOf(stopped)} would not resume`;
-  return `another crash would stop ${whose} for ${formatDowntime(longestDowntimeMsOf(trial))}${vote}${loss}${rest}`;
+  const rest =
+    stopped.length === 0 ? '' : `; those of ${namesOf(stopped)} would not resume${obstacleText(trial)}`;
+  return `another crash would stop ${whose} for ${formatDowntime(longestDowntimeMsOf(trial))}${vote}${lossText(next)}${rest}`;
 }
 
 /** A clause. */
-export function crashResultText({ trial, noTrial }: NextCrash): string {
-  return trial === null
-    ? `no further crash was tried, because ${NO_TRIAL_TEXTS[noTrial!]}`
-    : trialText(trial);
+export function crashResultText(next: NextCrash): string {
+  if (next.trial === null) return `no further crash was tried, because ${NO_TRIAL_TEXTS[next.noTrial!]}`;
+  return trialText(next);
 }
 
 /** A noun phrase, for what a threshold has observed. */
@@ -66,8 +80,8 @@ function rolesText({ masters, replicasInSync }: NextCrash): string {
   return `${masters[0]} is the master, with ${replicas} in sync`;
 }
 
-/** The sentences of the row `After`. `hasOtherMasters` if the row must say which master it is about. */
-export function afterText(next: NextCrash, hasOtherMasters: boolean): string {
+/** The roles and, with `hasResult`, what the crash would cost. `hasOtherMasters` if they must say which master they are about. */
+export function crashSentencesOf(next: NextCrash, hasOtherMasters: boolean, hasResult: boolean): string[] {
   const { masterName, down, noTrial, other } = next;
   // The headline and the Cause tell of these two.
   const isTold = noTrial === 'no-single-master' || noTrial === 'writes-stopped';
@@ -78,9 +92,8 @@ export function afterText(next: NextCrash, hasOtherMasters: boolean): string {
   const roles = `${hasOtherMasters ? `For ${masterName}, ` : ''}${state.join('; ')}`;
   // The name of a node keeps its case.
   const sentences = [next.masters.length === 0 ? capitalize(roles) : roles];
-  if (!isTold) sentences.push(crashResultText(next));
-  const text = `${joinSentences(sentences)}.`;
-  return other === undefined ? text : `${text} ${afterText(other, true)}`;
+  if (!isTold && hasResult) sentences.push(crashResultText(next));
+  return [`${joinSentences(sentences)}.`, ...(other ? crashSentencesOf(other, true, true) : [])];
 }
 
 /** A clause for a headline. */
@@ -88,7 +101,9 @@ export function spoiltText(next: NextCrash): string {
   const trial = next.trial!;
   if (trial.promoted === null)
     return `the cluster can no longer fail over${trial.isUndetected ? ' in time' : ''}`;
-  const client = mostHarmedClientOf(next);
+  if (next.harm === 'lost-keys') return 'the next crash would lose keys';
+  if (next.harm === 'lost-writes') return 'the next crash would lose more writes';
+  const client = mostHarmedClientOf(trial, next.reference)!;
   if (hasResumed(client)) return 'the next failover would take much longer';
   const whose = trial.clients.some(hasResumed) ? `the writes of ${client.name}` : 'writes';
   return `${whose} would not resume after the next crash`;

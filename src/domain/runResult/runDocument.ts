@@ -1,6 +1,7 @@
 /** The run result: everything that a run reports, as plain data. Times are in ms relative to time zero. */
 
 import type { ReceivedKind } from '../../../models/client/tasks.ts';
+import type { FollowUp } from './followUp.ts';
 import type { ImportedLogs } from './importedLogs.ts';
 import type { NextCrash } from './nextCrash.ts';
 import type { FailoverOutcome } from './outcomeTexts.ts';
@@ -226,9 +227,13 @@ export interface RunDocument {
   readonly unmeasuredSplitBrain?: readonly ServerSpan[] | undefined;
   /** Absent if there are none, and from a recording. */
   readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
+  /** The commands of the timeline that the simulation has not carried out, such as `MODULE LOAD`. Absent if there are none. */
+  readonly unsimulatedCommands?: readonly string[] | undefined;
   readonly final: readonly FinalView[];
   /** Set in the JSON of `sentinelsim run`, if the deployment has a Sentinel. */
   readonly nextCrash?: NextCrash | undefined;
+  /** Set there too, if an operator's actions have made another follow-up fault clearly worse. */
+  readonly followUp?: FollowUp | undefined;
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */
   readonly unmodelled: readonly string[];

@@ -2,16 +2,18 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { CrashTrial } from '../../domain/runResult/nextCrash.ts';
-import { hasResumed, isWorseTrial } from '../../domain/runResult/nextCrash.ts';
+import { hasResumed } from '../../domain/runResult/nextCrash.ts';
+import { failsToRecover } from '../../domain/runResult/trialHarm.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { entryEndUs, recoveryMs } from '../../domain/scenario/timeSpans.ts';
-import type { CrashPlan } from '../../simulation/run/crashTrial.ts';
-import { crashEntryOf, TRIAL_STEP_US, tryCrash } from '../../simulation/run/crashTrial.ts';
+import { injectFaults, type TrialPlan, tryFaults } from '../../simulation/run/faultTrial.ts';
+import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { nextMasterNameOf } from '../../simulation/run/nextClients.ts';
-import { currentMaster } from '../../simulation/run/nodeRoles.ts';
+import { TRIAL_STEP_US } from '../../simulation/run/settling.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { simulatorFor } from '../../simulation/run/simulation.ts';
+import { hostLossIn, MASTER_CRASH } from '../../simulation/run/trialFaults.ts';
 
 export type MasterLoss = 'host' | 'process';
 
@@ -24,37 +26,32 @@ export interface OperationStart {
 function planOf(
   { cluster }: Simulation,
   version: Deployment,
-  masterName: string,
+  group: MasterGroup,
   loss: MasterLoss,
-): CrashPlan {
+): TrialPlan {
   const { scenario } = cluster;
   const waitsMs = [scenario, { ...scenario, deployment: version }].map((each) =>
     recoveryMs(each, 'thirdAttempt'),
   );
-  return {
-    masterName,
-    master: currentMaster(cluster, masterName)!,
-    clients: scenario.clients,
-    waitMs: Math.max(...waitsMs),
-    hostsOf: loss === 'host' ? version : undefined,
-  };
+  const fault = loss === 'host' ? hostLossIn(version) : MASTER_CRASH;
+  return { group, faults: [fault], clients: scenario.clients, waitMs: Math.max(...waitsMs) };
 }
 
 function trialBefore(
   { seed, cluster }: Simulation,
   { prepared, atUs }: OperationStart,
-  masterName: string,
+  group: MasterGroup,
   loss: MasterLoss,
 ): CrashTrial | null {
   const before = simulatorFor(seed)(prepared, absentAtStart(cluster.scenario));
   before.runTo(atUs);
-  return tryCrash(before, planOf(before, cluster.scenario.deployment, masterName, loss));
+  return tryFaults(before, planOf(before, cluster.scenario.deployment, group, loss));
 }
 
 interface CrashQuestion {
   readonly start: OperationStart;
-  /** The master's name before the operation. */
-  readonly masterName: string;
+  /** With the master's name before the operation. */
+  readonly group: MasterGroup;
   /** The version that a rollout has deployed. */
   readonly next: Deployment | undefined;
   /** Set if a missing promotion is a failure, whatever the cluster did before. */
@@ -67,22 +64,21 @@ interface CrashQuestion {
  */
 export function spoiltLossOf(
   simulation: Simulation,
-  { start, masterName, next, mustPromote }: CrashQuestion,
+  { start, group, next, mustPromote }: CrashQuestion,
 ): { readonly loss: MasterLoss; readonly trial: CrashTrial } | undefined {
   const { deployment } = simulation.cluster.scenario;
-  const name = (next && nextMasterNameOf(deployment, next, masterName)) ?? masterName;
+  const name = (next && nextMasterNameOf(deployment, next, group.name)) ?? group.name;
   const losses: readonly MasterLoss[] = next ? ['host', 'process'] : ['process'];
   for (const loss of losses) {
-    const plan = planOf(simulation, next ?? deployment, name, loss);
-    const trial = tryCrash(simulation, plan);
+    const plan = planOf(simulation, next ?? deployment, { ...group, name }, loss);
+    const trial = tryFaults(simulation, plan);
     if (trial === null || (trial.promoted !== null && trial.clients.every(hasResumed))) continue;
     if (!mustPromote || trial.promoted !== null) {
-      const reference = trialBefore(simulation, start, masterName, loss);
-      if (reference === null || !isWorseTrial(trial, reference)) continue;
+      const reference = trialBefore(simulation, start, group, loss);
+      if (reference === null || !failsToRecover(trial, reference)) continue;
     }
-    const entry = crashEntryOf(simulation, plan);
+    const { entry } = injectFaults(simulation, plan)![0]!;
     simulation.endAt(entryEndUs(entry) + TRIAL_STEP_US);
-    simulation.add(entry);
     simulation.runTo();
     return { loss, trial };
   }

@@ -156,7 +156,7 @@ export function judgeOperation(
   const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
   for (const [index, group] of groups.entries()) {
     const mustPromote = next === undefined && membershipOf(simulation, group) !== before[index];
-    const spoilt = spoiltLossOf(simulation, { start, masterName: group.name, next, mustPromote });
+    const spoilt = spoiltLossOf(simulation, { start, group, next, mustPromote });
     if (spoilt === undefined) continue;
     const text = next || spoilt.trial.promoted ? 'the next failover fails' : 'no failover is possible';
     const state = mustPromote

@@ -271,13 +271,12 @@ export function largestPartTexts(
 /** The largest part. Of an outage that never ends, the largest obstacle that has not gone away. */
 export function mainPartOf({ parts, fromMs, ms, isOpen }: DowntimeBreakdown): DowntimePart {
   if (!isOpen) return parts[0]!;
-  const obstacles = parts.filter(({ condition }) => !conditionNamed(condition).isRoutine);
+  const obstacles = parts.filter(
+    ({ condition, spans }) => !conditionNamed(condition).isRoutine && spans.at(-1)![1] > fromMs + ms / 2,
+  );
   const last = obstacles.toSorted((a, b) => b.spans.at(-1)![1] - a.spans.at(-1)![1])[0];
   // Attempts and waits take turns, so the last one is not the only one that lasts.
-  const recurring = obstacles.find(
-    (each) => each === last || (each.spans.length > 1 && each.spans.at(-1)![1] > fromMs + ms / 2),
-  );
-  return recurring ?? parts[0]!;
+  return obstacles.find((each) => each === last || each.spans.length > 1) ?? parts[0]!;
 }
 
 /** The main part, and each other over a fifth of the outage. */

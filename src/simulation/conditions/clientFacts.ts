@@ -11,6 +11,7 @@ import type { Cluster } from '../run/cluster.ts';
 import { clientProcessNames } from '../run/machineLayout.ts';
 import { clientVersionsOf } from '../run/nextClients.ts';
 import { processOf, runningSentinels } from '../run/nodeRoles.ts';
+import { withActualLogins } from '../run/trialClients.ts';
 import { listenerAt } from './reachability.ts';
 
 export interface ClientConnection {
@@ -55,7 +56,7 @@ export function clientFactsOf(cluster: Cluster, given: ClientPlan): ClientFacts 
     cluster.processByName.has(name),
   );
   const process = processes[0]!;
-  const [plan, { deployment }] = clientVersionsOf(given, scenario).at(
+  const [plan, { deployment }] = clientVersionsOf(withActualLogins(cluster, given), scenario).at(
     processOf(cluster, process).isReplaced ? -1 : 0,
   )!;
   const asked = sentinelsOf(plan, deployment);

@@ -5,6 +5,7 @@ import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { fullResyncsOf } from '../../domain/metrics/resyncs.ts';
 import { splitBrainWithin } from '../../domain/metrics/splitBrain.ts';
+import { unsimulatedCommandsOf } from '../../domain/runResult/actions/unsimulatedCommands.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
 import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
@@ -130,6 +131,11 @@ export class LazyDocument implements RunDocument {
     return actions.length === 0 ? undefined : actions;
   }
 
+  get unsimulatedCommands(): RunDocument['unsimulatedCommands'] {
+    const names = unsimulatedCommandsOf(this.actions, this.#scenario.deployment);
+    return names.length === 0 ? undefined : names;
+  }
+
   get final(): RunDocument['final'] {
     this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
@@ -158,6 +164,7 @@ export class LazyDocument implements RunDocument {
 
   /** Computes all parts and returns them as plain data. */
   toPlain(): RunDocument {
+    const { unsimulatedCommands } = this;
     return {
       schema: this.schema,
       scenario: this.scenario,
@@ -174,6 +181,7 @@ export class LazyDocument implements RunDocument {
       ...(this.fullResyncs && { fullResyncs: this.fullResyncs }),
       ...(this.unmeasuredSplitBrain && { unmeasuredSplitBrain: this.unmeasuredSplitBrain }),
       ...(this.ineffectiveActions && { ineffectiveActions: this.ineffectiveActions }),
+      ...(unsimulatedCommands && { unsimulatedCommands }),
       final: this.final,
       expectations: this.expectations,
       unmodelled: this.unmodelled,

@@ -1,8 +1,5 @@
 /** Decides whether a run leaves a cluster that can still fail over: it crashes the master once more, in a copy. */
 
-import { S_DOWN } from '../../../models/sentinel/flags.ts';
-import { nextAttemptUs } from '../../../models/sentinel/starting.ts';
-import { masterByName } from '../../../models/sentinel/state.ts';
 import {
   endsProcess,
   isPartition,
@@ -10,193 +7,64 @@ import {
   toRecordedAction,
 } from '../../domain/runResult/actions/classifyActions.ts';
 import type { CrashTrial, NextCrash, NoTrialReason } from '../../domain/runResult/nextCrash.ts';
-import {
-  hasResumed,
-  isWorseTrial,
-  longestDowntimeMsOf,
-  worstNextCrash,
-} from '../../domain/runResult/nextCrash.ts';
-import type { FinalView } from '../../domain/runResult/runDocument.ts';
-import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
-import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { ClientPlan, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { promptFailoverMs, recoveryMs, retryMs } from '../../domain/scenario/timeSpans.ts';
-import { SECOND_US } from '../../util/time.ts';
+import { hasResumed, longestDowntimeMsOf, worstNextCrash } from '../../domain/runResult/nextCrash.ts';
+import { isWorseTrial, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { ENDS_PROCESS, isLeftDown } from './builtInChecks.ts';
-import { canReach, TOTAL_LOSS_PER_MILLION } from './clientReach.ts';
-import type { Cluster } from './cluster.ts';
-import {
-  clusterStateOf,
-  hasPartition,
-  hasStartingPod,
-  healthProblemsOf,
-  isWriting,
-} from './clusterHealth.ts';
-import type { CrashPlan, TrialSimulation } from './crashTrial.ts';
-import { stepTrial, tryCrash } from './crashTrial.ts';
+import { TOTAL_LOSS_PER_MILLION } from './clientReach.ts';
+import { trialPlanOf } from './faultTrial.ts';
+import { type GroupState, groupStateOf } from './groupState.ts';
 import type { MasterGroup } from './masterGroups.ts';
-import { masterGroupOf, masterGroupsOf } from './masterGroups.ts';
-import { processOf, runningSentinels, singleMaster } from './nodeRoles.ts';
-import { finalViews } from './nodeViews.ts';
-import { isStandIn, startStandIns, trialClientsOf, withDeployedLogin, withStandIns } from './trialClients.ts';
+import { masterGroupOf } from './masterGroups.ts';
+import { processOf } from './nodeRoles.ts';
+import { referenceRunOf, type Simulate, touchedGroupsOf } from './referenceRun.ts';
+import { idleUntil, latestSettledUs, settle, type TrialSimulation } from './settling.ts';
+import { MASTER_CRASH } from './trialFaults.ts';
 import { unfinishedPartOf } from './unfinishedTimeline.ts';
-import { laggingReplicasOf } from './writeLoad.ts';
+import { closeMarginsOf, ELECTION_MS, marginsOf, worstTrialOf } from './worstTrial.ts';
 
-/** Creates a simulation with the seed of the run, which nobody observes. `absent` are the nodes that it starts without. */
-export type Simulate<Copy = TrialSimulation> = (prepared: PreparedRun, absent: readonly string[]) => Copy;
-
-/** Longer than the period of INFO, by which the Sentinels learn of a change. */
-const SETTLED_US = 12 * SECOND_US;
-/** An election lasts up to 10 s, and the timers of two failovers differ by a few more. */
-const ELECTION_MS = 15_000;
-
-/** Two failovers without a split vote differ by up to this. */
-const SAME_DELAY_MS = 3000;
-
-/** True if a Sentinel is in a state that ends by itself. */
-function hasUnsettledSentinel(cluster: Cluster, masterName: string): boolean {
-  const { world } = cluster;
-  return runningSentinels(cluster).some(({ name, state }) => {
-    const master = masterByName(state, masterName);
-    if (master === null) return false;
-    const wallUs = world.nowUs + world.state.machines[processOf(cluster, name).machine]!.clockOffsetUs;
-    return state.tilt || (master.flags & S_DOWN) !== 0 || wallUs < nextAttemptUs(master);
-  });
+/** True for a late failover or a loss. Writes that do not resume after a promotion would not in a second trial either. */
+function mayBeChance({ cluster }: TrialSimulation, group: MasterGroup, trial: CrashTrial): boolean {
+  if (trial.promoted === null || trial.splitVotes > 0) return true;
+  if ((trial.lostWrites ?? 0) > marginsOf(cluster, group).lostWrites) return true;
+  return longestDowntimeMsOf(trial) > promptFailoverMs(cluster.scenario.deployment) + ELECTION_MS;
 }
 
-function isSettled(cluster: Cluster, group: MasterGroup): boolean {
-  const problems = healthProblemsOf(clusterStateOf(cluster), cluster.scenario.deployment, group);
-  return (
-    problems.every(({ code }) => code === 'not-running') &&
-    !hasUnsettledSentinel(cluster, group.name) &&
-    !hasStartingPod(cluster)
-  );
-}
-
-/** Runs until `isDone` has held for some time, or to `untilUs`. False if a limit of the simulator comes first. */
-function waitUntil(simulation: TrialSimulation, untilUs: number, isDone: () => boolean): boolean {
-  let sinceUs = simulation.nowUs;
-  while (simulation.nowUs < Math.min(untilUs, sinceUs + SETTLED_US)) {
-    if (!stepTrial(simulation)) return false;
-    if (!isDone()) sinceUs = simulation.nowUs;
-  }
-  return true;
-}
-
-const isAnyWriting = (cluster: Cluster, clients: readonly ClientPlan[]): boolean =>
-  clients.length === 0 || clients.some((each) => isWriting(cluster, each));
-
-function whyNoTrial(cluster: Cluster, group: MasterGroup): NoTrialReason | undefined {
-  if (singleMaster(cluster, group.master) === null) return 'no-single-master';
-  // A stand-in may find no Sentinel that knows the master, which is for the trial to show.
-  const clients = trialClientsOf(cluster, group).filter((each) => !isStandIn(each));
-  return isAnyWriting(cluster, clients) ? undefined : 'writes-stopped';
-}
-
-/** The timers of the deployment decide how long a failover may take, and not those that the run has set. */
-export function crashPlanOf(cluster: Cluster, group: MasterGroup): CrashPlan {
-  return {
-    masterName: group.name,
-    master: singleMaster(cluster, group.master)!,
-    clients: trialClientsOf(cluster, group),
-    waitMs: recoveryMs(cluster.scenario, 'secondRetry'),
-  };
-}
-
-/** A client that does not resume after a promotion has no part in it, since a second trial would not change that. */
-const delayMsOf = (trial: CrashTrial): number =>
-  trial.promoted === null ? Infinity : longestDowntimeMsOf(trial);
-
-/** Advances the simulation. A late failover gets a second trial, since a passing state or a split vote may have caused it. */
-function settleAndCrash(simulation: TrialSimulation, group: MasterGroup): CrashTrial | NoTrialReason {
+/** Advances the simulation. If a passing state or a split vote may have caused the result, a clearly better second trial counts. */
+function settleAndCrash(
+  simulation: TrialSimulation,
+  group: MasterGroup,
+  notBeforeUs = 0,
+): CrashTrial | NoTrialReason {
   const { cluster } = simulation;
-  const { scenario } = cluster;
-  const reason = whyNoTrial(cluster, group);
-  if (reason !== undefined) return reason;
-
-  const latestUs = simulation.nowUs + 1000 * recoveryMs(scenario, 'extended');
-  const crashWhen = (isDone: () => boolean): CrashTrial | NoTrialReason => {
-    if (!waitUntil(simulation, latestUs, isDone)) return 'limit';
-    if (whyNoTrial(cluster, group) !== undefined) return 'breaks-later';
-    return tryCrash(simulation, crashPlanOf(cluster, group)) ?? 'limit';
-  };
-  startStandIns(cluster);
-  // The nodes notice a partition only after their timeouts, so until then they seem healthy.
-  const isPartitioned = hasPartition(cluster);
-  const first = crashWhen(
-    () =>
-      !isPartitioned && isSettled(cluster, group) && isAnyWriting(cluster, trialClientsOf(cluster, group)),
-  );
+  const crash = (): CrashTrial | NoTrialReason =>
+    worstTrialOf(simulation, trialPlanOf(cluster, group, [MASTER_CRASH])) ?? 'limit';
+  const latestUs = latestSettledUs(simulation);
+  const first = settle(simulation, group, notBeforeUs) ?? crash();
   if (typeof first === 'string' || simulation.nowUs >= latestUs) return first;
-  if (first.splitVotes === 0 && delayMsOf(first) <= promptFailoverMs(scenario.deployment) + ELECTION_MS)
-    return first;
-  const second = crashWhen(() => false);
-  return typeof second !== 'string' && delayMsOf(second) + SAME_DELAY_MS < delayMsOf(first) ? second : first;
+  if (!mayBeChance(simulation, group, first)) return first;
+  const second = idleUntil(simulation, group, latestUs) ?? crash();
+  if (typeof second === 'string') return first;
+  return isWorseTrial(first, second, closeMarginsOf(cluster, group)) ? second : first;
 }
 
 /** True for a fault that takes nodes down or separates them, and for its repair. */
-function isOutageOrRepair({ verb }: TimelineEntry): boolean {
+export function isOutageOrRepair({ verb }: TimelineEntry): boolean {
   if (verb.do === 'network') return verb.conditions.lossPerMillion === TOTAL_LOSS_PER_MILLION;
   if ('words' in verb) return ENDS_PROCESS.test(verb.words.join(' '));
   const action = toRecordedAction(verb);
   return verb.do === 'pause' || endsProcess(action) || isPartition(action) || isRepair(action);
 }
 
-function hasOpenFault({ cluster, said }: TrialSimulation, down: readonly string[]): boolean {
+function hasOpenFault({ cluster, said }: TrialSimulation, { down, hasPartition }: GroupState): boolean {
   return (
-    hasPartition(cluster) ||
+    hasPartition ||
     down.some(
       (node) =>
         processOf(cluster, node).status === 'stopped' || isLeftDown(node, said, cluster.scenario.deployment),
     )
   );
-}
-
-/** The same crash without what the run has done. A fault that it has left open stays, because that is no mistake. */
-function referenceTrialOf(
-  { prepared }: TrialSimulation,
-  group: MasterGroup,
-  keepsFaults: boolean,
-  simulate: Simulate,
-): CrashTrial | undefined {
-  const { failoverTest: _, ...scenario } = prepared.scenario;
-  const timeline = keepsFaults ? scenario.timeline.filter(isOutageOrRepair) : [];
-  if (timeline.length === scenario.timeline.length) return undefined;
-  const durationUs = keepsFaults ? scenario.durationUs : 0;
-  const clients = scenario.clients.map((client) => ({
-    ...withDeployedLogin(client, scenario),
-    fromUs: isStandIn(client) ? client.fromUs : Math.min(client.fromUs, DEFAULT_CLIENT.fromUs),
-  }));
-  const reference = {
-    ...prepared,
-    isDeployment: false,
-    scenario: { ...scenario, timeline, durationUs, clients },
-  };
-  const simulation = simulate(reference, absentAtStart(scenario));
-  simulation.runTo(durationUs);
-  const trial = settleAndCrash(simulation, group);
-  return typeof trial === 'string' ? undefined : trial;
-}
-
-type GroupState = Pick<NextCrash, 'masterName' | 'masters' | 'replicasInSync' | 'down' | 'hasPartition'>;
-
-function stateOf(cluster: Cluster, { name, servers, sentinels }: MasterGroup): GroupState {
-  const views = finalViews(cluster).filter(({ node }) => servers.includes(node) || sentinels.includes(node));
-  const masters = views.filter((view) => 'link' in view && view.role === 'master').map(({ node }) => node);
-  const lagging = masters.flatMap((master) => laggingReplicasOf(cluster, master));
-  const isInSync = (view: FinalView): boolean =>
-    'link' in view &&
-    view.link === 'up' &&
-    !lagging.includes(view.node) &&
-    masters.some((master) => master === view.master && canReach(cluster, view.node, master));
-  return {
-    masterName: name,
-    masters,
-    replicasInSync: views.filter(isInSync).map(({ node }) => node),
-    down: views.filter((view) => 'down' in view).map(({ node }) => node),
-    hasPartition: hasPartition(cluster),
-  };
 }
 
 const withoutTrial = (state: GroupState, noTrial: NoTrialReason): NextCrash => ({
@@ -214,35 +82,30 @@ function nextCrashOfGroup(
   simulate: Simulate | null,
 ): NextCrash {
   const { cluster, prepared, said } = simulation;
-  const { deployment } = cluster.scenario;
-  const atEnd = stateOf(cluster, group);
+  const atEnd = groupStateOf(cluster, group);
   if (unfinishedPartOf(said, prepared.scenario) !== null) return withoutTrial(atEnd, 'unfinished-timeline');
 
   const rewind = simulation.checkpoint();
   const trial = settleAndCrash(simulation, group);
-  const state = stateOf(cluster, group);
-  const keepsFaults = hasOpenFault(simulation, state.down);
+  const state = groupStateOf(cluster, group);
+  const keepsFaults = hasOpenFault(simulation, state);
+  const margins = marginsOf(cluster, group);
   rewind();
   if (typeof trial === 'string') return withoutTrial(atEnd, trial);
 
   const survives = trial.promoted !== null && trial.clients.every(hasResumed);
   const downtimeMs = survives ? longestDowntimeMsOf(trial) : null;
   const result = { ...state, survives, downtimeMs, isSpoilt: false, trial };
-  const marginMs = retryMs(deployment) + ELECTION_MS;
-  if (simulate === null || (survives && downtimeMs! <= marginMs)) return result;
-  const reference = referenceTrialOf(simulation, group, keepsFaults, simulate);
-  if (reference === undefined || !isWorseTrial(trial, reference, marginMs)) return result;
-  return { ...result, isSpoilt: true, reference };
-}
+  if (simulate === null || !mayBeWorse(trial, margins)) return result;
 
-/** All groups if the actions name no node of any. */
-function touchedGroupsOf({ cluster, said }: TrialSimulation): readonly MasterGroup[] {
-  const groups = masterGroupsOf(cluster.scenario.deployment);
-  const named = new Set(said.actions.flatMap(({ args }) => args.flat()));
-  const touched = groups.filter(({ servers, sentinels }) =>
-    [...servers, ...sentinels].some((node) => named.has(node)),
-  );
-  return touched.length > 0 ? touched : groups;
+  // A fault that the run has left open stays in the reference, because that is no mistake.
+  const { timeline } = prepared.scenario;
+  const kept = keepsFaults ? timeline.filter(isOutageOrRepair) : [];
+  if (kept.length === timeline.length) return result;
+  const reference = settleAndCrash(referenceRunOf(prepared, kept, simulate), group, 1000 * trial.atMs - 1);
+  if (typeof reference === 'string') return result;
+  const harm = trialHarmOf(trial, reference, margins);
+  return harm === undefined ? result : { ...result, isSpoilt: true, harm, reference };
 }
 
 /**
@@ -260,19 +123,13 @@ export function judgeNextCrash(
     masterName === undefined
       ? touchedGroupsOf(simulation)
       : [masterGroupOf(simulation.cluster.scenario.deployment, masterName)!];
-  const results = groups.map((group) => nextCrashOfGroup(simulation, group, simulate));
+  const { unsimulatedCommands } = simulation.said;
+  const results = groups.map((group) =>
+    nextCrashOfGroup(simulation, group, unsimulatedCommands ? null : simulate),
+  );
   const worst = worstNextCrash(results);
+  if (worst === undefined) return undefined;
+  const result = { ...worst, ...(unsimulatedCommands && { unsimulatedCommands }) };
   const other = worstNextCrash(results.filter(({ survives }) => !survives));
-  return worst?.survives && other ? { ...worst, survives: false, downtimeMs: null, other } : worst;
-}
-
-/** The run once more, up to its end, for `judgeNextCrash`. */
-export function copyOfRun<Copy extends TrialSimulation>(
-  prepared: PreparedRun,
-  simulate: Simulate<Copy>,
-): Copy {
-  const scenario = { ...withStandIns(prepared.scenario), expect: [] };
-  const copy = simulate({ ...prepared, scenario }, absentAtStart(scenario));
-  copy.runTo();
-  return copy;
+  return worst.survives && other ? { ...result, survives: false, downtimeMs: null, other } : result;
 }

@@ -2,11 +2,17 @@
 
 import type { ClientState } from '../../../models/client/state.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
-import { applicationCredentials, refusesLogin } from '../../domain/deployment/credentials.ts';
+import type { SentinelState } from '../../../models/sentinel/state.ts';
+import {
+  applicationCredentials,
+  refusesLogin,
+  sentinelClientCredentials,
+} from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
+import { sentinelsOf } from '../../domain/scenario/clientCredentials.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
-import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import type { ClientPlan, PerSentinel, Scenario } from '../../domain/scenario/scenario.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import { GENERIC_WRITE_US } from './failoverTest.ts';
@@ -53,17 +59,39 @@ export function withStandIns(scenario: Scenario): Scenario {
   return { ...scenario, clients: [...clients, ...standIns] };
 }
 
-/** A stand-in logs in as the master now requires, since nobody could have told it of a new password. */
-export function startStandIns(cluster: Cluster): void {
+function startStandIn(cluster: Cluster, client: ClientPlan, master: string): void {
   const { world, scenario, processByName } = cluster;
-  for (const client of scenario.clients.filter(isStandIn)) {
+  world.start(processByName.get(client.name)!);
+  world.runUntil(world.nowUs);
+  const state = processOf(cluster, client.name).state as ClientState;
+  const sentinels = sentinelsOf(client, scenario.deployment).map(({ name }, index) => {
+    const accounts = processOf(cluster, name).state as SentinelState | null;
+    return { ...state.sentinels[index]!, ...(accounts && sentinelClientCredentials(accounts)) };
+  });
+  const { config } = processOf(cluster, master).state as RedisState;
+  Object.assign(state, applicationCredentials(config), { sentinels });
+}
+
+/** A stand-in logs in as the nodes now require, since nobody could have told it of a new password. */
+export function startStandIns(cluster: Cluster): void {
+  for (const client of cluster.scenario.clients.filter(isStandIn)) {
     const master = masterForClient(cluster, client);
-    if (master === null) continue;
-    const { config } = processOf(cluster, master).state as RedisState;
-    world.start(processByName.get(client.name)!);
-    world.runUntil(world.nowUs);
-    Object.assign(processOf(cluster, client.name).state as ClientState, applicationCredentials(config));
+    if (master !== null && processOf(cluster, client.name).state === null)
+      startStandIn(cluster, client, master);
   }
+}
+
+/** A stand-in with the logins that it was started with. */
+export function withActualLogins(cluster: Cluster, client: ClientPlan): ClientPlan {
+  const state = processOf(cluster, client.name)?.state as ClientState | null;
+  if (!isStandIn(client) || !state) return client;
+  const names = sentinelsOf(client, cluster.scenario.deployment).map(({ name }) => name);
+  const bySentinel = (key: 'user' | 'password'): PerSentinel =>
+    Object.fromEntries(
+      state.sentinels.flatMap((each, index) => (each[key] ? [[names[index], each[key]]] : [])),
+    );
+  const sentinelLogin = { user: bySentinel('user'), password: bySentinel('password') };
+  return { ...client, user: state.user, password: state.password, sentinelLogin };
 }
 
 /** For a run without the commands that may have set the password which the client has. */

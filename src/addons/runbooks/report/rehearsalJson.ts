@@ -9,7 +9,7 @@ export function rehearsalJson(report: RehearsalReport): string {
   const { steps, checklist, claims } = report;
   return JSON.stringify({
     ...verdictFields(rehearsalVerdictOf(report), report.knownFailures),
-    nextCrash: report.nextCrash,
+    ...report.afterRun,
     blocks: steps.map(({ n, document, line, verdict, what, leftBy }) => ({
       n,
       document,

@@ -5,7 +5,7 @@
 
 import { basename } from 'node:path';
 import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
-import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
+import { isNextCrashFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';

@@ -3,7 +3,7 @@
  * false claims; `--verbose` adds every step and the whole checklist.
  */
 
-import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
+import { isNextCrashFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import { headlineOf, labelledText, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';

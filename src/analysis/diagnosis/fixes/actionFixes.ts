@@ -1,6 +1,7 @@
 /** The safe way to do what an action of the timeline was meant to do. */
 
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { commandName } from '../../../domain/runResult/actions/unsimulatedCommands.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
@@ -11,7 +12,6 @@ import { formatRoughTime } from '../../../util/text/format.ts';
 import { toMs } from '../../../util/time.ts';
 import { harmedGroupOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
-import { commandName } from '../trigger.ts';
 import type { Fix } from './fix.ts';
 import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
 

@@ -6,7 +6,7 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 
 export function explanationJson(
   explanation: Explanation,
-  { ineffectiveActions, nextCrash }: Pick<RunDocument, 'ineffectiveActions' | 'nextCrash'> = {},
+  ofRun: Pick<RunDocument, 'ineffectiveActions' | 'unsimulatedCommands' | 'nextCrash' | 'followUp'> = {},
 ): string {
   const findings = explanation.findings.map((finding) => ({
     ...finding,
@@ -14,5 +14,5 @@ export function explanationJson(
     // The schema had this key before `ahead`, and programs still read it.
     nextAttemptAt: finding.ahead?.moments.attempt ?? null,
   }));
-  return JSON.stringify({ ...explanation, findings, ineffectiveActions, nextCrash });
+  return JSON.stringify({ ...explanation, findings, ...ofRun });
 }

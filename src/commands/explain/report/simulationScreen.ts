@@ -88,7 +88,7 @@ export function verboseSimulationText(
     ineffectiveActions.flatMap((each) => wrap(ineffectiveActionText(each), PAGE_WIDTH)),
     [text],
     labelledRow('Result', resultTexts(diagnosis)),
-    afterLines(diagnosis.nextCrash, prepared.scenario.deployment, !prepared.isDeployment),
+    afterLines(diagnosis, prepared.scenario.deployment, !prepared.isDeployment),
     ...fullAdviceParagraphs(diagnosis.advice()),
     otherSeedsLines(diagnosis),
     [

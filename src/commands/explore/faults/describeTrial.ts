@@ -135,7 +135,7 @@ export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
       figureOf(trial, 'takes-over', THRESHOLDS.downtime, 0),
       figureOf(trial, 'lost-writes', THRESHOLDS.lostWrites, null),
     ],
-    nextCrash: study.range === null ? results.at(-1)!.nextCrash() : undefined,
+    ...(study.range === null && results.at(-1)!.afterRun()),
     requirements: summary.findings.flatMap((each) =>
       each.check.requirement === null ? [] : thresholdOf(trial, each),
     ),

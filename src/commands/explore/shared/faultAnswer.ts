@@ -1,5 +1,5 @@
 /** The result of a study with named faults or a range. Every report is built from this JSON alone. */
-import type { NextCrashOfSeed } from '../../../analysis/verdict/nextCrashFailures.ts';
+import type { AfterRun } from '../../../domain/runResult/followUp.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { StudyFailure } from './studyFailures.ts';
@@ -61,9 +61,8 @@ export interface ExplainedRun {
   readonly fix?: { readonly text: string; readonly options?: readonly string[] } | undefined;
 }
 
-export interface FaultVariant {
-  /** The worst after the named faults. Absent in the search of a range. */
-  readonly nextCrash?: NextCrashOfSeed | undefined;
+/** The members of `AfterRun` are the worst after the named faults, and absent in the search of a range. */
+export interface FaultVariant extends AfterRun {
   /** In a range, the value as text. */
   readonly name: string;
   readonly configuration: string;

@@ -1,7 +1,7 @@
 /** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
 
 import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { isNextCrashFailure } from '../../../analysis/verdict/nextCrashFailures.ts';
+import { isFollowUpFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -20,7 +20,7 @@ export const isInFiles = ({ source }: KnownFailure): boolean =>
 /** False for what the compared runs have shown, and for what may refute the answer. */
 export function isBesideQuestion(failure: KnownFailure): boolean {
   const { code, required, mayRefute, ineffectiveAction, allow } = failure;
-  if (required || mayRefute || ineffectiveAction || isStartFailure(failure) || isNextCrashFailure(failure))
+  if (required || mayRefute || ineffectiveAction || isStartFailure(failure) || isFollowUpFailure(failure))
     return false;
   return (
     isInFiles(failure) || isApplicationFailure(failure) || code === SURVIVES_RESTARTS || allow !== undefined

@@ -3,7 +3,6 @@
 import { lookUp } from '../../../../models/lookUp.ts';
 import { endStateOf } from '../../../analysis/search/runEnding.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import type { NextCrashOfSeed } from '../../../analysis/verdict/nextCrashFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines } from '../../../cli/footer.ts';
@@ -33,6 +32,7 @@ import {
   sumByName,
 } from '../../../domain/metrics/runMetrics.ts';
 import { applicationClientsOf, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import type { AfterRun } from '../../../domain/runResult/followUp.ts';
 import {
   FAILOVER_OUTCOMES,
   type FailoverOutcome,
@@ -105,7 +105,7 @@ export function summarizeRun(
   };
 }
 
-export interface SummaryContext extends VerdictContext {
+export interface SummaryContext extends VerdictContext, AfterRun {
   readonly dependence?: TimingDependence | null;
   readonly scenario: string;
   readonly verdict: Verdict | null;
@@ -113,7 +113,6 @@ export interface SummaryContext extends VerdictContext {
   readonly problemWithoutFaults?: string | null;
   /** Paragraphs below the verdict, such as why a master can never fail over. */
   readonly details: readonly string[];
-  readonly nextCrash?: NextCrashOfSeed | undefined;
   /** The lines of the row `After`. */
   readonly after: readonly string[];
   /** The run that `advice` is about. Default: the worst. */

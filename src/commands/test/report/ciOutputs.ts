@@ -112,7 +112,7 @@ export function testJson(test: ExplainedTest, target: string): object {
       lostLoad: search.figures.lostLoad,
     },
     ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
-    nextCrash: test.nextCrash(),
+    ...test.afterRun(),
     ...(advice && { advice: adviceJson(advice) }),
     ...(operations && operationFields(operations)),
     laws,

@@ -228,11 +228,11 @@ class Layout {
 
   /** The rows up to the Cause: those of the start, and those that follow the Fix of an operation. */
   #causeLines(): [early: string[], late: string[]] {
-    const { summary, plan, nextCrash, diagnosis, operations } = this.#context;
+    const { summary, plan, afterRun, diagnosis, operations } = this.#context;
     const hasFailedRun = this.#failed.length > 0;
     const after =
       plan.space.kind === 'around' && (!hasFailedRun || this.#isVerbose)
-        ? afterLines(nextCrash?.(), plan.space.base.scenario.deployment, false)
+        ? afterLines(afterRun?.() ?? {}, plan.space.base.scenario.deployment)
         : [];
     const known = this.#knownLines;
     const lines = [

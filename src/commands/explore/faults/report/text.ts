@@ -1,5 +1,6 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
+import { worstAfterRun } from '../../../../analysis/verdict/followUpFailures.ts';
 import {
   type CauseAndFix,
   causeAndFixLines,
@@ -14,8 +15,7 @@ import {
   labelledText,
   noteLines,
 } from '../../../../cli/screen.ts';
-import { worstNextCrash } from '../../../../domain/runResult/nextCrash.ts';
-import { afterText } from '../../../../domain/runResult/nextCrashText.ts';
+import { afterOptions, afterText } from '../../../../domain/runResult/followUpText.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
@@ -119,12 +119,12 @@ export function sentencesOf(answer: FaultAnswer): string[] {
 const variantText = (variant: FaultVariant): string =>
   variant.isCurrent ? 'the current configuration' : fullNameOf(variant);
 
-/** Of the variant that is worst off in the next crash. */
+/** Of the variant that is worst off in a further fault. */
 function afterRowOf({ variants }: FaultAnswer): string[] {
-  const worst = worstNextCrash(variants.flatMap(({ nextCrash }) => nextCrash ?? []));
-  const variant = worst && variants.find(({ nextCrash }) => nextCrash === worst);
+  const variant = worstAfterRun(variants);
   if (variant === undefined) return [];
-  return rowLines('After', { text: `With ${variantText(variant)}: ${afterText(worst!, false)}` });
+  const text = `With ${variantText(variant)}: ${afterText(variant, false)}`;
+  return rowLines('After', { text, options: afterOptions(variant) });
 }
 
 /** Of the variant that fails, or else of the check that fails beside the thresholds. */

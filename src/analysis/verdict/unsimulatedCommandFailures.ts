@@ -1,0 +1,21 @@
+/** A command that was not simulated may change anything that follows it, so the run neither passes nor fails. */
+
+import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { notCheckedItemOf } from '../../domain/runResult/actions/unsimulatedCommands.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import { formatList } from '../../util/text/format.ts';
+
+export const UNSIMULATED_COMMAND = 'command-not-simulated';
+
+/** One failure names them all. Its id allows the first. */
+export function unsimulatedCommandFailures(names: readonly string[]): KnownFailure[] {
+  if (names.length === 0) return [];
+  const verbs =
+    names.length === 1
+      ? 'is not simulated, so the result lacks its'
+      : 'are not simulated, so the result lacks their';
+  const text = escapeLine(`Not checked: ${formatList(names)} ${verbs} effect.`);
+  const allow = notCheckedId(notCheckedItemOf(names[0]!));
+  return [{ source: 'run', code: UNSIMULATED_COMMAND, text, allow, mayRefute: 'any' }];
+}

@@ -1,0 +1,90 @@
+/** The words for a follow-up fault that got worse, and for the row `After` as a whole. */
+
+import {
+  capitalize,
+  formatDowntime,
+  formatExactMs,
+  formatList,
+  formatNumber,
+  pluralize,
+} from '../../util/text/format.ts';
+import type { AfterRun, FollowUp } from './followUp.ts';
+import { hasResumed, missingKeysOf, type TrialHarm } from './nextCrash.ts';
+import { crashSentencesOf, obstacleText, spoiltText } from './nextCrashText.ts';
+import { mostHarmedClientOf } from './trialHarm.ts';
+
+const HARM_TEXTS: Readonly<Record<TrialHarm, string>> = {
+  'lost-keys': 'lose keys',
+  'writes-stop': 'stop writes',
+  'no-master': 'end without a single master',
+  'lost-writes': 'lose more writes',
+  'out-of-sync': 'leave a server out of sync',
+  downtime: 'stop writes for much longer',
+};
+
+/** A clause for a headline. */
+export const followUpHarmText = ({ text, harm }: FollowUp): string => `${text} would now ${HARM_TEXTS[harm]}`;
+
+const countText = (count: number): string => (count === 0 ? 'none' : formatNumber(count));
+
+function downtimeTexts({ trial, reference }: FollowUp): [string, string] {
+  const { name, downtimeMs } = mostHarmedClientOf(trial, reference)!;
+  const beforeMs = reference.clients.find((each) => each.name === name)!.downtimeMs!;
+  const before = beforeMs === 0 ? 'they would go on' : `for ${formatDowntime(beforeMs)}`;
+  if (downtimeMs !== null) return [`stop writes for ${formatDowntime(downtimeMs)}`, before];
+  const whose = trial.clients.some(hasResumed) ? `the writes of ${name}` : 'writes';
+  return [`stop ${whose} for over ${formatExactMs(trial.waitedMs)}${obstacleText(trial)}`, before];
+}
+
+/** What the fault would do, and what it does in the reference. */
+function figureTexts(followUp: FollowUp): [string, string] {
+  const { harm, trial, reference } = followUp;
+  switch (harm) {
+    case 'lost-keys':
+      return [`lose ${pluralize(missingKeysOf(trial), 'key')}`, countText(missingKeysOf(reference))];
+    case 'lost-writes':
+      return [`lose ${pluralize(trial.lostWrites!, 'write')}`, countText(reference.lostWrites!)];
+    case 'out-of-sync':
+      return [`leave ${formatList(trial.outOfSync!)} out of sync`, 'no server'];
+    case 'no-master':
+      return ['not end with one master that the Sentinels report', 'it would'];
+    default:
+      return downtimeTexts(followUp);
+  }
+}
+
+function followUpSentence(followUp: FollowUp): string {
+  const [after, before] = figureTexts(followUp);
+  return `${capitalize(followUp.text)} would ${after}; without your actions, ${before}.`;
+}
+
+/** The sentences of the row `After`. `hasOtherMasters` if the row must say which master it is about. */
+export function afterText({ nextCrash, followUp }: AfterRun, hasOtherMasters: boolean): string {
+  if (nextCrash === undefined) return '';
+  const { masterName, survives, unsimulatedCommands = [] } = nextCrash;
+  const isOfSameMaster = followUp?.masterName === masterName;
+  const sentences = crashSentencesOf(nextCrash, hasOtherMasters, !(survives && isOfSameMaster));
+  if (followUp !== undefined) sentences.push(followUpSentence(followUp));
+  if (unsimulatedCommands.length > 0)
+    sentences.push(`That is without the effect of ${formatList(unsimulatedCommands)} (not simulated).`);
+  return sentences.join(' ');
+}
+
+/** A clause for a headline. Undefined if the actions have made nothing worse. */
+export function worseningText({ nextCrash, followUp }: AfterRun): string | undefined {
+  if (followUp !== undefined) return followUpHarmText(followUp);
+  return nextCrash?.isSpoilt ? spoiltText(nextCrash) : undefined;
+}
+
+/** The arguments that add the worse fault to the run. Empty if there is none, or if no plain run is known to show it. */
+export function afterOptions({ nextCrash, followUp }: AfterRun): string[] {
+  const crash = nextCrash?.other?.trial?.seed === undefined ? nextCrash : nextCrash.other;
+  const trial = followUp?.trial ?? crash?.trial;
+  if (!trial || trial.preferred !== undefined) return [];
+  if (followUp === undefined && !crash!.isSpoilt && trial.seed === undefined) return [];
+  const seed = trial.seed ?? (followUp ?? nextCrash!).seed;
+  return [
+    ...trial.faults!.flatMap((fault) => ['--fault', fault]),
+    ...(seed === undefined ? [] : ['--seed', `${seed}`]),
+  ];
+}

@@ -1,0 +1,86 @@
+/** Decides whether a fault does clearly more harm in one state of a cluster than in another. */
+
+import { type CrashedClient, type CrashTrial, TRIAL_HARMS, type TrialHarm } from './nextCrash.ts';
+
+/** By how much two trials of one state can differ. */
+export interface Margins {
+  readonly downtimeMs: number;
+  readonly lostWrites: number;
+}
+
+/** An old master takes writes until a Sentinel's next INFO, so a long loss varies more than a short one. */
+const LOSS_FACTOR = 1.5;
+/** The number of keys in a full cache varies by up to this share. */
+const KEY_SHARE = 0.05;
+
+/** The clients that are clearly worse off in `trial`. Writes that resume up to `marginMs` later are not. */
+function harmedClientsOf(trial: CrashTrial, reference: CrashTrial, marginMs: number): CrashedClient[] {
+  return trial.clients.filter(({ name, downtimeMs, hadStopped }) => {
+    const before = reference.clients.find((each) => each.name === name)?.downtimeMs ?? null;
+    if (before === null || hadStopped) return false;
+    return downtimeMs === null || downtimeMs > before + marginMs;
+  });
+}
+
+/** A share, because a cluster with more data has more to lose. Each lost write also lacks its key, which is left out. */
+function lostKeyShareOf({ keys, lostWrites }: CrashTrial): number {
+  if (keys === undefined) return 0;
+  return Math.max(0, keys.before - keys.after - (lostWrites ?? 0)) / Math.max(1, keys.before);
+}
+
+const stopsWrites = (trial: CrashTrial, reference: CrashTrial): boolean =>
+  harmedClientsOf(trial, reference, Infinity).length > 0;
+
+const lacksMaster = (trial: CrashTrial, reference: CrashTrial): boolean =>
+  trial.promoted === null && reference.promoted !== null;
+
+/** True if `trial` lacks the master or the writes that `reference` ends with. */
+export const failsToRecover = (trial: CrashTrial, reference: CrashTrial): boolean =>
+  stopsWrites(trial, reference) || lacksMaster(trial, reference);
+
+/** The gravest respect in which `trial` is clearly worse than `reference`. Undefined if there is none. */
+export function trialHarmOf(
+  trial: CrashTrial,
+  reference: CrashTrial,
+  margins: Margins,
+): TrialHarm | undefined {
+  // Without a single master, the reference has not shown what it would lose.
+  const usualLoss = reference.lostWrites ?? Infinity;
+  const isComparable = reference.lostWrites !== null;
+  const isWorse: Record<TrialHarm, boolean> = {
+    'lost-keys': isComparable && lostKeyShareOf(trial) > lostKeyShareOf(reference) + KEY_SHARE,
+    'writes-stop': stopsWrites(trial, reference),
+    'no-master': lacksMaster(trial, reference),
+    'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,
+    'out-of-sync': isComparable && trial.outOfSync !== undefined && reference.outOfSync === undefined,
+    downtime: harmedClientsOf(trial, reference, margins.downtimeMs).length > 0,
+  };
+  return TRIAL_HARMS.find((harm) => isWorse[harm]);
+}
+
+/** If each is worse in some respect, the graver one decides. */
+export function isWorseTrial(trial: CrashTrial, other: CrashTrial, margins: Margins): boolean {
+  const rankOf = (harm: TrialHarm | undefined): number => (harm ? TRIAL_HARMS.indexOf(harm) : Infinity);
+  return rankOf(trialHarmOf(trial, other, margins)) < rankOf(trialHarmOf(other, trial, margins));
+}
+
+/** False if no reference could be clearly better, so that none needs to be simulated. */
+export function mayBeWorse(trial: CrashTrial, margins: Margins): boolean {
+  const harmless: CrashTrial = {
+    ...trial,
+    promoted: trial.master,
+    clients: trial.clients.map((client) => ({ ...client, downtimeMs: 0 })),
+    lostWrites: 0,
+    keys: undefined,
+    outOfSync: undefined,
+  };
+  return trialHarmOf(trial, harmless, margins) !== undefined;
+}
+
+/** The client with the longest downtime in the trial, among those that are worse off than in a reference. */
+export function mostHarmedClientOf(trial: CrashTrial, reference?: CrashTrial): CrashedClient | undefined {
+  const harmed = reference ? harmedClientsOf(trial, reference, 0) : [];
+  const writing = trial.clients.filter(({ hadStopped }) => !hadStopped);
+  const lengthOf = ({ downtimeMs }: CrashedClient): number => downtimeMs ?? Number.MAX_VALUE;
+  return (harmed.length > 0 ? harmed : writing).toSorted((a, b) => lengthOf(b) - lengthOf(a))[0];
+}

@@ -1,0 +1,139 @@
+/** What a report says about further faults after a run: the next crash, and the worst other follow-up. */
+
+import { type AfterRun, type FollowUp, worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
+import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
+import { hasResumed, SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
+import { isWorseTrial } from '../../domain/runResult/trialHarm.ts';
+import { type ActionName, MEMBERSHIP_ACTIONS } from '../../domain/scenario/actionTable.ts';
+import { isOperation } from '../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { partText } from '../../simulation/conditions/breakdown.ts';
+import { type JudgedTrial, obstacleOfTrial } from '../../simulation/conditions/trialObstacle.ts';
+import { trialPlanOf, tryFaults } from '../../simulation/run/faultTrial.ts';
+import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
+import { isOutageOrRepair } from '../../simulation/run/nextCrash.ts';
+import {
+  copyOfRun,
+  referenceRunOf,
+  type Simulate,
+  touchedGroupsOf,
+} from '../../simulation/run/referenceRun.ts';
+import { settle } from '../../simulation/run/settling.ts';
+import { nextCrashOfRun, type Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
+import { closeMarginsOf } from '../../simulation/run/worstTrial.ts';
+import { lazy, memoize } from '../../util/memoize.ts';
+import { worstFollowUpOf } from './compareStates.ts';
+import { type FollowUpRow, followUpsOf, NEXT_CRASH } from './followUpTable.ts';
+
+/** A run that has ended, and the means to repeat it. */
+export interface EndedRun {
+  /** A copy that nobody observes. Each function here leaves it as it was. */
+  simulation(): Simulation;
+  readonly simulate: Simulate;
+  /** The same run with another seed. Absent if a user could not ask for that. */
+  withSeed?(seed: number): Simulation;
+}
+
+const OPERATOR_ACTIONS: readonly ActionName[] = [
+  'command',
+  'redis-cli',
+  'restore',
+  'rollout',
+  ...MEMBERSHIP_ACTIONS,
+];
+const MAX_OTHER_SEEDS = 20;
+
+function isOperatorAction(entry: TimelineEntry): boolean {
+  const name = entry.verb.do;
+  return isOperation(name) || (OPERATOR_ACTIONS.includes(name) && !isOutageOrRepair(entry));
+}
+
+function inCopy<Result>(simulation: Simulation, use: () => Result): Result {
+  const rewind = simulation.checkpoint();
+  const result = use();
+  rewind();
+  return result;
+}
+
+/** The same trial with a seed whose own run IDs select the preferred replica, so that a plain run shows it. */
+function withOwnSeed(run: EndedRun, { masterName, trial }: JudgedTrial, { faults }: FollowUpRow): CrashTrial {
+  if (trial.preferred === undefined || run.withSeed === undefined) return trial;
+  for (let offset = 1; offset <= MAX_OTHER_SEEDS; offset++) {
+    const copy = run.withSeed(run.simulation().seed + offset);
+    const { cluster, seed } = copy;
+    const group = masterGroupOf(cluster.scenario.deployment, masterName)!;
+    if (settle(copy, group, 1000 * trial.atMs - 1) !== undefined) continue;
+    const other = tryFaults(copy, trialPlanOf(cluster, group, faults));
+    if (other?.master !== trial.master || isWorseTrial(trial, other, closeMarginsOf(cluster, group)))
+      continue;
+    return { ...other, seed };
+  }
+  return trial;
+}
+
+/** Adds what only a report needs: why writes do not resume, and a seed that shows it. */
+function explainedTrialOf(run: EndedRun, judged: JudgedTrial, row: FollowUpRow): CrashTrial {
+  const trial = withOwnSeed(run, judged, row);
+  if (judged.trial.clients.every(hasResumed)) return trial;
+  const simulation = run.simulation();
+  const part = inCopy(simulation, () => obstacleOfTrial(simulation, judged, row.faults));
+  return part === undefined ? trial : { ...trial, obstacle: partText(part) };
+}
+
+function explainNextCrash(run: EndedRun, next: NextCrash): NextCrash {
+  const { trial, other } = next;
+  return {
+    ...next,
+    ...(trial && { trial: explainedTrialOf(run, { ...next, trial }, NEXT_CRASH) }),
+    ...(other && { other: explainNextCrash(run, other) }),
+  };
+}
+
+/** A spoilt crash is told first, and alone. If the user allows it, what ends in a crash would only tell it again. */
+function rowsAfter(
+  { isSpoilt, trial, unsimulatedCommands }: NextCrash,
+  { cluster }: Simulation,
+): FollowUpRow[] {
+  const { deployment } = cluster.scenario;
+  const rows = followUpsOf(deployment).filter((row) => row !== NEXT_CRASH);
+  if (trial === null || unsimulatedCommands !== undefined) return [];
+  if (!isSpoilt) return rows;
+  if (!deployment.allow?.includes(SURVIVES_NEXT_CRASH)) return [];
+  return rows.filter(({ faults }) => faults.every(({ removesMaster }) => !removesMaster));
+}
+
+function followUpOf(run: EndedRun, next: NextCrash): FollowUp | undefined {
+  const changed = run.simulation();
+  const rows = rowsAfter(next, changed);
+  if (rows.length === 0) return undefined;
+  const { prepared } = changed;
+  const kept = prepared.scenario.timeline.filter((entry) => !isOperatorAction(entry));
+  const reference = () => referenceRunOf(prepared, kept, run.simulate);
+  const found = touchedGroupsOf(changed).flatMap(
+    ({ name }) =>
+      inCopy(changed, () => worstFollowUpOf({ changed, reference, masterName: name }, rows)) ?? [],
+  );
+  const [worst] = worstFollowUpsFirst(found);
+  if (worst === undefined) return undefined;
+  return { ...worst, trial: explainedTrialOf(run, worst, rows.find(({ name }) => name === worst.name)!) };
+}
+
+/** Outages alone get only the next crash, so `hasActions` says whether an operator has done anything. */
+export function judgeAfterRun(run: EndedRun, next: NextCrash, hasActions: boolean): AfterRun {
+  return { nextCrash: explainNextCrash(run, next), followUp: hasActions ? followUpOf(run, next) : undefined };
+}
+
+const knownResultsOf = memoize((_: PreparedRun) => new Map<number, AfterRun>());
+
+/** The result is kept, because the verdict and the report both ask for it. */
+export function afterRunOf(prepared: PreparedRun, seed: number): AfterRun {
+  const known = knownResultsOf(prepared);
+  const next = nextCrashOfRun(prepared, seed);
+  if (next === undefined) return {};
+  const withSeed = (each: number): Simulation => copyOfRun(prepared, simulatorFor(each));
+  const run = { simulation: lazy(() => withSeed(seed)), simulate: simulatorFor(seed), withSeed };
+  const hasActions = prepared.scenario.timeline.some(isOperatorAction);
+  if (!known.has(seed)) known.set(seed, judgeAfterRun(run, next, hasActions));
+  return known.get(seed)!;
+}

@@ -1,0 +1,66 @@
+/** Compares two states of a cluster under the same faults, at the same times. */
+
+import type { FollowUp } from '../../domain/runResult/followUp.ts';
+import { worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
+import { type Margins, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import { trialPlanOf } from '../../simulation/run/faultTrial.ts';
+import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
+import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
+import { idleUntil, latestSettledUs, settle, type TrialSimulation } from '../../simulation/run/settling.ts';
+import { marginsOf, worstTrialOf } from '../../simulation/run/worstTrial.ts';
+import { lazy } from '../../util/memoize.ts';
+import type { FollowUpRow } from './followUpTable.ts';
+
+export interface ComparedStates {
+  /** It is advanced. */
+  readonly changed: TrialSimulation;
+  /** Called at most once, and only if a fault does harm to `changed`. */
+  readonly reference: () => TrialSimulation;
+  readonly masterName: string;
+}
+
+/** A second trial meets the timers of the nodes in other phases, and draws other random numbers. */
+const MIN_PAUSE_US = 7_000_000;
+
+const groupIn = ({ cluster }: TrialSimulation, masterName: string): MasterGroup =>
+  masterGroupOf(cluster.scenario.deployment, masterName)!;
+
+function compareNow(
+  { changed, masterName }: ComparedStates,
+  settledReference: () => TrialSimulation | undefined,
+  { name, faults, describe }: FollowUpRow,
+  margins: Margins,
+): FollowUp | undefined {
+  const trialOn = (simulation: TrialSimulation) =>
+    worstTrialOf(simulation, trialPlanOf(simulation.cluster, groupIn(simulation, masterName), faults));
+  const trial = trialOn(changed);
+  if (trial === null || !mayBeWorse(trial, margins)) return undefined;
+  const other = settledReference();
+  if (other === undefined || idleUntil(other, groupIn(other, masterName), changed.nowUs)) return undefined;
+  const reference = trialOn(other);
+  if (reference === null) return undefined;
+  const harm = trialHarmOf(trial, reference, margins);
+  return harm && { name, text: describe(trial.master), masterName, harm, trial, reference };
+}
+
+/**
+ * The follow-up with the gravest harm that `reference` does not have. One trial can be worse by chance, or in a state
+ * that passes, so it must be worse again when every such state has passed.
+ */
+export function worstFollowUpOf(states: ComparedStates, rows: readonly FollowUpRow[]): FollowUp | undefined {
+  const { changed, masterName } = states;
+  const group = groupIn(changed, masterName);
+  const latestUs = latestSettledUs(changed);
+  if (settle(changed, group) !== undefined) return undefined;
+  const settledReference = lazy(() => {
+    const reference = states.reference();
+    return settle(reference, groupIn(reference, masterName)) === undefined ? reference : undefined;
+  });
+  const margins = marginsOf(changed.cluster, group);
+  const compare = (row: FollowUpRow) => compareNow(states, settledReference, row, margins);
+
+  const suspects = rows.flatMap((row) => compare(row) ?? []);
+  if (suspects.length === 0) return undefined;
+  if (idleUntil(changed, group, Math.max(latestUs, changed.nowUs + MIN_PAUSE_US))) return undefined;
+  return worstFollowUpsFirst(suspects).find(({ name }) => compare(rows.find((row) => row.name === name)!));
+}

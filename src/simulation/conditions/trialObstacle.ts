@@ -1,0 +1,58 @@
+/** Why writes do not resume in a trial, or resume late, from the state of that trial. */
+
+import { gapsEndingAfter, longestGap } from '../../domain/metrics/writeOutage.ts';
+import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
+import { mostHarmedClientOf } from '../../domain/runResult/trialHarm.ts';
+import { injectFaults, trialPlanOf } from '../run/faultTrial.ts';
+import { masterGroupOf } from '../run/masterGroups.ts';
+import { advanceTo } from '../run/settling.ts';
+import type { Simulation } from '../run/simulation.ts';
+import { startStandIns } from '../run/trialClients.ts';
+import { MASTER_CRASH, type TrialFault } from '../run/trialFaults.ts';
+import type { DowntimePart } from './breakdown.ts';
+import { breakDownGap, mainPartOf } from './breakdown.ts';
+
+export interface JudgedTrial {
+  readonly masterName: string;
+  readonly trial: CrashTrial;
+  readonly reference?: CrashTrial | undefined;
+}
+
+/**
+ * The main part of the downtime after the trial's last fault.
+ * @param simulation The one that the trial was made on, at the end of the run. It is advanced.
+ */
+export function obstacleOfTrial(
+  simulation: Simulation,
+  { masterName, trial, reference }: JudgedTrial,
+  faults: readonly TrialFault[],
+): DowntimePart | undefined {
+  const { cluster } = simulation;
+  const harmed = mostHarmedClientOf(trial, reference);
+  if (harmed === undefined) return undefined;
+  startStandIns(cluster);
+  advanceTo(simulation, 1000 * trial.atMs - 1);
+  const plan = trialPlanOf(cluster, masterGroupOf(cluster.scenario.deployment, masterName)!, faults);
+  const injection = injectFaults(simulation, { ...plan, preferred: trial.preferred })?.at(-1);
+  if (injection === undefined) return undefined;
+
+  const atMs = injection.entry.atUs / 1000;
+  const rewind = simulation.checkpoint();
+  advanceTo(simulation, 1000 * (atMs + trial.waitedMs));
+  const document = simulation.document();
+  rewind();
+  const client = document.clients.find(({ name }) => name === harmed.name)!;
+  let gap = longestGap(gapsEndingAfter(client.gaps, atMs));
+  // A stand-in that never finds the master has no gap on record.
+  if (harmed.downtimeMs === null) gap ??= [atMs, atMs + trial.waitedMs];
+  if (gap === null) return undefined;
+  return mainPartOf(breakDownGap(simulation, document, client, gap, { supposedCrashMs: atMs }));
+}
+
+/** The same for the next crash. Its reason supposes the crash. Undefined if only a loss spoils it. */
+export function obstacleOfNextCrash(simulation: Simulation, next: NextCrash): DowntimePart | undefined {
+  if (next.survives && next.harm !== undefined && next.harm !== 'downtime') return undefined;
+  const trial = next.trial!;
+  const part = obstacleOfTrial(simulation, { ...next, trial }, [MASTER_CRASH]);
+  return part && { ...part, reason: `if ${trial.master} crashes, ${part.reason}` };
+}

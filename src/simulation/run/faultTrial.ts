@@ -1,0 +1,227 @@
+/** Tries faults on a simulation that nobody observes, measures what they cost, and rewinds it. */
+
+import { masterByName } from '../../../models/sentinel/state.ts';
+import { countElections } from '../../domain/metrics/elections.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
+import type { CrashedClient, CrashTrial } from '../../domain/runResult/nextCrash.ts';
+import type { RunClient } from '../../domain/runResult/runDocument.ts';
+import type { ClientPlan, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { entryEndUs, recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { SECOND_US } from '../../util/time.ts';
+import type { Cluster } from './cluster.ts';
+import { hasStartingPod, isWriting } from './clusterHealth.ts';
+import { groupStateOf } from './groupState.ts';
+import type { MasterGroup } from './masterGroups.ts';
+import { currentMaster, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
+import { finalViews } from './nodeViews.ts';
+import { advanceTo, settle, TRIAL_STEP_US, type TrialSimulation, waitUntil } from './settling.ts';
+import { followsFailover, isStandIn, trialClientsOf } from './trialClients.ts';
+import type { TrialFault } from './trialFaults.ts';
+
+export interface TrialPlan {
+  readonly group: MasterGroup;
+  /** Each begins when the cluster has recovered from the one before. */
+  readonly faults: readonly TrialFault[];
+  /** The clients that are measured. */
+  readonly clients: readonly ClientPlan[];
+  /** How long the cluster gets to recover from a fault. */
+  readonly waitMs: number;
+  /** The replica that gets the lowest run ID. */
+  readonly preferred?: string | undefined;
+}
+
+/** A fault that has been added to the timeline. */
+export interface Injection {
+  readonly entry: TimelineEntry;
+  readonly option: string;
+  /** The master that it is aimed at. */
+  readonly master: string;
+  readonly removesMaster: boolean;
+  /** The master and its replicas in sync, just before. */
+  readonly servers: readonly string[];
+}
+
+/** Writes count as resumed once they have succeeded for this long, which outlasts the start of a resync. */
+const RESUMED_US = 6 * SECOND_US;
+const LOWEST_RUN_ID = '0'.repeat(40);
+
+/** The timers of the deployment decide how long a failover may take, and not those that the run has set. */
+export function trialPlanOf(cluster: Cluster, group: MasterGroup, faults: readonly TrialFault[]): TrialPlan {
+  const waitMs = recoveryMs(cluster.scenario, 'secondRetry');
+  return { group, faults, clients: trialClientsOf(cluster, group), waitMs };
+}
+
+/** Among replicas with the same priority and offset, Sentinel then selects this one (S-SELECT-3). */
+function giveLowestRunId(cluster: Cluster, replica: string): void {
+  const server = runningRedis(cluster).find(({ name }) => name === replica)?.state;
+  if (server === undefined) return;
+  for (const { state } of runningSentinels(cluster))
+    for (const instance of state.instances)
+      if (instance?.runId === server.runId) instance.runId = LOWEST_RUN_ID;
+  server.runId = LOWEST_RUN_ID;
+}
+
+function servingServersOf(cluster: Cluster, group: MasterGroup): string[] {
+  const { masters, replicasInSync } = groupStateOf(cluster, group);
+  return [...masters, ...replicasInSync];
+}
+
+/** Adds the fault at the next whole second. */
+function inject(simulation: TrialSimulation, plan: TrialPlan, fault: TrialFault): Injection | undefined {
+  const { cluster, nowUs } = simulation;
+  const { group, clients, waitMs, preferred } = plan;
+  const master = singleMaster(cluster, group.master) ?? currentMaster(cluster, group.name)!;
+  const aimed = fault.aimAt({ cluster, group, master, clients, foreverUs: 1000 * waitMs + TRIAL_STEP_US });
+  if (aimed === undefined) return undefined;
+  if (preferred !== undefined) giveLowestRunId(cluster, preferred);
+  const seconds = Math.floor(nowUs / SECOND_US) + 1;
+  const entry = { atUs: SECOND_US * seconds, verb: aimed.verb };
+  simulation.endAt(entry.atUs);
+  simulation.add(entry);
+  return {
+    entry,
+    option: `${aimed.option} at ${seconds}s`,
+    master,
+    removesMaster: fault.removesMaster === true,
+    servers: servingServersOf(cluster, group),
+  };
+}
+
+/** The only master, if the Sentinels report it and the fault has not been meant to remove it. */
+function masterAfter(cluster: Cluster, group: MasterGroup, injection: Injection): string | null {
+  const master = singleMaster(cluster, injection.master);
+  if (injection.removesMaster && master === injection.master) return null;
+  return master === currentMaster(cluster, group.name) ? master : null;
+}
+
+/** After a fault that ends, each server should serve again. */
+function missingServersOf(cluster: Cluster, group: MasterGroup, injection: Injection): string[] {
+  if (injection.removesMaster) return [];
+  const serving = servingServersOf(cluster, group);
+  return injection.servers.filter((name) => !serving.includes(name));
+}
+
+/** False if a limit of the simulator ends the wait. */
+function awaitRecovery(
+  simulation: TrialSimulation,
+  { group, waitMs }: TrialPlan,
+  injection: Injection,
+  followers: readonly ClientPlan[],
+): boolean {
+  const { cluster, timeline } = simulation;
+  const { entry, removesMaster } = injection;
+  const fromUs = removesMaster ? entry.atUs : entryEndUs(entry);
+  const isOver = (): boolean => removesMaster || !(timeline.isOperating || hasStartingPod(cluster));
+  const hasRecovered = (): boolean =>
+    masterAfter(cluster, group, injection) !== null &&
+    followers.every((each) => isWriting(cluster, each)) &&
+    isOver() &&
+    missingServersOf(cluster, group, injection).length === 0;
+  return (
+    advanceTo(simulation, fromUs) && waitUntil(simulation, fromUs + 1000 * waitMs, RESUMED_US, hasRecovered)
+  );
+}
+
+/** The clients whose writes should resume. */
+function followersOf(cluster: Cluster, { clients }: TrialPlan): ClientPlan[] {
+  return clients.filter(
+    (client) =>
+      (isStandIn(client) || isWriting(cluster, client)) &&
+      followsFailover(client, cluster.scenario.deployment),
+  );
+}
+
+/**
+ * Goes through all faults of the plan but the last, and adds that one. Undefined if a fault has nothing to aim at, or if
+ * the cluster does not get as far as the last.
+ */
+export function injectFaults(simulation: TrialSimulation, plan: TrialPlan): Injection[] | undefined {
+  const followers = followersOf(simulation.cluster, plan);
+  const injections: Injection[] = [];
+  for (const fault of plan.faults) {
+    const previous = injections.at(-1);
+    if (previous !== undefined && !awaitRecovery(simulation, plan, previous, followers)) return undefined;
+    if (previous !== undefined && settle(simulation, plan.group) !== undefined) return undefined;
+    const injection = inject(simulation, plan, fault);
+    if (injection === undefined) return undefined;
+    injections.push(injection);
+  }
+  return injections;
+}
+
+function resultsOf({ said }: TrialSimulation, clients: readonly ClientPlan[]): RunClient[] {
+  return clients.map(({ name }) => said.clients.find((each) => each.name === name)!);
+}
+
+function downtimeSince(atMs: number, { gaps, hasOpenOutage }: RunClient): number | null {
+  return hasOpenOutage ? null : Math.round(longestOutageMs.wholeGap(gapsEndingAfter(gaps, atMs)));
+}
+
+/** Undefined without a single master. */
+function masterKeysOf(cluster: Cluster, group: MasterGroup): number | undefined {
+  const master = singleMaster(cluster, group.master);
+  return finalViews(cluster)
+    .filter((view) => 'link' in view)
+    .find(({ node }) => node === master)?.keys;
+}
+
+function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial | null {
+  const { cluster } = simulation;
+  const { group, clients, preferred } = plan;
+  const blocked = clients.filter((client) => !isWriting(cluster, client));
+  const followers = followersOf(cluster, plan);
+  const lostBefore = lostWritesOf(resultsOf(simulation, clients)) ?? 0;
+  const before = masterKeysOf(cluster, group) ?? 0;
+  const injections = injectFaults(simulation, plan);
+  if (injections === undefined) return null;
+  const [first, last] = [injections[0]!, injections.at(-1)!];
+  if (!awaitRecovery(simulation, plan, last, followers)) return null;
+
+  const atMs = first.entry.atUs / 1000;
+  const waitedMs = Math.min(plan.waitMs, (simulation.nowUs - last.entry.atUs) / 1000);
+  const results = resultsOf(simulation, clients);
+  const downtimeOf = (client: ClientPlan, result: RunClient): number | null => {
+    if (!blocked.includes(client)) return downtimeSince(atMs, result);
+    // A stand-in that has never written has no gap.
+    return isStandIn(client) && isWriting(cluster, client) ? waitedMs - RESUMED_US / 1000 : null;
+  };
+  const lost = lostWritesOf(results);
+  const after = masterKeysOf(cluster, group) ?? before;
+  const outOfSync = missingServersOf(cluster, group, last);
+  const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
+  const [promotion] = promotionsOf({ failovers });
+  const isUndetected = runningSentinels(cluster).some(
+    ({ state }) => (masterByName(state, group.name)?.downAfterMs ?? 0) > plan.waitMs,
+  );
+  return {
+    master: first.master,
+    atMs,
+    faults: injections.map(({ option }) => option),
+    ...(preferred !== undefined && { preferred }),
+    waitedMs,
+    promoted: masterAfter(cluster, group, last),
+    failoverMs: promotion === undefined ? null : Math.round(promotion.promotedAt! - atMs),
+    splitVotes: countElections({ failovers }).split,
+    ...(isUndetected && { isUndetected }),
+    clients: clients.map(
+      (client, index): CrashedClient => ({
+        name: client.name,
+        downtimeMs: downtimeOf(client, results[index]!),
+        ...(blocked.includes(client) && !isStandIn(client) && { hadStopped: true }),
+        ...(isStandIn(client) && { isStandIn: true }),
+      }),
+    ),
+    lostWrites: lost === null ? null : Math.max(0, lost - lostBefore),
+    ...(after < before && { keys: { before, after } }),
+    ...(outOfSync.length > 0 && { outOfSync }),
+  };
+}
+
+/** Leaves the simulation as it was. Null if the faults cannot be tried, as when a limit of the simulator is reached. */
+export function tryFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial | null {
+  const rewind = simulation.checkpoint();
+  const trial = measureFaults(simulation, plan);
+  rewind();
+  return trial;
+}

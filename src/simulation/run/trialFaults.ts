@@ -1,0 +1,50 @@
+/** The faults that take a master down for good. `src/experiment/followUps` has the other faults of trials. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
+import { platformOf } from '../../domain/scenario/operations.ts';
+import type { Action, ClientPlan } from '../../domain/scenario/scenario.ts';
+import type { Cluster } from './cluster.ts';
+import type { MasterGroup } from './masterGroups.ts';
+import { isPresent } from './nodeRoles.ts';
+
+/** What a fault is aimed at, when it begins. */
+export interface FaultTarget {
+  readonly cluster: Cluster;
+  readonly group: MasterGroup;
+  readonly master: string;
+  readonly clients: readonly ClientPlan[];
+  /** Longer than the trial. */
+  readonly foreverUs: number;
+}
+
+export interface TrialFault {
+  /** Set if the master does not return, so that another must take over. */
+  readonly removesMaster?: true;
+  /** `option` is the same as a value of `--fault`, without its start. Undefined if there is nothing to aim at. */
+  aimAt(target: FaultTarget): { readonly verb: Action; readonly option: string } | undefined;
+}
+
+/** It has a duration, in which no platform restarts the master. */
+export const MASTER_CRASH: TrialFault = {
+  removesMaster: true,
+  aimAt: ({ master, foreverUs }) => ({
+    verb: { do: 'kill', target: [master], forUs: foreverUs },
+    option: `crash ${master}`,
+  }),
+};
+
+/** The nodes that share the master's host, itself included. */
+export function nodesOnHostOf({ cluster, master }: FaultTarget, deployment: Deployment): string[] {
+  const host = placementOf(deployment).hosts.find(({ nodes }) => nodes.includes(master));
+  return (host?.nodes ?? [master]).filter((node) => isPresent(cluster, node));
+}
+
+/** The master's whole host, as this deployment places it. */
+export const hostLossIn = (deployment: Deployment): TrialFault => ({
+  removesMaster: true,
+  aimAt(fault) {
+    const target = platformOf(deployment) === 'pods' ? [fault.master] : nodesOnHostOf(fault, deployment);
+    return { verb: { do: 'power-off', target, forUs: fault.foreverUs }, option: `down ${fault.master}` };
+  },
+});
