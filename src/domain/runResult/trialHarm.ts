@@ -5,6 +5,8 @@ import { type CrashedClient, type CrashTrial, TRIAL_HARMS, type TrialHarm } from
 /** By how much two trials of one state can differ. */
 export interface Margins {
   readonly downtimeMs: number;
+  /** In place of `downtimeMs`, for a trial with a split vote. */
+  readonly splitVoteMs: number;
   readonly lostWrites: number;
 }
 
@@ -47,13 +49,14 @@ export function trialHarmOf(
   // Without a single master, the reference has not shown what it would lose.
   const usualLoss = reference.lostWrites ?? Infinity;
   const isComparable = reference.lostWrites !== null;
+  const marginMs = trial.splitVotes > 0 ? margins.splitVoteMs : margins.downtimeMs;
   const isWorse: Record<TrialHarm, boolean> = {
     'lost-keys': isComparable && lostKeyShareOf(trial) > lostKeyShareOf(reference) + KEY_SHARE,
     'writes-stop': stopsWrites(trial, reference),
     'no-master': lacksMaster(trial, reference),
     'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,
     'out-of-sync': isComparable && trial.outOfSync !== undefined && reference.outOfSync === undefined,
-    downtime: harmedClientsOf(trial, reference, margins.downtimeMs).length > 0,
+    downtime: harmedClientsOf(trial, reference, marginMs).length > 0,
   };
   return TRIAL_HARMS.find((harm) => isWorse[harm]);
 }

@@ -5,14 +5,14 @@ import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts'
 import { hasResumed, SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { isWorseTrial } from '../../domain/runResult/trialHarm.ts';
 import { type ActionName, MEMBERSHIP_ACTIONS } from '../../domain/scenario/actionTable.ts';
-import { isOperation } from '../../domain/scenario/operations.ts';
+import { OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { partText } from '../../simulation/conditions/breakdown.ts';
 import { type JudgedTrial, obstacleOfTrial } from '../../simulation/conditions/trialObstacle.ts';
+import { ENDS_PROCESS } from '../../simulation/run/builtInChecks.ts';
 import { trialPlanOf, tryFaults } from '../../simulation/run/faultTrial.ts';
 import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
-import { isOutageOrRepair } from '../../simulation/run/nextCrash.ts';
 import {
   copyOfRun,
   referenceRunOf,
@@ -36,17 +36,16 @@ export interface EndedRun {
 }
 
 const OPERATOR_ACTIONS: readonly ActionName[] = [
-  'command',
-  'redis-cli',
   'restore',
   'rollout',
   ...MEMBERSHIP_ACTIONS,
+  ...OPERATION_NAMES,
 ];
 const MAX_OTHER_SEEDS = 20;
 
-function isOperatorAction(entry: TimelineEntry): boolean {
-  const name = entry.verb.do;
-  return isOperation(name) || (OPERATOR_ACTIONS.includes(name) && !isOutageOrRepair(entry));
+/** A command such as SHUTDOWN is an outage. */
+function isOperatorAction({ verb }: TimelineEntry): boolean {
+  return 'words' in verb ? !ENDS_PROCESS.test(verb.words.join(' ')) : OPERATOR_ACTIONS.includes(verb.do);
 }
 
 function inCopy<Result>(simulation: Simulation, use: () => Result): Result {

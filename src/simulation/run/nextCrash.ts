@@ -50,7 +50,7 @@ function settleAndCrash(
 }
 
 /** True for a fault that takes nodes down or separates them, and for its repair. */
-export function isOutageOrRepair({ verb }: TimelineEntry): boolean {
+function isOutageOrRepair({ verb }: TimelineEntry): boolean {
   if (verb.do === 'network') return verb.conditions.lossPerMillion === TOTAL_LOSS_PER_MILLION;
   if ('words' in verb) return ENDS_PROCESS.test(verb.words.join(' '));
   const action = toRecordedAction(verb);

@@ -3,7 +3,7 @@
 import type { CrashTrial } from '../../domain/runResult/nextCrash.ts';
 import { MINOR_LOSS_WRITES } from '../../domain/runResult/runDocument.ts';
 import { isWorseTrial, type Margins } from '../../domain/runResult/trialHarm.ts';
-import { retryMs } from '../../domain/scenario/timeSpans.ts';
+import { longFaultMs, retryMs } from '../../domain/scenario/timeSpans.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import { type TrialPlan, tryFaults } from './faultTrial.ts';
@@ -23,15 +23,16 @@ export function closeMarginsOf(cluster: Cluster, group: MasterGroup): Margins {
     (sum, client) => sum + (1000 * writeRecordsOf(cluster, client).length) / client.writeUs!,
     0,
   );
-  return { downtimeMs: SAME_DELAY_MS, lostWrites: Math.max(MINOR_LOSS_WRITES, SAME_DELAY_MS * writesPerMs) };
+  const lostWrites = Math.max(MINOR_LOSS_WRITES, SAME_DELAY_MS * writesPerMs);
+  return { downtimeMs: SAME_DELAY_MS, splitVoteMs: SAME_DELAY_MS, lostWrites };
 }
 
-/** For two trials of which one may have a split vote. */
+/** For the trials of two states. Writes are much later if a whole failover, or a second attempt, fits in the delay. */
 export function marginsOf(cluster: Cluster, group: MasterGroup): Margins {
-  return {
-    ...closeMarginsOf(cluster, group),
-    downtimeMs: retryMs(cluster.scenario.deployment) + ELECTION_MS,
-  };
+  const { deployment } = cluster.scenario;
+  const splitVoteMs = retryMs(deployment) + ELECTION_MS;
+  const downtimeMs = Math.min(splitVoteMs, longFaultMs(deployment, false));
+  return { ...closeMarginsOf(cluster, group), downtimeMs, splitVoteMs };
 }
 
 /** The plain trial, unless one in which another replica has the lowest run ID is clearly worse. */

@@ -36,6 +36,38 @@ test('a harmful command counts beside a node that is left down', () => {
   expect(after('crash redis-2', QUORUM_4).isSpoilt).toBe(true);
 });
 
+test.each(['redis-2', 'redis-3'])('either replica may be promoted, so a wrong login on %s counts', (node) => {
+  expect(after(`command ${node} CONFIG SET masterauth other`)).toMatchObject({
+    survives: false,
+    harm: 'writes-stop',
+    trial: { promoted: node === 'redis-2' ? 'redis-3' : 'redis-2' },
+  });
+});
+
+test.each(['redis-2', 'redis-3'])('the untouched deployment has its worst replica too, here %s', (node) => {
+  const change = [{ name: `${node}.min-replicas-to-write`, value: '2' }];
+  const next = nextCrashOfRun(prepare('example:basic', { fault: ['command redis-1 PING'], change }), 1);
+  expect(next).toMatchObject({ survives: false, isSpoilt: false, trial: { promoted: node } });
+});
+
+test('a crash that loses more is spoilt, although it is survived', () => {
+  const emptied = ['CONFIG SET replica-read-only no', 'FLUSHALL at 30s'].map(
+    (each) => `command redis-2 ${each}`,
+  );
+  expect(after(...emptied)).toMatchObject({
+    survives: true,
+    harm: 'lost-writes',
+    reference: { lostWrites: 0 },
+  });
+
+  const fault = ['command @replicas CONFIG SET maxmemory 30mb maxmemory-policy allkeys-random'];
+  const evicting = nextCrashOfRun(
+    prepare('example:basic', { fault, change: [{ name: 'data', value: '20mb' }] }),
+    1,
+  );
+  expect(evicting).toMatchObject({ survives: true, harm: 'lost-keys' });
+});
+
 test('a defect of the files is not charged to the run', () => {
   const prepared = prepare('example:basic', {
     fault: [QUORUM_4],
@@ -44,11 +76,11 @@ test('a defect of the files is not charged to the run', () => {
   expect(nextCrashOfRun(prepared, 1)).toMatchObject({ survives: false, isSpoilt: false });
 });
 
-test('the timers of the deployment decide, and a split vote is no excuse for more', () => {
+test('the timers of the deployment decide what is much later', () => {
   const withDownAfter = (ms) =>
     after(`command @sentinels SENTINEL SET mymaster down-after-milliseconds ${ms}`);
-  expect(withDownAfter(40_000)).toMatchObject({ survives: true, isSpoilt: false });
-  expect(withDownAfter(100_000)).toMatchObject({ survives: true, isSpoilt: true });
+  expect(withDownAfter(20_000)).toMatchObject({ survives: true, isSpoilt: false });
+  expect(withDownAfter(40_000)).toMatchObject({ survives: true, isSpoilt: true });
   expect(withDownAfter(900_000)).toMatchObject({ survives: false, trial: { isUndetected: true } });
 });
 

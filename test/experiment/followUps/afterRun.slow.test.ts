@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import { afterOptions, afterText } from '../../../src/domain/runResult/followUpText.ts';
+import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
+import { worstFollowUpOf } from '../../../src/experiment/followUps/compareStates.ts';
+import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
+import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
+import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
+import { preparedRunOf } from '../../support/diagnosis.ts';
+
+const runOf = (faults, flags = [], target = 'example:basic') =>
+  preparedRunOf([target, ...faults.flatMap((each) => ['--fault', each]), ...flags]);
+const after = (...args) => afterRunOf(runOf(...args), 1);
+const changed = (...settings) => settings.flatMap((each) => ['--change', each]);
+
+const NO_AOF = 'command redis-1 CONFIG SET appendonly no';
+const UNFENCED = changed('min-replicas-to-write=0');
+
+test.each([
+  ['host-loss', 'writes-stop', ['remove-node sentinel-2']],
+  ['host-loss', 'writes-stop', ['command sentinel-3 SENTINEL REMOVE mymaster']],
+  ['quick-restart', 'lost-writes', [NO_AOF]],
+  [
+    'other-restarts',
+    'downtime',
+    ['command redis-1 CONFIG SET repl-diskless-sync-delay 50', 'command redis-1 CONFIG REWRITE at 1s'],
+  ],
+  ['partition', 'lost-writes', ['command redis-1 CONFIG SET min-replicas-max-lag 0']],
+  ['crash-after-failover', 'writes-stop', ['command redis-1 CONFIG SET masterauth old']],
+  [
+    'other-restarts',
+    'writes-stop',
+    ['SET masterauth old', 'REWRITE at 1s', 'SET masterauth "" at 2s'].map(
+      (each) => `command @replicas CONFIG ${each}`,
+    ),
+  ],
+  [
+    'crash-after-restarts',
+    'writes-stop',
+    ['SET replica-priority 0', 'REWRITE at 1s', 'SET replica-priority 100 at 2s'].map(
+      (each) => `command @replicas CONFIG ${each}`,
+    ),
+  ],
+])('%s shows %s, which the next crash hides: %j', (name, harm, faults) => {
+  expect(after(faults)).toMatchObject({
+    nextCrash: { survives: true, isSpoilt: false },
+    followUp: { name, harm },
+  });
+});
+
+test('where no write waits for a replica, one that stays out of sync is the harm', () => {
+  expect(after(['command redis-1 CONFIG SET masterauth old'], UNFENCED).followUp).toMatchObject({
+    harm: 'out-of-sync',
+    trial: { outOfSync: ['redis-1'] },
+  });
+});
+
+test('on pods, the quick restart is that of the container', () => {
+  const result = after(['command redis-0 CONFIG SET appendonly no'], [], 'example:kubernetes');
+  expect(afterOptions(result)).toEqual(['--fault', expect.stringMatching(/^crash-container redis-0 at /)]);
+});
+
+test('what is bad without the actions too is no warning, and hides nothing', () => {
+  const forgetful = changed('appendonly=no', 'save=""');
+  expect(after(['command redis-1 PING at 5m'], forgetful).followUp).toBeUndefined();
+  expect(after(['command redis-1 CONFIG SET min-replicas-max-lag 0'], forgetful).followUp.name).toBe(
+    'partition',
+  );
+});
+
+test('an outage stays in the reference', () => {
+  expect(after(['crash sentinel-3', 'command redis-1 PING']).followUp).toBeUndefined();
+  expect(after(['crash sentinel-3', NO_AOF]).followUp.name).toBe('quick-restart');
+});
+
+test('a spoilt crash is told alone, and to allow it hides no other harm', () => {
+  const faults = ['command @sentinels SENTINEL SET mymaster quorum 4', NO_AOF];
+  expect(after(faults)).toMatchObject({ nextCrash: { isSpoilt: true }, followUp: undefined });
+  expect(after(faults, ['--set', 'allow=survives-next-crash']).followUp.name).toBe('quick-restart');
+});
+
+test('any two states can be compared', () => {
+  const stateOf = (flags) => copyOfRun(runOf(['command redis-1 PING'], flags), simulatorFor(1));
+  const compare = (flags, referenceFlags) => {
+    const state = stateOf(flags);
+    const states = { changed: state, reference: () => stateOf(referenceFlags), masterName: 'mymaster' };
+    return worstFollowUpOf(states, followUpsOf(state.cluster.scenario.deployment));
+  };
+  expect(compare(changed('quorum=3'), [])).toMatchObject({ name: 'host-loss', harm: 'writes-stop' });
+  expect(compare([], changed('quorum=3'))).toBeUndefined();
+});
+
+test.each([
+  [['crash @master'], 'min-replicas-to-write 1'],
+  [
+    ['command @sentinels SENTINEL SET mymaster down-after-milliseconds 900000'],
+    'down-after-milliseconds 900000',
+  ],
+  [['command @sentinels SENTINEL SET mymaster quorum 3'], 'quorum 3'],
+])('after %j, the row says why writes would not resume', (faults, setting) => {
+  expect(afterText(after(faults), false)).toMatch(new RegExp(`because .*\\(${setting}\\)`));
+});
