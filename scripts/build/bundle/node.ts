@@ -67,6 +67,8 @@ export async function bundleCommonJsTesting(packages: Set<string>): Promise<void
     entryPoints: ['src/testing.ts'],
     outfile: 'dist/testing.cjs',
     format: 'cjs',
+    // This is a second copy of most of the product, and Jest applies the source map by itself.
+    minifyIdentifiers: true,
     define: { 'import.meta.url': 'bundleUrl' },
     banner: { js: `'use strict';\nconst bundleUrl = require('node:url').pathToFileURL(__filename).href;` },
   });

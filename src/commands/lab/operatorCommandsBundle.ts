@@ -33,6 +33,7 @@ export { debug } from '../../../models/sentinel/commands/debug.ts';
 export { sentinelInfo } from '../../../models/sentinel/commands/infoText.ts';
 export { set } from '../../../models/sentinel/commands/set.ts';
 export { wordsReply } from '../../../models/sentinel/commands/words.ts';
+export { whyUncheckedOn } from '../../domain/deployment/config/directiveRisks.ts';
 export { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
 export { capacityOf } from '../../domain/scenario/resourceForecast.ts';
 export { memoryLimitsOf } from '../../domain/scenario/resourceShortages.ts';

@@ -44,3 +44,4 @@ export const signalFlush = forward('signalFlush');
 export const signalRemoval = forward('signalRemoval');
 export const tellCopied = forward('tellCopied');
 export const wordsReply = forward('wordsReply');
+export const whyUncheckedOn = forward('whyUncheckedOn');

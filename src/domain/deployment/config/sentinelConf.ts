@@ -17,6 +17,7 @@ import { introducedIn, supportsName, toRedisDirectiveName } from '../versions/ve
 import { isVersionAtLeast, resolvesHostnamesOnce } from '../versions/versions.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
+import { reportUncheckedSentinelLines } from './directiveRisks.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
 import { applyRedisLines } from './redisConf.ts';
 import { withoutValues } from './refusedLine.ts';
@@ -30,7 +31,6 @@ import {
   UNKNOWN_STATEMENT,
   UNRESOLVED,
 } from './sentinelMasters.ts';
-import { reportUncheckedSentinelLines } from './uncheckedDirectives.ts';
 
 /**
  * Maps each setting to its line. The key is the master name for `monitor`, the directive and master name for

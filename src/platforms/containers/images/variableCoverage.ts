@@ -3,7 +3,7 @@
  * known images read no other variables.
  */
 
-import { BUILT_IN_LOCALE } from '../../../domain/deployment/config/uncheckedDirectives.ts';
+import { BUILT_IN_LOCALE } from '../../../domain/deployment/config/directiveRisks.ts';
 import type { CoverageTable } from '../../../domain/deployment/coverage.ts';
 import { addNotChecked, coverageTable, whyNotChecked } from '../../../domain/deployment/coverage.ts';
 import { isVersionAtLeast } from '../../../domain/deployment/versions/versions.ts';

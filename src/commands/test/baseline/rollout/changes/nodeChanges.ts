@@ -8,8 +8,8 @@ import {
   SENTINEL_DIRECTIVE_COVERAGE,
   SERVER_DIRECTIVE_COVERAGE,
 } from '../../../../../domain/deployment/config/directiveCoverage.ts';
+import { directiveValueIn } from '../../../../../domain/deployment/config/directiveRisks.ts';
 import { settingChangesOf } from '../../../../../domain/deployment/config/nodeSettings.ts';
-import { directiveValueIn } from '../../../../../domain/deployment/config/uncheckedDirectives.ts';
 import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
 import { nodeIn, type RedisNode, type SentinelNode } from '../../../../../domain/deployment/deployment.ts';
 import { platformOf } from '../../../../../domain/scenario/operations.ts';
