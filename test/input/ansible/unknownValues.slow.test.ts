@@ -12,6 +12,7 @@ import { OTHER_VALUES } from '../../../src/domain/verdict/otherValues.ts';
 import { prepare } from '../../../src/index.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { runCli } from '../../support/cli.ts';
+import { runWithoutFix, runWithoutReplay } from '../../support/stages.ts';
 import { project, refusalOf, uncheckedOf } from './project.ts';
 
 /** Every line departs from its default, and the cluster has no finding. */
@@ -105,6 +106,8 @@ test.each([
 });
 
 const ONE_RUN = ['--runs', '1', '--workers', '1'];
+/** A run without a failover lasts for several of these timeouts, and the default is 3 minutes. */
+const SHORT_WAIT = { sentinel: 'sentinel failover-timeout m 10000' };
 
 test.each([
   [['run']],
@@ -114,7 +117,7 @@ test.each([
   [['explore', '--require', 'downtime within 60s', ...ONE_RUN]],
 ])('%j names the unknown roles, and claims or advises nothing', async ([command, ...options]) => {
   const { out, err } = await runCli([command, '.', ...options], {
-    cwd: project({ ...UNKNOWN_ROLES, variables: 'patience: 2000' }),
+    cwd: project({ ...UNKNOWN_ROLES, ...SHORT_WAIT, variables: 'patience: 2000' }),
   });
   expect(out + err).toMatch(/Not checked \S+ replicaof/);
   expect(out).not.toMatch(/^ *(?:FAIL|PASS|Cause|Fix|Hint|Improve|Change|Nearest)\b/m);
@@ -138,11 +141,12 @@ describe.each([
   ],
 ])('with %j', (line, value, threshold, fault) => {
   const parts = {
+    ...SHORT_WAIT,
     [line.startsWith('sentinel') ? 'sentinel' : 'redis']: line.replace('X', '{{ x }}'),
     variables: 'patience: 3000',
   };
   const verdictOf = async (command, ...options) =>
-    (await runCli([command, '.', ...options], { cwd: project(parts) })).out.split(' ')[0];
+    (await runWithoutFix([command, '.', ...options], { cwd: project(parts) })).out.split(' ')[0];
 
   test('a failure that some value avoids is INCONCLUSIVE', async () => {
     const options = [...fault, '--require', threshold];
@@ -238,9 +242,11 @@ test.each([
   ['FAIL', '60s', { redis: `${PASSWORDS}\nmin-replicas-to-write {{ ansible_memtotal_mb }}` }],
   ['INCONCLUSIVE', '60s', { replicaof: 'replicaof {{ ansible_local.master }} 6379' }],
 ])('run and test give %s for a failover within %s on %j', async (verdict, limit, parts) => {
-  const cwd = project(parts);
-  for (const command of [['run'], ['test', '--runs', '1', '--workers', '1']]) {
-    const { out, err } = await runCli([...command, '.', '--require', `failover within ${limit}`], { cwd });
+  const cwd = project({ ...SHORT_WAIT, ...parts });
+  // Shrinking a failure takes seconds. The other verdicts may have the hint only among the warnings of a whole test.
+  const run = verdict === 'FAIL' ? runWithoutReplay : runCli;
+  for (const command of [['run'], ['test', ...ONE_RUN]]) {
+    const { out, err } = await run([...command, '.', '--require', `failover within ${limit}`], { cwd });
     expect(out.split(' ')[0]).toBe(verdict);
     if (verdict !== 'WARN') expect(/^Fix /m.test(out)).toBe(verdict === 'FAIL');
     expect(out + err).toMatch(/--set\s+ansible_/);
@@ -271,7 +277,7 @@ test.each([
     ['--fault', 'isolate c2-redis for 30s', '--change', 'load=1mb/s', '--require', 'no full resync'],
   ],
 ])('the gate says no more than it knows of %s', async (_, parts, variables, headline, options = []) => {
-  const cwd = project(parts);
+  const cwd = project({ ...SHORT_WAIT, ...parts });
   for (const args of [
     'init -q',
     'add .',
