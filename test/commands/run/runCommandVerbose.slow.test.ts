@@ -80,7 +80,9 @@ test('without a failover, the verdict has the reason and the fix, and --client s
 });
 
 test('two masters: what is not simulated stays on stderr', async () => {
-  const outcome = await outcomeOf('test/deployments/two-masters');
+  // The search for a fix awaits many failovers that never come, each for a multiple of these timers.
+  const timers = '--change down-after-milliseconds=2s --change failover-timeout=5s';
+  const outcome = await outcomeOf(`test/deployments/two-masters ${timers}`);
   expectOneScreen(outcome);
   expect(oneLine(outcome.err)).toContain('not simulated');
 });
