@@ -81,6 +81,7 @@ sentinel resolve-hostnames yes
 sentinel monitor mymaster $FIRST 6379 1
 sentinel auth-pass mymaster $login
 sentinel down-after-milliseconds mymaster $WAIT
+sentinel failover-timeout mymaster 10000
 END
 exec redis-sentinel /tmp/sentinel.conf
 `,

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
+import { DEFAULT_PRESET, PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { explore, runJob, studyOf } from '../../../src/study.ts';
@@ -62,6 +63,8 @@ describe.each([
     }
     const study = studyOf(writeFiles(filesOf(plant)), {
       vary: { 'down-after-milliseconds': ['1s'] },
+      // Each fault is simulated twice before its job is sent, and all jobs have the same clusters.
+      faults: PRESETS[DEFAULT_PRESET].filter(({ name }) => name === 'crash'),
       runs: 1,
     });
     await explore(study, { player: { play, close: async () => {} }, stop: controller.signal }).next();
