@@ -42,8 +42,8 @@ const deploymentOf = (files, set = {}) =>
   prepare(chartWith(files), { set: settingsOf(set) }).scenario.deployment;
 const uncheckedIn = ({ notes }) => notes.flatMap(({ notChecked }) => notChecked ?? []);
 
-async function compared(before, after) {
-  const request = { target: after };
+async function compared(before, after, set = {}) {
+  const request = { target: after, set: settingsOf(set) };
   const loaded = loadTarget(request);
   return withBaseline(request, before, loaded, async (found) => {
     const change = changeOf(...withUpgrades(request, loaded, found).slice(1));
@@ -60,7 +60,9 @@ async function compared(before, after) {
     };
   });
 }
-const gate = (before, after) => compared(chartWith(before), chartWith(after));
+const gate = (before, after, set = {}) => compared(chartWith(before), chartWith(after), set);
+/** Spares the calls of helm that try another name. A test that expects no finding needs them. */
+const NAMED = { release: 'kv' };
 
 describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   test('gets the kinds of a cluster, which helm template lacks', () => {
@@ -213,7 +215,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       execFileSync('helm', ['package', 'outer', '-d', 'chart/charts'], { cwd });
       return join(cwd, 'chart');
     };
-    const { notes } = await compared(shopWith(''), shopWith(guarded('.Release.IsUpgrade', POLICY)));
+    const { notes } = await compared(shopWith(''), shopWith(guarded('.Release.IsUpgrade', POLICY)), NAMED);
     expect(notes).toContain('rendered as upgrades');
   });
 
@@ -295,6 +297,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       labelled('$name'),
       labelled('.Chart.Name'),
       /another release name/,
+      {},
     ],
     [
       'an edit for a custom API',
@@ -302,8 +305,8 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       ifApi('cilium.io/v2', POLICY.replace('Ingress', 'Egress')),
       /further APIs/,
     ],
-  ])('the gate sees %s', async (_, before, after, text) => {
-    const { isSame, unchecked, notes } = await gate(before, after);
+  ])('the gate sees %s', async (_, before, after, text, set = NAMED) => {
+    const { isSame, unchecked, notes } = await gate(before, after, set);
     expect(isSame).toBe(false);
     expect(`${unchecked} ${notes}`).toMatch(text);
   });
@@ -324,7 +327,11 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   ])(
     'the gate sees a value that guards an included lookup as %s, with downAfter %s',
     async (condition, downAfter) => {
-      const { isSame, unchecked } = await gate(keptIf(condition, true), keptIf(condition, false, downAfter));
+      const { isSame, unchecked } = await gate(
+        keptIf(condition, true),
+        keptIf(condition, false, downAfter),
+        NAMED,
+      );
       expect(isSame).toBe(false);
       expect(unchecked).toMatch(/result of a lookup/);
     },
@@ -335,11 +342,17 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       const files = keptIf('.Values.auth.keep', keep);
       return { ...files, [SECRET_FILE]: files[SECRET_FILE].replace('"kv.old"', '(print "kv." "old")') };
     };
-    expect((await gate(computed('"false"'), computed('false'))).unchecked).toMatch(/result of a lookup/);
+    expect((await gate(computed('"false"'), computed('false'), NAMED)).unchecked).toMatch(
+      /result of a lookup/,
+    );
   });
 
   test('the gate sees an edited guard of an included lookup', async () => {
-    const { unchecked } = await gate(keptIf('.Values.auth.keep', true), keptIf('.Values.keep', true, '4600'));
+    const { unchecked } = await gate(
+      keptIf('.Values.auth.keep', true),
+      keptIf('.Values.keep', true, '4600'),
+      NAMED,
+    );
     expect(unchecked).toMatch(/result of a lookup/);
   });
 
@@ -350,7 +363,9 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       'chart/charts/login/values.yaml': `keep: ${keep}`,
       'chart/charts/login/templates/secret.yaml': OPTIONALLY_KEPT,
     });
-    expect((await gate(withDefault(true), withDefault(false))).unchecked).toMatch(/result of a lookup/);
+    expect((await gate(withDefault(true), withDefault(false), NAMED)).unchecked).toMatch(
+      /result of a lookup/,
+    );
   });
 
   test('beside a lookup, the gate checks the edits that the rendering shows', async () => {
@@ -364,7 +379,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
 
   test('the gate simulates a setting that only upgrades get', async () => {
     const pods = PODS.replace('.Values.downAfter', 'ternary 90000 .Values.downAfter .Release.IsUpgrade');
-    const { base } = await gate({}, { [PODS_FILE]: pods });
+    const { base } = await gate({}, { [PODS_FILE]: pods }, NAMED);
     expect(base.scenario.deployment.sentinels[0].config.masters[0].downAfterMs).toBe(90_000);
   });
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
@@ -106,7 +106,6 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   });
 
   test.each([
-    ['templates/a.yaml', '{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}', /takes over/],
     ['templates/a.yaml', '{{ repeat 9000000000 "a" }}', /memory|takes over/],
     ['templates/a.yaml', '\n{{ required "set a" .Values.a }}', /a\.yaml:2 .*set a.* -f/],
     ['templates/a.yaml', '{{ .Values.a.b }}', /<\.Values\.a\.b>: nil pointer evaluating interface \{\}\.b/],
@@ -120,6 +119,15 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   ])('is refused if %s has %j', (name, text, reason) => {
     const { at, message, hint } = refusalOf(project({ [`chart/${name}`]: text }));
     expect(`${at.file}:${at.line} ${message} ${hint}`).toMatch(reason);
+  });
+
+  test('is refused if helm does not end', () => {
+    // An endless template would keep every core busy up to the limit.
+    const bin = writeFiles({ helm: '#!/bin/sh\nexec sleep 60\n' });
+    chmodSync(join(bin, 'helm'), 0o755);
+    vi.stubEnv('PATH', bin + delimiter + process.env.PATH);
+    onTestFinished(() => vi.unstubAllEnvs());
+    expect(refusalOf(project()).message).toMatch(/takes over/);
   });
 
   test("renders a dependency that is not Bitnami's, with the values of its parent", () => {
