@@ -7,6 +7,7 @@ import { splitCommandLine } from '../../../src/input/compose/parser/commandLine.
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { rowOf, unwrapped } from '../../analysis/diagnosis/screenRows.ts';
 import { runCli } from '../../support/cli.ts';
+import { onlyFaultsArgs } from '../../support/fewFaults.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const outOf = async (line) => (await runCli(splitCommandLine(line).words)).out;
@@ -53,7 +54,8 @@ const withoutCandidates = () =>
 
 test('the defect of a second target is not charged to the first', async () => {
   const quorum3 = basicWith((text) => text.replace(/^(sentinel monitor .*) 2$/m, '$1 3'));
-  const screen = await outOf(`explore ${withoutCandidates()} ${quorum3} --runs 12 --workers 1`);
+  const year = onlyFaultsArgs('crash').join(' ');
+  const screen = await outOf(`explore ${withoutCandidates()} ${quorum3} ${year} --runs 12 --workers 1`);
   expect(rowOf(screen, 'Cause')).toMatch(/^Quorum 3/);
   expect(rowOf(screen, 'Warning')).toMatch(/replica-priority 0/);
 });
