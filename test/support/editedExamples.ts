@@ -1,6 +1,7 @@
 /** Copies of the examples with edits, as the two sides of a pull request. */
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { prepare } from '../../src/index.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 
 export type Edit = [string | RegExp, string];
@@ -15,6 +16,19 @@ export function copyOf(example: string, edits: Edit[]) {
     writeFileSync(file, edited);
   }
   return folder;
+}
+
+/**
+ * Returns a function that loads both sides. `shared` applies to both. Tests with the same baseline share it, so
+ * each test file needs its own function: the folders end with the file.
+ */
+export function versionLoader() {
+  const baselines = new Map();
+  return (example: string, change: Edit[], shared: Edit[] = []) => {
+    const key = JSON.stringify([example, shared.flat().map(String)]);
+    if (!baselines.has(key)) baselines.set(key, prepare(copyOf(example, shared)));
+    return [baselines.get(key), prepare(copyOf(example, [...shared, ...change]))];
+  };
 }
 
 /** Adds services to the example `ci`. */

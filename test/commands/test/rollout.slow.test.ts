@@ -9,12 +9,10 @@ import { simulateRollout } from '../../../src/commands/test/baseline/rollout/sim
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
-import { copyOf, type Edit, withNodes } from '../../support/editedExamples.ts';
+import { copyOf, type Edit, versionLoader, withNodes } from '../../support/editedExamples.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-/** `shared` applies to both versions. */
-const versionsOf = (example: string, change: Edit[], shared: Edit[] = []) =>
-  [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
+const versionsOf = versionLoader();
 
 /** The result before it is put into words. */
 function failureOf(...args) {

@@ -12,13 +12,13 @@ import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rollo
 import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
 import { prepare } from '../../../src/index.ts';
 import { imageFromName } from '../../../src/platforms/containers/images/knownImages.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { runCli } from '../../support/cli.ts';
-import { copyOf } from '../../support/editedExamples.ts';
+import { copyOf, versionLoader } from '../../support/editedExamples.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const versionsOf = (example, change, shared = []) =>
-  [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
+const versionsOf = versionLoader();
 const reportOf = ([old, next], facts = {}) =>
   uncheckedChangesOf(old, next, facts)
     .map(({ text, at }) => `${text} @ ${lineAt(at[0])}`)
@@ -350,6 +350,14 @@ test('a new user that the saved configs lack is a warning', () => {
   );
 });
 
+const chartOf = (text) =>
+  prepare(
+    writeFiles({
+      'values.yaml': `architecture: replication\nsentinel:\n  enabled: true\n  masterSet: a\n${text}`,
+    }),
+  );
+const defaultChart = lazy(() => chartOf(''));
+
 test.each([
   ['replica: { persistence: { size: 16Gi } }', /refuses.*16Gi/],
   ['replica: { pdb: { create: false } }', /disruption budget/],
@@ -391,13 +399,7 @@ test.each([
     '  persistentVolumeClaimRetentionPolicy: { whenDeleted: Delete }',
   ],
 ])('Helm values: %s', (values, wanted, former = '') => {
-  const chartOf = (text) =>
-    prepare(
-      writeFiles({
-        'values.yaml': `architecture: replication\nsentinel:\n  enabled: true\n  masterSet: a\n${text}`,
-      }),
-    );
-  expect(reportOf([former, values].map(chartOf))).toMatch(wanted);
+  expect(reportOf([former ? chartOf(former) : defaultChart(), chartOf(values)])).toMatch(wanted);
 });
 
 test('a Helm release with another name is not checked', () => {
