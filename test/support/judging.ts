@@ -6,9 +6,11 @@ import { Trials } from '../../src/analysis/repair/trials.ts';
 import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
+import { fixSummaryLines } from '../../src/commands/check/report/fixSummary.ts';
 import { createSurviveTaskHandler } from '../../src/commands/survive/failureTask.ts';
 import { judgeSurvival } from '../../src/commands/survive/judgeSurvival.ts';
 import { survivalVerdictOf } from '../../src/commands/survive/survive.ts';
+import { differencesOf, verdictOfDifferences } from '../../src/commands/test/baseline/differences.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
 import { NO_WORKER } from './commandHost.ts';
 
@@ -27,16 +29,29 @@ export const setupOf = (settings = {}) =>
 export const searchTest = (prepared, settings = {}, options = {}) =>
   testDeployment(prepared, setupOf(settings), options);
 
-/** What `check --fix` would write, without the simulations of its findings and of its summary. */
-export async function chooseFixes(path, options = {}) {
+/**
+ * What `check --fix` would write, without the simulations of its findings. `settings` can shorten the test that
+ * confirms each step.
+ */
+export async function chooseFixes(path, options = {}, settings = {}) {
   const source = deploymentSource(path, {});
   const base = new Revision(source, source.loadContext());
-  const trials = new Trials(setupOf(), base);
+  const trials = new Trials(setupOf(settings), base);
   const outcome = await fixDeployment(base, options, trials);
-  return { ...outcome, judge: () => trials.judged(outcome.revision) };
+  return {
+    ...outcome,
+    judge: () => trials.judged(outcome.revision),
+    summary: async () => (await fixSummaryLines(base, outcome, trials)).join('\n'),
+  };
 }
 
 export const judgeTest = async (...args) => (await searchTest(...args)).judge();
+
+/** What `--baseline` finds between two judged tests, without the rollout and the search for causes. */
+export function compareTests(before, after) {
+  const differences = differencesOf(before, after);
+  return { verdict: verdictOfDifferences(differences, before, after), differences };
+}
 
 export const surviveOptions = (runs = 1) => ({
   seed: 1,

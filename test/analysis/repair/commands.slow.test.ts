@@ -63,7 +63,8 @@ test('--unsafe-fixes repairs a project with one read-only Sentinel and no AOF, o
   const cwd = commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' });
   const args = ['check', '.', '--unsafe-fixes', '--yes'];
   expectScreen('check-unsafe-fixes', args, await runCli(args, { cwd }));
-  const { revision, judge } = await chooseFixes(cwd, { unsafeFixes: true });
+  // The screen has the verdict of the whole test.
+  const { revision, judge } = await chooseFixes(cwd, { unsafeFixes: true }, { runs: 12 });
   expect([revision.repairs, (await judge()).verdict]).toEqual([[], 'PASS']);
 });
 
@@ -73,7 +74,7 @@ test('a fix that would stop writes is left out', async () => {
     `${path}/compose.yaml`,
     'x-sentinelsim:\n  hosts: { a: [db, db-1, sentinel-1], b: [db-2, sentinel-2], c: [sentinel-3] }\n',
   );
-  const { withheld, revision } = await chooseFixes(path);
+  const { withheld, revision } = await chooseFixes(path, {}, { runs: 1 });
   expect(withheld.map(({ repair }) => repair.move)).toContainEqual(
     expect.objectContaining({ setting: 'min-replicas-to-write', direction: 'raise' }),
   );
@@ -119,7 +120,7 @@ test('the same mistake is repaired on every node', async () => {
     `${path}/compose.yaml`,
     text.replace(/s\.conf(?=")/g, () => `s.conf --sentinel announce-port ${port++}`),
   );
-  expect((await adviceOn(path)).repairs).toMatchObject([
+  expect((await adviceOn(path, '--fault', 'crash db for 20s', '--runs', '1')).repairs).toMatchObject([
     { fix: 'Remove sentinel announce-port from every Sentinel' },
   ]);
 });

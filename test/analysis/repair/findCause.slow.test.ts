@@ -5,10 +5,13 @@ import { parse, stringify } from 'yaml';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { problemWithoutFaults } from '../../../src/analysis/check/problemWithoutFaults.ts';
+import { cureOf } from '../../../src/analysis/diagnosis/defects/defect.ts';
+import { diagnoseWorstRun } from '../../../src/analysis/repair/causeOfTest.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { runCli } from '../../support/cli.ts';
 import { namedProject, writeFiles } from '../../support/inputFiles.ts';
+import { searchTest } from '../../support/judging.ts';
 import { testResultOf } from '../../support/stages.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 
@@ -17,6 +20,8 @@ const podsWith = (...edits) =>
   namedProject({ 'redis.yaml': edits.reduce((text, [from, to]) => text.replace(from, to), PODS) });
 
 const adviceOn = async (folder, ...args) => (await testResultOf(folder, '--runs', '4', ...args)).advice;
+/** For a cluster that is broken without any fault, whose runs are slow and all alike. */
+const oneRunOf = (fault) => ['--fault', fault, '--runs', '1'];
 
 const beforeReadiness = (lines) => ['          readinessProbe:', `          ${lines}\n$&`];
 
@@ -33,20 +38,23 @@ test('names both limits if neither cures the run alone, and does not ask whether
 
 test('finds a probe for which check has no rule, with its line', async () => {
   const probe = 'livenessProbe: { exec: { command: [sh, -c, "redis-cli role | grep -q master"] } }';
-  const { untried } = await adviceOn(podsWith(beforeReadiness(probe)));
+  const prepared = prepare(podsWith(beforeReadiness(probe)));
+  const { cause } = await diagnoseWorstRun(prepared, await searchTest(prepared, { runs: 1 }));
   const line = PODS.split('\n').findIndex((each) => each.includes('readinessProbe:')) + 1;
-  expect(untried).toMatchObject({ idealParts: ['probes'], isCauseShown: true, line });
-  expect(untried.curedRuns).toBe(untried.replayedRuns);
+  expect(cause.defects).toMatchObject([{ ideal: { id: 'probes' }, at: { line } }]);
+  const { cured, replayed } = cureOf(cause);
+  expect(cured).toBe(replayed);
 });
 
 test('finds a permission that the replicas lack', async () => {
   const user = ' --requirepass pw --user copy on ">pw" +ping +replconf --masteruser copy --masterauth pw';
   const conf = `${SENTINEL_CONF}sentinel auth-pass main pw\n`;
   const folder = commandProject({ options: ` --appendonly yes${user}`, files: { 'sentinel.conf': conf } });
-  expect((await adviceOn(folder)).untried).toMatchObject({
+  expect((await adviceOn(folder, ...oneRunOf('pause db for 10s'))).untried).toMatchObject({
     idealParts: ['logins'],
     isCauseShown: true,
     cause: expect.stringContaining('+psync'),
+    line: 5,
   });
 });
 
@@ -89,7 +97,8 @@ function topologyWith(serverLines, sentinelLines, masterLines = [], rest = {}) {
 }
 
 test('says that the assumed version decides whether bind turns protected mode off', async () => {
-  const { assumedVersion } = await adviceOn(topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []));
+  const file = topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []);
+  const { assumedVersion } = await adviceOn(file, ...oneRunOf('crash a for 9s'));
   expect(assumedVersion).toContain('Replayed on Redis 6.2');
 });
 

@@ -9,12 +9,14 @@ import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
 import { baselineText } from '../../../src/commands/test/baseline/report.ts';
 import { assumptionsOfRun } from '../../../src/experiment/assumptions.ts';
 import { prepare } from '../../../src/index.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { rowOf, unwrapped } from '../../analysis/diagnosis/screenRows.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { compareTests, judgeTest } from '../../support/judging.ts';
 import { shareOf } from '../../support/share.ts';
 import { soundProject } from '../../support/soundProject.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -74,12 +76,10 @@ test('says what an edit costs that played no part in the runs', async () => {
 
 test('marks no figure as better in a cluster that cannot fail over', async () => {
   const unprotected: [string, string] = ['min-replicas-to-write 1', 'min-replicas-to-write 0'];
-  const statusesOf = async (change) => {
-    const args = ['--runs', '1', '--fault', 'isolate @master for 20s'];
-    return (await comparisonOf(change, basicWith(unprotected), ...args)).differences.map(
-      ({ status }) => status,
-    );
-  };
+  const testOf = (path) => judgeTest(prepare(path, { fault: ['isolate @master for 20s'] }), { runs: 1 });
+  const before = await testOf(basicWith(unprotected));
+  const statusesOf = async (change) =>
+    compareTests(before, await testOf(change)).differences.map(({ status }) => status);
   expect(await statusesOf(basicWith())).toContain('better');
   expect(await statusesOf(basicWith(unprotected, ['6379 2', '6379 4']))).not.toContain('better');
 });
@@ -106,25 +106,27 @@ test('a failure that both have is shown, and passes even with --fail-on warning'
   expect(out).toMatch(/^\*\*WARN: Nothing is worse.*In both: No failover/s);
 });
 
+const testWithQuorum3 = (...edits) => judgeTest(prepare(basicWith(QUORUM_3, ...edits)), { runs: 12 });
+const failingBaseline = lazy(testWithQuorum3);
+
 test.each([
   ['worse', SLOWER],
   ['newly-fails', ['appendonly yes', 'appendonly yes\nreplica-priority 0'] as [string, string]],
 ])('a shared failure does not hide that the same check is %s under another fault', async (wanted, edit) => {
-  const { status, differences } = await comparisonOf(basicWith(QUORUM_3, edit), basicWith(QUORUM_3));
-  expect(status).toBe(1);
+  const { verdict, differences } = compareTests(await failingBaseline(), await testWithQuorum3(edit));
+  expect(verdict).toBe('FAIL');
   expect(differences).toContainEqual(expect.objectContaining({ label: 'Write downtime', status: wanted }));
 });
 
 test('a failure that spreads to a second replica is new', async () => {
   const withoutAof = (address: RegExp) =>
     editedExample('basic', (text) => (address.test(text) ? text.replace('appendonly yes', '') : text));
-  const { status, differences } = await comparisonOf(
-    withoutAof(/^bind 10.0.0.[23]$/m),
-    withoutAof(/^bind 10.0.0.2$/m),
-    '--runs',
-    '16',
+  const testOf = (address: RegExp) => judgeTest(prepare(withoutAof(address)), { runs: 16 });
+  const { verdict, differences } = compareTests(
+    await testOf(/^bind 10.0.0.2$/m),
+    await testOf(/^bind 10.0.0.[23]$/m),
   );
-  expect(status).toBe(1);
+  expect(verdict).toBe('FAIL');
   expect(differences[0]).toMatchObject({ status: 'newly-fails', text: expect.stringContaining('redis-3') });
 });
 
@@ -160,9 +162,8 @@ test('a --file that only the target has is part of the change, and its passwords
     target,
     writeFiles({ 'compose.yaml': compose }),
     ...files,
-    '--runs',
-    '1',
-    '--md',
+    // The password breaks the cluster without any fault, so a brief one is enough.
+    ...['--fault', 'pause s1 for 1s', '--runs', '1', '--md'],
   );
   expect([status, out]).toEqual([1, expect.stringContaining('requirepass: added')]);
   expect(out + err).not.toContain('hunter2');

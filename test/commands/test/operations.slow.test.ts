@@ -11,7 +11,7 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';
 import { namedProject, writeFiles } from '../../support/inputFiles.ts';
-import { chooseFixes } from '../../support/judging.ts';
+import { chooseFixes, compareTests, judgeTest } from '../../support/judging.ts';
 import { testResultOf } from '../../support/stages.ts';
 
 const recorded = (name) => resolve('test/conformance/docker/projects', name, 'compose.yaml');
@@ -66,9 +66,10 @@ test('an operation that the baseline fails too does not hide one that newly fail
   const [before, after] = [SOUND, readFileSync(OVERWRITTEN, 'utf8')].map((text) =>
     projectOf(text.replace(/"\w+:\/data"/g, '/data')),
   );
-  const { status, baseline } = await jsonOf(['test', after, '--baseline', before]);
-  expect(status).toBe(1);
-  expect(baseline.differences[0]).toMatchObject({
+  const testOf = (path) => judgeTest(prepare(path), { runs: 1 });
+  const { verdict, differences } = compareTests(await testOf(before), await testOf(after));
+  expect(verdict).toBe('FAIL');
+  expect(differences[0]).toMatchObject({
     status: 'newly-fails',
     text: expect.stringMatching(/^Writes do not resume/),
   });
@@ -203,14 +204,14 @@ test('survive lists the operations', async () => {
 test('--fix adds the volumes that only an operation needs', async () => {
   const text = readFileSync(recorded('sentinels-without-volumes'), 'utf8');
   const folder = projectOf(text.replace('appendonly yes', '$&\\nmin-replicas-max-lag 3'));
-  const { revision } = await chooseFixes(folder, { unsafeFixes: true });
+  const { revision } = await chooseFixes(folder, { unsafeFixes: true }, { runs: 1 });
   expect(revision.read(() => failuresOf(folder))).toEqual([]);
 });
 
 test('--fix says which operation its result does not survive, and which edit is left', async () => {
   const folder = projectOf(readFileSync(recorded('healthy-only-as-master'), 'utf8'));
-  const { out } = await runCli(['check', folder, '--fix', '--unsafe-fixes']);
-  expect(out).toMatch(
+  const { summary } = await chooseFixes(folder, { unsafeFixes: true }, { runs: 1 });
+  expect(await summary()).toMatch(
     /^Remains .* down and up.*^Fix +Not written: Let the health checks pass in either role/ms,
   );
 });
