@@ -17,8 +17,10 @@ import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { lazy } from '../../src/util/memoize.ts';
 import { firstOfEach } from '../../src/util/sorted.ts';
 import { runCli } from '../support/cli.ts';
+import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 test('survive finds the double failures that only some seeds make fatal, with under half of the runs', async () => {
@@ -111,19 +113,23 @@ test('a run that is continued at any instant stops when one from the start does'
   }
 });
 
+const SURVIVE = ['survive', 'test/deployments/one-sentinel'];
+const surviveFourRuns = lazy(() =>
+  runInFormats([...SURVIVE, '--runs', '4'], [[], ['--json']], { isTerminal: true }),
+);
+
 test('an explicit --runs applies to every failure, and the default only to some', async () => {
-  const runsPerFailure = async (...flags) => {
-    const { out } = await runCli(['survive', 'test/deployments/one-sentinel', '--json', ...flags]);
+  const runsPerFailure = ({ out }) => {
     const [{ doubleRuns, two }] = JSON.parse(out).masters;
     return doubleRuns / two.all;
   };
-  expect(await runsPerFailure('--runs', '4')).toBe(4);
-  expect(await runsPerFailure()).toBeLessThan(20);
+  const [, json] = await surviveFourRuns();
+  expect(runsPerFailure(json)).toBe(4);
+  expect(runsPerFailure(await runCli([...SURVIVE, '--json']))).toBeLessThan(20);
 });
 
 test('in a terminal, survive first shows the verdict that it ends with', async () => {
-  const args = ['survive', 'test/deployments/one-sentinel', '--runs', '1'];
-  const { out, err } = await runCli(args, { isTerminal: true });
+  const [{ out, err }] = await surviveFourRuns();
   const [verdict] = /^\w+ .*? single failures/.exec(out);
   expect(err).toContain(`${verdict}.`);
 });

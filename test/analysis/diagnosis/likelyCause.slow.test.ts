@@ -138,7 +138,7 @@ test("a broken link in a scenario's own topology gets the fix of check", async (
 test('the test of a topology gives the line of a lack of persistence', async () => {
   const layout = soundLayout();
   DEFECTS['only hourly snapshots on one server'].plant(targetsOf(layout, 0));
-  expect(await textOf('test', FORMS.topology(layout))).toMatch(
+  expect(await textOf('test', FORMS.topology(layout), '--runs', '12')).toMatch(
     /Cause [^.]*(AOF|snapshot)[^.]* \(\S+cluster\.yaml:6\)/,
   );
 });

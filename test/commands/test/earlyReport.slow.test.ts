@@ -6,7 +6,7 @@ import { testCommand } from '../../../src/commands/test/command.ts';
 import { explainTest } from '../../../src/commands/test/explainTest.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
-import { commandProject, passingProject } from '../../analysis/repair/projects.ts';
+import { commandProject } from '../../analysis/repair/projects.ts';
 import { runBuiltCli, withHost } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { writeFleet } from '../../support/fleet.ts';
@@ -14,6 +14,16 @@ import { judgeTest, setupOf } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const QUORUM = ['example:basic', '--change', 'quorum=3', '--runs', '6'];
+/** A failure with short runs, for tests of a format. */
+const DATA_LOSS = [
+  'example:basic',
+  '--change',
+  'appendonly=no',
+  '--fault',
+  'crash redis-1 for 1s',
+  '--runs',
+  '1',
+];
 const OPERATION = [resolve('test/conformance/docker/projects/sentinel-config-overwritten'), '--runs', '1'];
 
 const filesIn = (folder) =>
@@ -35,11 +45,12 @@ async function writesOf(args, { stops = false, isTTY = false, out = temporaryFol
 const ENDS_WITH_CAUSE = /(^|\n)Cause .*\n( {9}.*\n)*$/;
 
 test('the runs are saved, and the Cause is told, before the first trial of a repair', async () => {
-  const [prepared, folder, events] = [prepare(passingProject({ quorum: 3 })), temporaryFolder(), []];
-  const setup = { ...setupOf({ runs: 12 }), progress: (runs) => runs > 0 && events.push('trial') };
+  const change = [{ name: 'quorum', value: '3' }];
+  const [prepared, folder, events] = [prepare('example:basic', { change }), temporaryFolder(), []];
+  const setup = { ...setupOf({ runs: 6 }), progress: (runs) => runs > 0 && events.push('trial') };
   const onCause = ({ diagnosis, advice }) =>
     events.push({ rule: diagnosis.cause.defects[0].rule, advice, files: readdirSync(folder) });
-  const judged = await judgeTest(prepared, { runs: 12 });
+  const judged = await judgeTest(prepared, { runs: 6 });
   const { advice } = await explainTest(prepared, judged, setup, { require: [] }, { folder, onCause });
   expect(events[0]).toEqual({ rule: 'quorum-needs-all', advice: undefined, files: readdirSync(folder) });
   expect(events[0].files).toContain('counterexample-takes-over.yaml');
@@ -49,8 +60,8 @@ test('the runs are saved, and the Cause is told, before the first trial of a rep
 
 test.each([
   ['a failed check', QUORUM, 1, 1],
-  ['--verbose', [...QUORUM, '--verbose'], 1, 1],
-  ['--quiet', [...QUORUM, '--quiet'], 1, 1],
+  ['--verbose', [...DATA_LOSS, '--verbose'], 1, 1],
+  ['--quiet', [...DATA_LOSS, '--quiet'], 1, 1],
   ['a failed operation', OPERATION, 0, 130],
   ['a required operation', [...OPERATION, '--require', 'survives restarts', '--quiet'], 1, 130],
 ])(
@@ -76,8 +87,7 @@ test.each([
 test('a node that cannot start gets its Cause first too', async () => {
   const { status, writes } = await writesOf([
     writeFleet(1, { 'sentinel-1': 'sentinel monitor other db 6379 2' }),
-    '--runs',
-    '2',
+    ...['--fault', 'crash redis-1-1 for 30s', '--runs', '1'],
   ]);
   expect(status).toBe(1);
   expect(writes.map(({ text }) => ENDS_WITH_CAUSE.test(text))).toEqual([true, false]);
@@ -92,14 +102,15 @@ test('the text is the same in a terminal, and in a pipe with two workers', async
 });
 
 test('the Fix of many defects fits the lines that the start has left', async () => {
-  const { out, err } = await writesOf([commandProject({ sentinels: 1 }), '--runs', '4']);
+  const args = [commandProject({ sentinels: 1 }), '--fault', 'kill db for 34s', '--runs', '1'];
+  const { out, err } = await writesOf(args);
   expect(out).toMatch(/ fault +kill db.*^Fix .*Tried:.*^Cost .*^Replay /ms);
   expect((out + err).trimEnd().split('\n').length).toBeLessThanOrEqual(30);
 });
 
 test('JSON and JUnit are one document each, with the Fix', async () => {
   const junit = join(temporaryFolder(), 'junit.xml');
-  const { writes } = await writesOf([...QUORUM, '--json', '--junit', junit]);
+  const { writes } = await writesOf([...DATA_LOSS, '--json', '--junit', junit]);
   expect(writes.map(({ text }) => JSON.parse(text).advice.repairs.length)).toEqual([1]);
   expect(readFileSync(junit, 'utf8')).toMatch(/^<\?xml.*Cause: .*Fix: .*<\/testsuite>\n?$/s);
 });

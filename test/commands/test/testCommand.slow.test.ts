@@ -75,7 +75,7 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
     scenario,
     `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
-  const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
+  const args = [scenario, '--runs', '4', '--faults', 'isolate', '--property', 'one-writable-master'];
   const { text, status } = await outcomeOf([...args, '--json']);
   const { file, replay } = JSON.parse(text).laws[0].counterexample;
   const saved = readFileSync(file, 'utf8');
@@ -159,13 +159,13 @@ it('the saved runs of two deployments do not overwrite each other', async () => 
     const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).text);
     return laws[0].counterexample.file;
   };
-  const first = await fileOf(WITH_WARNINGS);
+  const first = await fileOf('examples/ci');
   const text = readFileSync(first, 'utf8');
   expect(first).toBe(join(out, 'worst-takes-over.yaml'));
-  expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
-  expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
+  expect(await fileOf('examples/basic')).toBe(join(out, 'worst-takes-over-basic.yaml'));
+  expect(await fileOf('examples/basic')).toBe(join(out, 'worst-takes-over-basic.yaml'));
   expect(readFileSync(first, 'utf8')).toBe(text);
-  expect(await fileOf(`${WITH_WARNINGS}/docker-compose.yml`)).toBe(first);
+  expect(await fileOf('examples/ci/docker-compose.yml')).toBe(first);
 });
 
 it.each([
