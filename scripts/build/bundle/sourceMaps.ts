@@ -11,7 +11,9 @@ export function reduceSourceMap(file: string): void {
   const startsLine = ([, source = 0, line]: SourceMapSegment, previous?: SourceMapSegment): boolean =>
     source !== previous?.[1] || (isOwn[source]! && line !== previous[2]);
   const lines = decode(map.mappings).map((segments) =>
-    segments.filter((segment, index) => startsLine(segment, segments[index - 1])),
+    segments
+      .filter((segment, index) => startsLine(segment, segments[index - 1]))
+      .map((segment) => segment.slice(0, 4) as SourceMapSegment),
   );
-  writeFileSync(file, JSON.stringify({ ...map, mappings: encode(lines) }));
+  writeFileSync(file, JSON.stringify({ ...map, names: [], mappings: encode(lines) }));
 }
