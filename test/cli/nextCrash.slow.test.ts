@@ -89,6 +89,7 @@ test.each([
     ['CONFIG SET propagation-error-behavior'],
   ],
   ['redis-1 CONFIG SET loglevel debug', undefined],
+  ['redis-1 CONFIG SET port 6379', undefined],
   ['redis-1 CONFIG SET port seven', undefined],
   ['sentinel-1 CLIENT PAUSE 100', ['CLIENT PAUSE']],
   ['redis-1 CLIENT PAUSE 100', undefined],
@@ -168,6 +169,11 @@ test('a runbook is judged by what it leaves', async () => {
   ).toMatchObject({
     verdict: 'WARN',
     knownFailures: [{ code: 'command-not-simulated' }],
+  });
+  expect(await rehearse(mute('sentinel-3'), './missing.sh')).toMatchObject({
+    verdict: 'WARN',
+    knownFailures: [{ code: 'runbook-step', text: expect.stringContaining('missing.sh') }],
+    followUp: { name: 'host-loss' },
   });
   const remove = (node) => onSentinel(node, 'SENTINEL REMOVE mymaster');
   expect(await rehearse([1, 2, 3].map((n) => remove(`sentinel-${n}`)).join('\n'))).toMatchObject({

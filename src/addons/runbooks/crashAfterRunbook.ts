@@ -3,6 +3,7 @@
 import { worstAfterRun } from '../../analysis/verdict/followUpFailures.ts';
 import { asSentence } from '../../cli/causeAndFix.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
+import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { judgeAfterRun } from '../../experiment/followUps/afterRun.ts';
@@ -24,6 +25,8 @@ const MAX_OMITTED_STEPS = 6;
 export interface RunbookEnd extends AfterRun {
   /** Set if the runbook has spoilt the next failover. Sentences. */
   readonly cause?: string;
+  /** Set if a step that was not simulated may have changed the cluster. A clause. */
+  readonly stateGap?: string | undefined;
 }
 
 /** A restart policy would bring the master back, and hide a spoilt failover. */
@@ -65,28 +68,26 @@ async function spoilingStepOf(runbook: Runbook, { runs }: Play, stage: Stage): P
 const endsTakenDown = (runs: readonly StepRun[]): boolean =>
   runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
 
-/** Where the state is unknown, only what got worse is told, with that doubt. */
-function afterRunOn({ host, runs, isKnown }: Play['ends'][number], stage: Stage): AfterRun {
+function afterRunOn({ host, runs }: Play['ends'][number], stage: Stage): AfterRun {
   const next = nextCrashOnHost(host, stage);
   if (next === undefined) return {};
   const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage) };
-  const after = judgeAfterRun(run, next, isKnown && runs.some(changesCluster));
-  if (isKnown || next.unsimulatedCommands) return after;
-  return next.isSpoilt ? { nextCrash: { ...after.nextCrash!, unsimulatedCommands: ['a command'] } } : {};
+  return judgeAfterRun(run, next, runs.some(changesCluster));
 }
 
-/** Of a Makefile, the worst target. */
+/** Of a Makefile, the worst target. Where the state is unknown, only what got worse is told, and without a Cause. */
 export async function endOfRunbook(runbook: Runbook, play: Play, stage: Stage): Promise<RunbookEnd> {
-  const ends = play.ends.filter(({ runs }) => !endsTakenDown(runs));
-  const worst = worstAfterRun(ends.map((end) => ({ ...afterRunOn(end, stage), end })));
+  const ends = play.ends
+    .filter(({ runs }) => !endsTakenDown(runs))
+    .map((end) => ({ ...afterRunOn(end, stage), end }))
+    .filter((each) => each.end.stateGap === undefined || worseningText(each) !== undefined);
+  const worst = worstAfterRun(ends);
   if (worst === undefined) return {};
   const { end, ...after } = worst;
-  if (!after.nextCrash!.isSpoilt) return after;
+  if (end.stateGap !== undefined || !after.nextCrash!.isSpoilt) return { ...after, stateGap: end.stateGap };
 
   const reason = obstacleOfNextCrash(end.host.runtime.simulation, after.nextCrash!)?.reason;
   const step = await spoilingStepOf(runbook, play, stage);
-  const trigger = step && `it begins with step ${step.n} (line ${step.line})`;
-  const doubt = end.isKnown ? undefined : 'a command that was not simulated may change that';
-  const cause = joinSentences([trigger, reason, doubt]);
+  const cause = joinSentences([step && `it begins with step ${step.n} (line ${step.line})`, reason]);
   return cause === '' ? after : { ...after, cause: asSentence(cause) };
 }

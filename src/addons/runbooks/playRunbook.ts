@@ -28,7 +28,7 @@ export interface Play {
   /** The host at the end. In a Makefile, each target has its own, and this is the last. */
   readonly host: DockerHost;
   /** One for each host. The state of its cluster is unknown after a command that could not be followed. */
-  readonly ends: readonly (Pick<Play, 'host' | 'runs'> & { readonly isKnown: boolean })[];
+  readonly ends: readonly (Pick<Play, 'host' | 'runs'> & { readonly stateGap: string | undefined })[];
   readonly runs: readonly StepRun[];
   readonly judgements: ReadonlyMap<Step, Judgement>;
   readonly simulatedMs: number;
@@ -50,7 +50,7 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
       const findings = [...judgements.get(lockout.run.step)!.findings, lockout.finding];
       judgements.set(lockout.run.step, { verdict: 'wrong', what: findings[0]!.what, findings });
     }
-    const ends = [{ host, runs, isKnown: judge.uncertainty.isStateKnown }];
+    const ends = [{ host, runs, stateGap: judge.uncertainty.stateGap }];
     return { host, ends, runs, judgements, simulatedMs: host.runtime.nowMs };
   };
   return { host, judge, executor: new RunbookExecutor(host), finish };

@@ -176,11 +176,16 @@ export async function rehearse(
   const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
   const { prepared, play } = rehearsal.simulated ?? {};
   const deployment = prepared?.scenario.deployment;
-  const { cause, ...afterRun } = (await rehearsal.end?.()) ?? {};
+  const { cause, stateGap, ...afterRun } = (await rehearsal.end?.()) ?? {};
   const unsimulated = play?.ends.flatMap(
     ({ host }) => host.runtime.simulation.said.unsimulatedCommands ?? [],
   );
-  const facts = { afterRun, unsimulatedCommands: [...new Set(unsimulated)] };
+  const facts = {
+    afterRun: stateGap === undefined ? afterRun : {},
+    unsimulatedCommands: [...new Set(unsimulated)],
+    stateGap: stateGap ?? play?.ends.find((end) => end.stateGap !== undefined)?.stateGap,
+  };
+  const after = deployment ? afterText(afterRun, masterGroupsOf(deployment).length > 1) : '';
   const evidence = prepared ? gatherEvidence('rehearse', { prepared, ...facts }) : [];
   return {
     file,
@@ -203,7 +208,7 @@ export async function rehearse(
     needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
     knownFailures: evidence.map((each) => (isNextCrashFailure(each) ? { ...each, cause } : each)),
     afterRun,
-    after: deployment ? afterText(afterRun, masterGroupsOf(deployment).length > 1) : '',
+    after: stateGap === undefined ? after : `${after} That is without the steps that were not simulated.`,
     seed,
   };
 }

@@ -1,6 +1,7 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
 import {
+  notCheckedInRun,
   notCheckedOf,
   refutingInputOf,
   startFailuresOf,
@@ -92,6 +93,15 @@ export const EVIDENCE = {
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [['They run no timeline.', 'check', 'survive']],
+  },
+  unsimulatedSteps: {
+    when: '`rehearse` skips a command that may change the cluster.',
+    find: ({ stateGap, deployment }) =>
+      stateGap
+        ? notCheckedInRun(deployment, 'runbook-step', `${stateGap}, which may change the cluster`)
+        : [],
+    rank: () => 'leading',
+    skippedBy: [],
   },
   ineffectiveActions: {
     when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',

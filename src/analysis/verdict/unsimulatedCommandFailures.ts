@@ -6,9 +6,6 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatList } from '../../util/text/format.ts';
 
-export const UNSIMULATED_COMMAND = 'command-not-simulated';
-
-/** One failure names them all. Its id allows the first. */
 export function unsimulatedCommandFailures(names: readonly string[]): KnownFailure[] {
   if (names.length === 0) return [];
   const verbs =
@@ -16,6 +13,6 @@ export function unsimulatedCommandFailures(names: readonly string[]): KnownFailu
       ? 'is not simulated, so the result lacks its'
       : 'are not simulated, so the result lacks their';
   const text = escapeLine(`Not checked: ${formatList(names)} ${verbs} effect.`);
-  const allow = notCheckedId(notCheckedItemOf(names[0]!));
-  return [{ source: 'run', code: UNSIMULATED_COMMAND, text, allow, mayRefute: 'any' }];
+  const allow = names.map((name) => notCheckedId(notCheckedItemOf(name))).join(',');
+  return [{ source: 'run', code: 'command-not-simulated', text, allow, mayRefute: 'any' }];
 }

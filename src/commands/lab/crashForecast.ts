@@ -10,14 +10,14 @@ export interface CrashForecast {
 }
 
 /**
- * Null if `run` would try no crash.
+ * Null if `run` would try no crash, or a command was not simulated.
  * @param simulation A run that has ended. It is advanced.
  */
 export function crashForecastOf(simulation: Simulation): CrashForecast | null {
   if (simulation.cluster.scenario.deployment.sentinels.length === 0) return null;
   const worst = judgeNextCrash(simulation, null);
   const next = worst?.other ?? worst;
-  if (!next?.trial) return null;
+  if (!next?.trial || worst!.unsimulatedCommands) return null;
   const { master } = next.trial;
   if (next.survives) return { master, survives: true };
   return { master, survives: false, obstacle: obstacleOfNextCrash(simulation, next)?.text };

@@ -16,6 +16,7 @@ import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import {
   copyOfRun,
   referenceRunOf,
+  referenceTimelineOf,
   type Simulate,
   touchedGroupsOf,
 } from '../../simulation/run/referenceRun.ts';
@@ -107,7 +108,7 @@ function followUpOf(run: EndedRun, next: NextCrash): FollowUp | undefined {
   const rows = rowsAfter(next, changed);
   if (rows.length === 0) return undefined;
   const { prepared } = changed;
-  const kept = prepared.scenario.timeline.filter((entry) => !isOperatorAction(entry));
+  const kept = referenceTimelineOf(changed, next);
   const reference = () => referenceRunOf(prepared, kept, run.simulate);
   const found = touchedGroupsOf(changed).flatMap(
     ({ name }) =>

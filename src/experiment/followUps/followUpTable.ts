@@ -20,7 +20,7 @@ import { containerCrash, plannedFailover } from '../faults/catalogue.ts';
 export interface FollowUpRow {
   readonly name: string;
   readonly faults: readonly TrialFault[];
-  /** A noun phrase. */
+  /** A noun phrase. It names the master, because there may be several. */
   describe(master: string): string;
 }
 
@@ -91,8 +91,16 @@ export function followUpsOf(deployment: Deployment): FollowUpRow[] {
       describe: (master) => `the loss of the host of ${master}`,
     },
     { name: 'quick-restart', faults: [QUICK_RESTART], describe: (master) => `a quick restart of ${master}` },
-    { name: 'other-restarts', faults: [OTHER_RESTARTS], describe: () => 'a restart of the other nodes' },
-    { name: 'failover', faults: [PLANNED_FAILOVER], describe: () => 'a planned failover' },
+    {
+      name: 'other-restarts',
+      faults: [OTHER_RESTARTS],
+      describe: (master) => `a restart of all nodes but ${master}`,
+    },
+    {
+      name: 'failover',
+      faults: [PLANNED_FAILOVER],
+      describe: (master) => `a planned failover from ${master}`,
+    },
     {
       name: 'partition',
       faults: [partitionFor(deployment, partitionMs)],
@@ -106,7 +114,7 @@ export function followUpsOf(deployment: Deployment): FollowUpRow[] {
     {
       name: 'crash-after-failover',
       faults: [PLANNED_FAILOVER, MASTER_CRASH],
-      describe: () => 'a crash of the new master after a planned failover',
+      describe: (master) => `a crash of the new master after a planned failover from ${master}`,
     },
   ];
 }

@@ -1,24 +1,14 @@
 /** Decides whether a run leaves a cluster that can still fail over: it crashes the master once more, in a copy. */
 
-import {
-  endsProcess,
-  isPartition,
-  isRepair,
-  toRecordedAction,
-} from '../../domain/runResult/actions/classifyActions.ts';
 import type { CrashTrial, NextCrash, NoTrialReason } from '../../domain/runResult/nextCrash.ts';
 import { hasResumed, longestDowntimeMsOf, worstNextCrash } from '../../domain/runResult/nextCrash.ts';
 import { isWorseTrial, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
-import { ENDS_PROCESS, isLeftDown } from './builtInChecks.ts';
-import { TOTAL_LOSS_PER_MILLION } from './clientReach.ts';
 import { trialPlanOf } from './faultTrial.ts';
 import { type GroupState, groupStateOf } from './groupState.ts';
 import type { MasterGroup } from './masterGroups.ts';
 import { masterGroupOf } from './masterGroups.ts';
-import { processOf } from './nodeRoles.ts';
-import { referenceRunOf, type Simulate, touchedGroupsOf } from './referenceRun.ts';
+import { referenceRunOf, referenceTimelineOf, type Simulate, touchedGroupsOf } from './referenceRun.ts';
 import { idleUntil, latestSettledUs, settle, type TrialSimulation } from './settling.ts';
 import { MASTER_CRASH } from './trialFaults.ts';
 import { unfinishedPartOf } from './unfinishedTimeline.ts';
@@ -49,24 +39,6 @@ function settleAndCrash(
   return isWorseTrial(first, second, closeMarginsOf(cluster, group)) ? second : first;
 }
 
-/** True for a fault that takes nodes down or separates them, and for its repair. */
-function isOutageOrRepair({ verb }: TimelineEntry): boolean {
-  if (verb.do === 'network') return verb.conditions.lossPerMillion === TOTAL_LOSS_PER_MILLION;
-  if ('words' in verb) return ENDS_PROCESS.test(verb.words.join(' '));
-  const action = toRecordedAction(verb);
-  return verb.do === 'pause' || endsProcess(action) || isPartition(action) || isRepair(action);
-}
-
-function hasOpenFault({ cluster, said }: TrialSimulation, { down, hasPartition }: GroupState): boolean {
-  return (
-    hasPartition ||
-    down.some(
-      (node) =>
-        processOf(cluster, node).status === 'stopped' || isLeftDown(node, said, cluster.scenario.deployment),
-    )
-  );
-}
-
 const withoutTrial = (state: GroupState, noTrial: NoTrialReason): NextCrash => ({
   ...state,
   survives: false,
@@ -88,7 +60,7 @@ function nextCrashOfGroup(
   const rewind = simulation.checkpoint();
   const trial = settleAndCrash(simulation, group);
   const state = groupStateOf(cluster, group);
-  const keepsFaults = hasOpenFault(simulation, state);
+  const kept = referenceTimelineOf(simulation, state);
   const margins = marginsOf(cluster, group);
   rewind();
   if (typeof trial === 'string') return withoutTrial(atEnd, trial);
@@ -97,11 +69,7 @@ function nextCrashOfGroup(
   const downtimeMs = survives ? longestDowntimeMsOf(trial) : null;
   const result = { ...state, survives, downtimeMs, isSpoilt: false, trial };
   if (simulate === null || !mayBeWorse(trial, margins)) return result;
-
-  // A fault that the run has left open stays in the reference, because that is no mistake.
-  const { timeline } = prepared.scenario;
-  const kept = keepsFaults ? timeline.filter(isOutageOrRepair) : [];
-  if (kept.length === timeline.length) return result;
+  if (kept.length === prepared.scenario.timeline.length) return result;
   const reference = settleAndCrash(referenceRunOf(prepared, kept, simulate), group, 1000 * trial.atMs - 1);
   if (typeof reference === 'string') return result;
   const harm = trialHarmOf(trial, reference, margins);

@@ -67,7 +67,14 @@ test('what is bad without the actions too is no warning, and hides nothing', () 
   );
 });
 
-test('an outage stays in the reference', () => {
+test('an outage that has ended is not in the reference, whatever has ended it', () => {
+  const restarted = ['crash sentinel-3', 'restart sentinel-3 at 10s'];
+  expect(after(restarted).followUp).toBeUndefined();
+  const removal = 'command sentinel-2 SENTINEL REMOVE mymaster at 60s';
+  expect(after([...restarted, removal]).followUp.name).toBe('host-loss');
+});
+
+test('an outage that is left open stays in the reference', () => {
   expect(after(['crash sentinel-3', 'command redis-1 PING']).followUp).toBeUndefined();
   expect(after(['crash sentinel-3', NO_AOF]).followUp.name).toBe('quick-restart');
 });

@@ -80,8 +80,9 @@ export class Uncertainty {
     if (gap.reach in VOIDED_BY) this.#open = [...this.#open, gap];
   }
 
-  get isStateKnown(): boolean {
-    return this.#open.every(({ reach }) => !VOIDED_BY[reach]!.includes('state'));
+  /** Why the state of the cluster is unknown, as a clause. Undefined if it is known. */
+  get stateGap(): string | undefined {
+    return this.#open.find(({ reach }) => VOIDED_BY[reach]!.includes('state'))?.reason;
   }
 
   /** Notes a step that was not run. */

@@ -2,7 +2,7 @@
 
 import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import { cloneRedisConfig } from '../../../../models/redis/config/config.ts';
-import { setDirective } from '../../../../models/redis/config/directives.ts';
+import { getDirectives, setDirective } from '../../../../models/redis/config/directives.ts';
 import { allowsNotChecked } from '../../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../../deployment/config/uncheckedDirectives.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
@@ -26,7 +26,7 @@ export const notCheckedItemOf = (command: string): string =>
     .toLowerCase()
     .replaceAll(' ', '-');
 
-/** Those that would not be checked in a file either. */
+/** Those that would not be checked in a file either, and changes of a listener. */
 function uncheckedSettingsOf(pairs: readonly string[], deployment: Deployment): string[] {
   const names = pairs.filter((_, index) => index % 2 === 0).map((name) => name.toLowerCase());
   const redis = deployment.redis.map(({ lines: _, ...node }) => {
@@ -35,7 +35,14 @@ function uncheckedSettingsOf(pairs: readonly string[], deployment: Deployment): 
     return { ...node, config };
   });
   const unchecked = uncheckedDirectivesOf({ ...deployment, redis }).map(({ notChecked }) => notChecked);
-  return names.filter((name) => unchecked.includes(name) || LISTENER_DIRECTIVE.test(name));
+  const isChanged = (name: string): boolean =>
+    redis.some(
+      ({ config }, index) =>
+        `${getDirectives(config, name)}` !== `${getDirectives(deployment.redis[index]!.config, name)}`,
+    );
+  return names.filter(
+    (name) => unchecked.includes(name) || (LISTENER_DIRECTIVE.test(name) && isChanged(name)),
+  );
 }
 
 function unsimulatedPartsOf({ args, reply }: RunAction, deployment: Deployment): string[] {
