@@ -3,6 +3,7 @@
 import { gapsEndingAfter, longestGap } from '../../domain/metrics/writeOutage.ts';
 import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { mostHarmedClientOf } from '../../domain/runResult/trialHarm.ts';
+import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { injectFaults, trialPlanOf } from '../run/faultTrial.ts';
 import { masterGroupOf } from '../run/masterGroups.ts';
 import { advanceTo } from '../run/settling.ts';
@@ -37,14 +38,18 @@ export function obstacleOfTrial(
   if (injection === undefined) return undefined;
 
   const atMs = injection.entry.atUs / 1000;
+  // What keeps writes from ever resuming shows in the first attempt, and the retries take many minutes.
+  const firstAttemptMs = recoveryMs(cluster.scenario, 'failoverAndRepair');
+  const endMs =
+    atMs + (harmed.downtimeMs === null ? Math.min(trial.waitedMs, firstAttemptMs) : trial.waitedMs);
   const rewind = simulation.checkpoint();
-  advanceTo(simulation, 1000 * (atMs + trial.waitedMs));
+  advanceTo(simulation, 1000 * endMs);
   const document = simulation.document();
   rewind();
   const client = document.clients.find(({ name }) => name === harmed.name)!;
   let gap = longestGap(gapsEndingAfter(client.gaps, atMs));
   // A stand-in that never finds the master has no gap on record.
-  if (harmed.downtimeMs === null) gap ??= [atMs, atMs + trial.waitedMs];
+  if (harmed.downtimeMs === null) gap ??= [atMs, endMs];
   if (gap === null) return undefined;
   return mainPartOf(breakDownGap(simulation, document, client, gap, { supposedCrashMs: atMs }));
 }
