@@ -94,7 +94,12 @@ export function diagnoseRun(
     })),
     problemWithoutFaults: mayBeBroken(prepared, result) ? problemWithoutFaults(prepared.scenario) : null,
     outlook: outlookAfterDuration(prepared, document),
-    ...afterRunOf(prepared, document.seed),
+    get nextCrash() {
+      return afterRunOf(prepared, document.seed).nextCrash;
+    },
+    get followUp() {
+      return afterRunOf(prepared, document.seed).followUp;
+    },
     original,
     explanation: () => explanationOfRun(original()),
     otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),
