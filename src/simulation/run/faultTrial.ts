@@ -9,6 +9,7 @@ import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { SECOND_US } from '../../util/time.ts';
+import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import { hasStartingPod, isWriting } from './clusterHealth.ts';
 import { groupStateOf } from './groupState.ts';
@@ -102,6 +103,10 @@ function missingServersOf(cluster: Cluster, group: MasterGroup, injection: Injec
   return injection.servers.filter((name) => !serving.includes(name));
 }
 
+/** A client on the host of a node goes down with it, and is then not measured. */
+const isRunning = (cluster: Cluster, client: ClientPlan): boolean =>
+  writeRecordsOf(cluster, client).length > 0;
+
 /** False if a limit of the simulator ends the wait. */
 function awaitRecovery(
   simulation: TrialSimulation,
@@ -115,7 +120,7 @@ function awaitRecovery(
   const isOver = (): boolean => removesMaster || !(timeline.isOperating || hasStartingPod(cluster));
   const hasRecovered = (): boolean =>
     masterAfter(cluster, group, injection) !== null &&
-    followers.every((each) => isWriting(cluster, each)) &&
+    followers.every((each) => isWriting(cluster, each) || !isRunning(cluster, each)) &&
     isOver() &&
     missingServersOf(cluster, group, injection).length === 0;
   return (
@@ -150,8 +155,8 @@ export function injectFaults(simulation: TrialSimulation, plan: TrialPlan): Inje
   return injections;
 }
 
-function resultsOf({ said }: TrialSimulation, clients: readonly ClientPlan[]): RunClient[] {
-  return clients.map(({ name }) => said.clients.find((each) => each.name === name)!);
+function resultsOf(all: readonly RunClient[], clients: readonly ClientPlan[]): RunClient[] {
+  return clients.map(({ name }) => all.find((each) => each.name === name)!);
 }
 
 function downtimeSince(atMs: number, { gaps, hasOpenOutage }: RunClient): number | null {
@@ -168,10 +173,10 @@ function masterKeysOf(cluster: Cluster, group: MasterGroup): number | undefined 
 
 function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial | null {
   const { cluster } = simulation;
-  const { group, clients, preferred } = plan;
-  const blocked = clients.filter((client) => !isWriting(cluster, client));
+  const { group, preferred } = plan;
+  const blocked = plan.clients.filter((client) => !isWriting(cluster, client));
   const followers = followersOf(cluster, plan);
-  const lostBefore = lostWritesOf(resultsOf(simulation, clients)) ?? 0;
+  const resultsBefore = simulation.said.clients;
   const before = masterKeysOf(cluster, group) ?? 0;
   const injections = injectFaults(simulation, plan);
   if (injections === undefined) return null;
@@ -180,7 +185,9 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
 
   const atMs = first.entry.atUs / 1000;
   const waitedMs = Math.min(plan.waitMs, (simulation.nowUs - last.entry.atUs) / 1000);
-  const results = resultsOf(simulation, clients);
+  const clients = plan.clients.filter((client) => isRunning(cluster, client));
+  const results = resultsOf(simulation.said.clients, clients);
+  const lostBefore = lostWritesOf(resultsOf(resultsBefore, clients)) ?? 0;
   const downtimeOf = (client: ClientPlan, result: RunClient): number | null => {
     if (!blocked.includes(client)) return downtimeSince(atMs, result);
     // A stand-in that has never written has no gap.

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { afterOptions, afterText } from '../../../src/domain/runResult/followUpText.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
@@ -6,6 +7,7 @@ import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts'
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
 import { preparedRunOf } from '../../support/diagnosis.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const runOf = (faults, flags = [], target = 'example:basic') =>
   preparedRunOf([target, ...faults.flatMap((each) => ['--fault', each]), ...flags]);
@@ -105,4 +107,17 @@ test.each([
   [['command @sentinels SENTINEL SET mymaster quorum 3'], 'quorum 3'],
 ])('after %j, the row says why writes would not resume', (faults, setting) => {
   expect(afterText(after(faults), false)).toMatch(new RegExp(`because .*\\(${setting}\\)`));
+});
+
+test("a client on the master's host goes down with it, and a stand-in shows the harm", () => {
+  const scenario = {
+    deployment: 'example:basic',
+    clients: [{ name: 'local', write: '100ms', at: 'redis-1' }],
+    timeline: [{ at: '0s', 'remove-node': 'sentinel-3' }],
+  };
+  const { followUp } = after([], [], join(writeFiles({ 's.yaml': JSON.stringify(scenario) }), 's.yaml'));
+  expect(followUp).toMatchObject({
+    name: 'host-loss',
+    trial: { clients: [{ isStandIn: true, downtimeMs: null }] },
+  });
 });

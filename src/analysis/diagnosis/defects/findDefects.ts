@@ -150,8 +150,14 @@ function firstCureOf(
     return known.get(key)!;
   };
   const confirm = memoize((prepared: PreparedRun) => trials.confirm(prepared));
-  const cures = (set: readonly Suspect[]): boolean | null =>
-    preparedOf(set) && trials.cures(preparedOf(set)!);
+  const curing = new Set<Suspect>();
+  const cures = (set: readonly Suspect[]): boolean | null => {
+    const isCured = preparedOf(set) && trials.cures(preparedOf(set)!);
+    if (isCured) for (const suspect of set) curing.add(suspect);
+    return isCured;
+  };
+  const isCure = (set: readonly Suspect[]): boolean =>
+    cures(set) === true && confirm(preparedOf(set)!) !== null;
   const { found } = searchChangesSync<Suspect, boolean>(
     {
       candidates: () => sets,
@@ -170,8 +176,11 @@ function firstCureOf(
   // whole set if other seeds refute the smaller one.
   for (const suspect of found.changes) {
     const rest = needed.filter((each) => each !== suspect);
-    if (rest.length > 0 && cures(rest) && confirm(preparedOf(rest)!) !== null) needed = rest;
+    if (rest.length > 0 && isCure(rest)) needed = rest;
   }
+  // Several changes can hide a defect that one of those which were dropped removes.
+  const single = needed.length > 1 && [...curing].find((each) => !needed.includes(each) && isCure([each]));
+  if (single) needed = [single];
   return { defects: needed.map(({ defect }) => defect), evidence: confirm(preparedOf(needed)!)! };
 }
 

@@ -197,7 +197,7 @@ const explained = {
   verdict: 'FAIL',
   knownFailures: [],
   ownLibraries: [],
-  nextCrash: () => undefined,
+  afterRun: () => ({}),
 };
 
 it('JUnit output has one test case per check, with the replay command in failures', () => {
