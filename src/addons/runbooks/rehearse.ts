@@ -1,7 +1,7 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import { relative, resolve } from 'node:path';
-import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import { COMMAND_EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import { isNextCrashFailure } from '../../analysis/verdict/followUpFailures.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -183,10 +183,11 @@ export async function rehearse(
   const facts = {
     afterRun: stateGap === undefined ? afterRun : {},
     unsimulatedCommands: [...new Set(unsimulated)],
-    stateGap: stateGap ?? play?.ends.find((end) => end.stateGap !== undefined)?.stateGap,
   };
   const after = deployment ? afterText(afterRun, masterGroupsOf(deployment).length > 1) : '';
+  const gap = stateGap ?? play?.ends.find((end) => end.stateGap !== undefined)?.stateGap;
   const evidence = prepared ? gatherEvidence('rehearse', { prepared, ...facts }) : [];
+  if (deployment && gap) evidence.unshift(...COMMAND_EVIDENCE.skippedStep.warn(deployment, gap));
   return {
     file,
     text: runbook.text,

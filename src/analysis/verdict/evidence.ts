@@ -1,5 +1,6 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   notCheckedInRun,
   notCheckedOf,
@@ -93,15 +94,6 @@ export const EVIDENCE = {
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [['They run no timeline.', 'check', 'survive']],
-  },
-  unsimulatedSteps: {
-    when: '`rehearse` skips a command that may change the cluster.',
-    find: ({ stateGap, deployment }) =>
-      stateGap
-        ? notCheckedInRun(deployment, 'runbook-step', `${stateGap}, which may change the cluster`)
-        : [],
-    rank: () => 'leading',
-    skippedBy: [],
   },
   ineffectiveActions: {
     when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
@@ -255,6 +247,11 @@ export const COMMAND_EVIDENCE = {
   falseStatement: {
     when: '`rehearse` finds a checklist item or a claim false.',
     warn: (statement: string) => shownByRun('false-statement', statement),
+  },
+  skippedStep: {
+    when: '`rehearse` skips a command that may change the cluster.',
+    warn: (deployment: Deployment, reason: string) =>
+      notCheckedInRun(deployment, 'runbook-step', `${reason}, which may change the cluster`),
   },
   failedTest: {
     when: '`explore` leads with a variant that fails a check of `test`.',

@@ -56,8 +56,6 @@ export interface KnownFacts {
   readonly splitVote?: SplitVote | null;
   readonly afterRun?: AfterRun;
   readonly unsimulatedCommands?: readonly string[];
-  /** Why the state of the cluster is unknown after a runbook, as a clause. */
-  readonly stateGap?: string | undefined;
 }
 
 const knownOr = <Fact>(known: Fact | undefined, measure: () => Fact): (() => Fact) =>
