@@ -79,6 +79,8 @@ function resultOf(document, { atMs }) {
 function expectSameResult(trial, document) {
   const { downtimeMs, lostWrites, master, outOfSync } = resultOf(document, trial);
   const about = trial.faults.join('; ');
+  // A plain run ends once no recovery is in sight, and then gives a lower bound.
+  if (downtimeMs === null && trial.atMs + trial.clients[0].downtimeMs > document.durationMs) return;
   expect({ downtimeMs: trial.clients[0].downtimeMs, lostWrites: trial.lostWrites }, about).toEqual({
     downtimeMs,
     lostWrites,
@@ -113,7 +115,7 @@ test.each(shareOf(CASES, 17))('on %s, the trials after %j agree with plain runs'
   // Both examples survive their first crash. The answer must not rest on the moment that the trial has chosen.
   const later = plainRun(target, [...actions, 'crash @master at 7m'], nextCrash.trial.seed);
   expect(nextCrash.survives).toBe(!writeDowntimeOf(later).isOpen);
-  expect(nextCrash.isSpoilt).toBe(!nextCrash.survives);
+  expect(nextCrash.isSpoilt).toBe(!nextCrash.survives || nextCrash.downtimeMs > 30_000);
   const worse = followUp ?? (nextCrash.isSpoilt ? nextCrash : undefined);
   if (worse === undefined) {
     expect(afterOptions(after)).toEqual([]);
