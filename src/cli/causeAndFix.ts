@@ -10,6 +10,8 @@ export interface Instruction {
   readonly text: string;
   /** The arguments that apply it. */
   readonly options?: readonly string[];
+  /** What it makes worse. */
+  readonly cost?: string | undefined;
 }
 
 /** Texts are clauses or sentences. What is absent or empty is not printed. */
@@ -25,16 +27,12 @@ export interface CauseAndFix {
   readonly statedDefect?: string;
   /** Set if a whole test has passed with the fix. */
   readonly isTried?: boolean;
-  /** A second harm, with its reason. */
-  readonly also?: string | undefined;
+  /** The findings of `check` that might be the cause, and that no replay could try. */
+  readonly untried?: string | undefined;
   /** What prevents the next incident. */
   readonly fixes?: readonly Instruction[];
   /** What an operator can do during this one. */
   readonly now?: readonly Instruction[];
-  /** What the fix makes worse. */
-  readonly cost?: string | undefined;
-  /** Says that an assumed version of Redis decides the result. */
-  readonly version?: string | undefined;
   /** The command that repeats the run. */
   readonly replay?: string | undefined;
 }
@@ -58,11 +56,9 @@ type Row = Instruction & { readonly label: string };
 export function causeAndFixRows({
   finding,
   cause,
-  also,
+  untried,
   fixes = [],
   now = [],
-  cost,
-  version,
   replay,
 }: CauseAndFix): Row[] {
   const rowOf = (label: string, text: string | undefined, options: Row['options'] = []): Row[] =>
@@ -70,11 +66,9 @@ export function causeAndFixRows({
   return [
     ...rowOf('Finding', finding),
     ...rowOf('Cause', cause),
-    ...fixes.flatMap(({ text, options }) => rowOf('Fix', text, options)),
-    ...rowOf('Cost', cost),
+    ...fixes.flatMap(({ text, options, cost }) => [...rowOf('Fix', text, options), ...rowOf('Cost', cost)]),
     ...now.flatMap(({ text, options }) => rowOf('Now', text, options)),
-    ...rowOf('Also', also),
-    ...rowOf('Version', version),
+    ...rowOf('Untried', untried),
     ...(replay ? [{ label: 'Replay', text: replay }] : []),
   ];
 }

@@ -99,7 +99,7 @@ function remainingFixText({ suspect, objection, timelineFix }: FailureAdvice, pl
 /** The defects whose fix, as `check` gives it, has other words than the edits that have removed them. */
 function generallyFixedOf({ cause, repairs, result }: FailureAdvice): Defect[] {
   // A test that passes has lost its proven defects, by whichever edit.
-  const hasPassed = failedChecksOf(result!).length === 0 && cause.evidence !== 'likely';
+  const hasPassed = failedChecksOf(result!).length === 0;
   const gone = hasPassed ? cause.defects.filter(({ choice }) => choice === undefined) : [];
   const needsWords = (defect: Defect): boolean => {
     const own = repairs.filter((each) => each.defect === defect);
@@ -156,7 +156,7 @@ function fixText(advice: FailureAdvice, placementFix?: string): string {
 
 /** The Cause of a run and the fix of its defects, as whole sentences. If brief, a defect stands alone. */
 export function causeTexts(cause: RunCause, isBrief = false): Pick<KnownFailure, 'cause' | 'fix'> {
-  const text = (isBrief && cause.evidence !== 'likely' && defectsText(cause)) || causeText(cause);
+  const text = (isBrief && defectsText(cause)) || causeText(cause);
   const fix = defectsFixText(cause);
   return { ...(text && { cause: asSentence(text) }), ...(fix && { fix: asSentence(fix) }) };
 }
@@ -210,30 +210,29 @@ export function causeRowOf(diagnosis: FirstDiagnosis | undefined): Pick<CauseAnd
   return { cause: causeText(diagnosis.cause) ?? (otherDefectsText(diagnosis) || unknown) };
 }
 
-export const causeAndFixOfTest = (advice: FailureAdvice | undefined): CauseAndFix => ({
-  ...causeRowOf(advice),
-  ...fixRowsOf(advice),
-});
+export function causeAndFixOfTest(advice: FailureAdvice | undefined): CauseAndFix {
+  const rows = fixRowsOf(advice);
+  const causes = [causeRowOf(advice).cause, rows.cause].flatMap((each) => (each ? asSentence(each) : []));
+  return { ...rows, cause: rows.cause ? causes.join(' ') : causeRowOf(advice).cause };
+}
 
-/** All that follows the Cause. */
+/** All that follows the first Cause. `cause` has the defects that were found after that was printed. */
 export function fixRowsOf(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
   if (advice === undefined) return {};
-  const { cause, version } = advice;
+  const { cause } = advice;
   const others = otherDefectsText(advice);
-  const also = [revealedDefectsText(advice), causeText(cause) === undefined ? '' : others];
+  const further = [revealedDefectsText(advice), causeText(cause) === undefined ? '' : others];
   return {
-    also: also.filter(Boolean).join('; '),
+    cause: further.filter(Boolean).join('; '),
     defect: defectsText(cause) || others || undefined,
     runCause: reasonsText(cause) || undefined,
-    version,
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
-    fixes: [{ text: fixText(advice, placementFix) }],
-    cost: costText(advice),
+    fixes: [{ text: fixText(advice, placementFix), cost: costText(advice) }],
   };
 }
 
 function untriedJson(found: FoundDefects): object {
-  const { defects, evidence } = found;
+  const { defects } = found;
   const { file, line } = defects[0]!.at ?? fileStart('');
   const cure = cureOf(found);
   return {
@@ -243,7 +242,7 @@ function untriedJson(found: FoundDefects): object {
       .join(' '),
     file: fileText(file),
     line,
-    isCauseShown: evidence !== 'likely',
+    isCauseShown: true,
     ...(cure && {
       idealParts: defects.flatMap(({ ideal }) => ideal?.id ?? []),
       replayedRuns: cure.replayed,
@@ -261,7 +260,6 @@ export function adviceJson({
   objections,
   downtimeCause,
   suspect,
-  version,
 }: FailureAdvice): object {
   return {
     repairs: repairs.map(({ text, cause, at, steps = [], move, alternatives }) => ({
@@ -276,7 +274,6 @@ export function adviceJson({
     costs: costs.map(({ figure, before, after }) => ({ figure, before, after })),
     objections,
     untried: suspect && untriedJson(suspect),
-    ...(version && { assumedVersion: asSentence(version) }),
     failedChecksAfter: result && failedChecksOf(result),
     searchRuns,
     fixFlags,

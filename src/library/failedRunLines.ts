@@ -73,7 +73,6 @@ function describeRun(
   const ofLastStep = lastStep && diagnoseCause(lastStep);
   const cause = ofLastStep?.harm ? ofLastStep : diagnoseCause(run);
   const isEarlier = ofLastStep !== undefined && cause !== ofLastStep;
-  const also = isEarlier ? undefined : cause.also;
   const [harm] = harmsOf(run);
   const text = causeText(cause);
   const { failovers } = summaryOf(run.document);
@@ -91,7 +90,6 @@ function describeRun(
         : undefined,
     ],
     [isEarlier ? 'Earlier' : 'Cause', text && capitalizeWord(text)],
-    ['Also', also?.isMinor === false ? capitalizeWord(also.text) : undefined],
     ['Note', unknownLossNote(run)],
     ['Note', downNodesNote(run, violation)],
     ...unequalSettingsOf(deployment).map((name) => [

@@ -1,7 +1,6 @@
 /** The laws of the breakdown of downtime, and of the fixes that come from it. namedCauses has one more. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { bestFixOf } from '../../src/analysis/diagnosis/adviseOnRun.ts';
 import { replay } from '../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/figures.ts';
 import { lostMsOf } from '../../src/analysis/search/runEnding.ts';
@@ -105,7 +104,7 @@ test('the first Fix lowers the harm of the headline, and raises no graver one', 
   ).map((index) => argsOf(drawIncident(index)));
   const fixed = [basic('restart redis-1'), ...drawn].filter((args) => {
     const { advice, original } = diagnosisOf(args);
-    const fix = bestFixOf(advice(), 'lasting');
+    const fix = advice().bestFix('lasting');
     if (!fix?.options.length) return false;
     const runs = [original(), replay(preparedRunOf([...args, ...fix.options]), original().document.seed)];
     const [before, after] = runs.map((run) => figuresOf(run));

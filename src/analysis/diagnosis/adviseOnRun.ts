@@ -1,113 +1,106 @@
-/**
- * Advice on one run: its Cause, the parts of its downtime and lost writes, and the fixes that replays
- * confirm.
- */
+/** Advice on one run: its Cause, the parts of its downtime and lost writes, and the fixes that replays confirm. */
 
+import type { FollowUp } from '../../domain/runResult/followUp.ts';
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { lazy } from '../../util/memoize.ts';
 import type { TriedFix } from '../explain/explanation.ts';
-import { clearlyImproves, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
-import { placementFixes } from '../search/checkAdvice.ts';
+import { clearlyImproves, type FigureName, figuresOf, sizeOf } from '../explain/figures.ts';
 import { withOtherValues } from '../verdict/unknownValues.ts';
 import type { RunCause } from './cause.ts';
-import { defectsFixText } from './defects/defect.ts';
-import { decidingVersionOf } from './defects/findDefects.ts';
-import { FixSearch } from './fixes/findFixes.ts';
+import { costOf, stopsWritesForGood } from './cost.ts';
+import { cureOf, defectsFixText } from './defects/defect.ts';
+import { type FixKind, FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
-import { mainConditionOf } from './harms.ts';
-import { type LossPart, lossPartsOf } from './lossParts.ts';
-import { type Replay, replay } from './replay.ts';
+import type { LossPart } from './lossParts.ts';
+import { chargedLossPartsOf } from './lossSettings.ts';
+import { type Replay, shortReplay } from './replay.ts';
+
+export interface DefectFix {
+  readonly text: string;
+  readonly cost: FollowUp | undefined;
+}
 
 export interface RunAdvice extends RunCause {
   readonly breakdown: DowntimeBreakdown | null;
   /** Empty unless the headline counts lost writes. */
   readonly losses: readonly LossPart[];
   readonly evictedKeys: number;
-  /** A sentence, set if the Redis version is only assumed and the harm does not occur on another version. */
-  readonly version?: string | undefined;
-  /** The best first. Fixes for `harm` precede fixes for other figures. */
-  readonly fixes: readonly TriedFix[];
-  /**
-   * Advice to move nodes, if no replayed fix helps. It is not simulated, since the user has named the hosts.
-   */
-  readonly placementFix?: string | undefined;
-  /** Set if the harm may depend on a directive whose value is unknown. No fix is searched for then. */
-  readonly isHarmUncertain?: true;
+  /** The functions below take replays, so each result is computed when it is first asked for. */
+  defectFix(): DefectFix | undefined;
+  /** The best one after which no follow-up fault stops writes for good. */
+  bestFix(kind: FixKind): TriedFix | undefined;
+  /** The first few of each kind, the best first. */
+  fixes(): readonly TriedFix[];
   /** The number of fixes that were replayed, if none of them fixes the harm. Otherwise 0. */
-  readonly failedTries: number;
+  failedTries(): number;
 }
 
-/** The best fix for the gravest harm: a `lasting` change, or an `immediate` action of an operator. */
-export function bestFixOf(
-  { harm, fixes }: Pick<RunAdvice, 'harm' | 'fixes'>,
-  kind: 'lasting' | 'immediate',
-): TriedFix | undefined {
-  return fixes.find(
-    ({ aim, stopsWrites, isImmediate = false }) =>
-      !stopsWrites && isImmediate === (kind === 'immediate') && isSameHarm(aim, harm!.figure),
-  );
+const MAX_FIXES: Readonly<Record<FixKind, number>> = { lasting: 3, immediate: 2 };
+
+/** A real edit of the deployment has a cost. An ideal part is not what the fix advises, and an action is no setting. */
+export function defectFixOf(run: Replay, cause: RunCause): DefectFix | undefined {
+  const changed = cureOf(cause)?.prepared;
+  const isEdit = cause.defects.every(({ ideal, atMs }) => ideal === undefined && atMs === undefined);
+  const text = defectsFixText(cause, isEdit && changed !== undefined);
+  if (text === '') return undefined;
+  return { text, cost: changed && isEdit ? costOf(run, changed) : undefined };
 }
 
-/**
- * The fix text of the defects, in a list of at most one. Empty if each defect is a user's choice that the
- * reasons already name, and the search has found a setting or client option to change: that is better advice.
- */
-export function defectFixesOf(cause: RunCause & Partial<Pick<RunAdvice, 'fixes'>>): string[] {
-  const { harm, defects, fixes = [] } = cause;
-  const areNamedByReasons = defects.every((each) => each.choice !== undefined && each.cause === undefined);
-  const best = areNamedByReasons ? bestFixOf({ harm, fixes }, 'lasting') : undefined;
-  if (best?.options.length || best?.client) return [];
-  return [defectsFixText(cause)].filter(Boolean);
-}
-
-function needsSearch(cause: RunCause, run: Replay): boolean {
-  const { harm, defects, isUndone } = cause;
+function needsSearch({ harm, defects, isUndone }: RunCause, run: Replay): boolean {
   const { isDeployment, scenario } = run.prepared;
   // In a rollout, a fix would change only the old version, and so undo the change that is being deployed.
   if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
   // The built-in failover test needs no search if a lint finding explains the harm: the finding has a fix.
-  return !isDeployment || defects.every(({ rule, choice }) => rule === undefined || choice !== undefined);
+  if (isDeployment && defects.some(({ rule, choice }) => rule !== undefined && choice === undefined))
+    return false;
+  return !mayRestOnUnknownValue(run, harm.figure);
 }
 
-/**
- * True if the harm may depend on an unknown directive: its other values cannot be tried, or one clearly
- * helps.
- */
+/** True if the other values of an unknown directive cannot be tried, or one clearly helps. */
 function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
   const others = withOtherValues(run.prepared);
   if (others === null) return true;
   return others.some((other) =>
-    clearlyImproves(figure, figuresOf(run), figuresOf(replay(other, run.document.seed))),
+    clearlyImproves(figure, figuresOf(run), figuresOf(shortReplay(other, run.document.seed))),
   );
 }
 
 export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null): RunAdvice {
-  const losses = sizeOf(figuresOf(run).lostWrites) > 0 ? lossPartsOf(run) : [];
-  const advice = {
+  const { harm, defects, reasons } = cause;
+  const search = lazy(() =>
+    needsSearch(cause, run) ? new FixSearch(run, harm!, reload, reasons[0]?.setting) : null,
+  );
+  // The fix of a defect that is an action covers those that only leave actions out.
+  const isActionKnown = defects.some(({ atMs }) => atMs !== undefined);
+
+  function firstFixes(kind: FixKind, count: number, isWanted = (_: TriedFix): boolean => true): TriedFix[] {
+    const fixes: TriedFix[] = [];
+    for (const fix of search()?.confirmed(kind) ?? []) {
+      if (isWanted(fix) && !(isActionKnown && fix.omittedEntries && !fix.entry)) fixes.push(fix);
+      if (fixes.length === count) break;
+    }
+    return fixes;
+  }
+  const bestFix = (kind: FixKind): TriedFix | undefined => firstFixes(kind, 1, (fix) => !fix.stopsWrites)[0];
+
+  // A choice of the user that the reasons already name is better advised by a value that `--change` can try.
+  const isChoice = defects.every((each) => each.choice !== undefined && each.cause === undefined);
+  const defectFix = lazy(() => {
+    const best = defects.length > 0 && isChoice ? bestFix('lasting') : undefined;
+    return best?.options.length || best?.client ? undefined : defectFixOf(run, cause);
+  });
+  return {
     ...cause,
     breakdown: run.breakdown(),
-    losses,
+    losses: sizeOf(figuresOf(run).lostWrites) > 0 ? chargedLossPartsOf(run) : [],
     evictedKeys: run.evictedKeys(),
-    version: cause.isUndone ? undefined : decidingVersionOf(run, cause.harm),
-    fixes: [],
-    failedTries: 0,
+    defectFix,
+    bestFix,
+    fixes: () => (['lasting', 'immediate'] as const).flatMap((kind) => firstFixes(kind, MAX_FIXES[kind])),
+    failedTries: () => (defectFix() || bestFix('lasting') ? 0 : (search()?.triedCount ?? 0)),
   };
-  if (!needsSearch(cause, run)) return advice;
-  const { figure } = cause.harm!;
-  if (mayRestOnUnknownValue(run, figure)) return { ...advice, isHarmUncertain: true };
-  const search = new FixSearch(run, reload);
-  // If a defect is a timeline action, its fix covers that action, so fixes that only omit entries are
-  // dropped.
-  const isActionKnown = cause.defects.some(({ atMs }) => atMs !== undefined);
-  const fixes = search
-    .find(figure, cause.reasons[0]?.setting)
-    .filter(({ omittedEntries, entry }) => !isActionKnown || !omittedEntries || entry);
-  const found = { ...advice, fixes };
-  const best = bestFixOf(found, 'lasting');
-  const hasFix = defectFixesOf(found).length > 0 || (best !== undefined && !best.endsFault);
-  if (hasFix) return found;
-  const isOfHosts =
-    figure === 'downtimeMs' && conditionNamed(mainConditionOf(run)).settings?.includes('hosts');
-  const [placementFix] = isOfHosts ? placementFixes(run.prepared.scenario) : [];
-  return { ...found, placementFix, failedTries: search.triedCount };
 }
+
+/** The fix of the defects, unless a follow-up fault would then stop writes for good. */
+export const unlessHarmful = (fix: DefectFix | undefined): DefectFix | undefined =>
+  stopsWritesForGood(fix?.cost) ? undefined : fix;

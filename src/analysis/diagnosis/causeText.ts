@@ -12,14 +12,10 @@ export function reasonsText({ trigger, reasons }: RunCause): string {
   return joinSentences([start, ...shownReasons.map(({ text }) => text)]);
 }
 
-/**
- * The Cause as text, without a final full stop. Defects come first, or last if they are only `likely`.
- * Undefined if nothing is known.
- */
+/** The Cause as text, without a final full stop. Defects come first. Undefined if nothing is known. */
 export function causeText(cause: RunCause): string | undefined {
   const named = cause.defects.filter((each) => each.cause !== undefined);
-  if (cause.evidence === 'likely' || named.length === 0)
-    return joinSentences([reasonsText(cause), defectsText(cause)]) || undefined;
+  if (named.length === 0) return joinSentences([reasonsText(cause), defectsText(cause)]) || undefined;
   const isRepeat = ({ subject, eventsAtMs }: Reason): boolean =>
     subject !== undefined &&
     named.some((each) => isAboutSetting(each, subject)) &&

@@ -2,6 +2,7 @@
 
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { costText } from '../../domain/runResult/followUpText.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { crashResultText } from '../../domain/runResult/nextCrashText.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -13,14 +14,13 @@ import {
   capitalize,
   capitalizeWord,
   formatDowntime,
-  joinSentences,
   withoutFullStop,
 } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES, NEXT_CRASH_FIGURES } from '../explain/figures.ts';
-import { triedFixText } from '../explain/fixText.ts';
+import { triedFixText, withCostText } from '../explain/fixText.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import { defectFixesOf, type RunAdvice } from './adviseOnRun.ts';
+import type { RunAdvice } from './adviseOnRun.ts';
 import { causeText } from './causeText.ts';
 import { defectsText } from './defects/defect.ts';
 import type { RunDiagnosis } from './diagnoseRun.ts';
@@ -84,15 +84,20 @@ function totalsTexts({ prepared, document }: Replay): string[] {
   ];
 }
 
+function defectFixTexts(advice: RunAdvice): string[] {
+  const fix = advice.defectFix();
+  return fix === undefined ? [] : [withCostText(fix.text, fix.cost && costText(fix.cost))];
+}
+
 /**
  * A finding for the defects of the files, unless the reason for a missing failover already names that line.
  */
-function defectFindings({ cause, noFailover }: RunDiagnosis): Finding[] {
+function defectFindings({ cause, noFailover, advice }: RunDiagnosis): Finding[] {
   const own = cause().defects.find((each) => each.rule !== undefined && each.cause !== undefined);
   if (own === undefined || noFailover.some(({ lasting }) => lasting && isSameLine(lasting.at, own.at!)))
     return [];
   const title = capitalizeWord(defectsText(cause()));
-  return [{ ...CAUSE_DEFAULTS, subject: own.at!.file, title, toChange: defectFixesOf(cause()) }];
+  return [{ ...CAUSE_DEFAULTS, subject: own.at!.file, title, toChange: defectFixTexts(advice()) }];
 }
 
 /** The findings of the run, and the defects of the files with their replayed fixes. */
@@ -115,7 +120,7 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
 
 /** Attaches the Cause and each fix to the finding that describes its harm. */
 function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
-  const { harm, version, fixes } = advice;
+  const [harm, fixes] = [advice.harm, advice.fixes()];
   const existingFixes = findings.flatMap(({ toChange, lasting }) => [
     ...toChange,
     lasting && withoutFullStop(lasting.fix),
@@ -124,11 +129,11 @@ function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, or
   const explained = harm && findingAbout({ aim: harm.figure }, ranked, original);
   return findings.map((finding) => {
     const own =
-      finding === explained ? defectFixesOf(advice).filter((each) => !existingFixes.includes(each)) : [];
+      finding === explained ? defectFixTexts(advice).filter((each) => !existingFixes.includes(each)) : [];
     const tried = fixes.filter((fix) => findingAbout(fix, ranked, original) === finding).map(triedFixText);
     // The fix of a defect stays first.
     const toChange = finding.kind === 'cause' ? [finding.toChange, tried] : [own, tried, finding.toChange];
-    const text = finding === explained ? joinSentences([causeText(advice), version]) : '';
+    const text = finding === explained ? causeText(advice) : '';
     return { ...finding, ...(text && { cause: text }), toChange: toChange.flat() };
   });
 }
@@ -144,14 +149,14 @@ export function resultTexts({ original, outlook }: RunDiagnosis): string[] {
 export function explainWithFixes(diagnosis: RunDiagnosis): Explanation {
   const explanation = explainWithDefects(diagnosis);
   const advice = diagnosis.advice();
-  const { fixes, failedTries, breakdown } = advice;
+  const { breakdown } = advice;
 
   return {
     ...explanation,
     findings: withAdvice(explanation, advice, diagnosis.original()),
     result: resultTexts(diagnosis),
-    fixes,
-    failedTries,
+    fixes: advice.fixes(),
+    failedTries: advice.failedTries(),
     ...(breakdown && { breakdown }),
   };
 }

@@ -17,7 +17,7 @@ import { formatList, formatRoughTime, joinSentences, pluralize } from '../../uti
 import { type FigureName, figuresOf, LOSS_FIGURES, NEXT_CRASH_FIGURES, sizeOf } from '../explain/figures.ts';
 import { separateFailoverPartOf } from './failoverPart.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
-import { lossPartsOf } from './lossParts.ts';
+import { chargedLossPartsOf } from './lossSettings.ts';
 import type { Replay } from './replay.ts';
 
 export interface Reason {
@@ -46,7 +46,7 @@ function evictionReason({ prepared, document }: Replay): Reason {
 function lossReason(figure: FigureName, run: Replay): Reason | undefined {
   if (figure === 'lostKeys' && 2 * run.evictedKeys() > sizeOf(figuresOf(run).lostKeys))
     return evictionReason(run);
-  const [part] = lossPartsOf(run);
+  const [part] = chargedLossPartsOf(run);
   if (part === undefined) return undefined;
   const stranded =
     figure === 'strandedWrites'

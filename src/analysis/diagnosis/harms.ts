@@ -1,4 +1,4 @@
-/** The harms of a run, the gravest first. The headline, the Cause and the Fix all concern the first. */
+/** The harms of a run: those that decide its verdict, then the gravest. The Cause and the Fix concern the first. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
@@ -102,13 +102,15 @@ export function harmOfMissed(name: FigureName, run: Replay): FigureName {
   return name === 'failoverMs' && separateFailoverPartOf(run) === undefined ? 'downtimeMs' : name;
 }
 
-/** The harms of the run, the gravest first. `missed` has the figures whose thresholds the run misses. */
+/** The harms of the run, the leading one first. `missed` has the figures whose thresholds the run misses. */
 export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[] {
   const { document, prepared, datasetKeys } = run;
   const figures = figuresOf(run);
   const has = (name: FigureName): boolean => sizeOf(figures[name]) > 0;
   const outcome = worstOutcomeOf(document, prepared.scenario.deployment, datasetKeys)?.outcome;
   const loss = LOSS_FIGURES.find((name) => isSerious(name, run)) ?? LOSS_FIGURES.find(has) ?? 'lostWrites';
+  const isDataLost = outcome === 'data-lost' || has('lostKeys');
+  const isLossGraver = hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs);
   const unsynced = run.unsynced();
   const isUnsynced = outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off');
   // The downtime includes the failover.
@@ -116,13 +118,18 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     .filter((name) => name !== 'failoverMs' || !missed.includes('downtimeMs'))
     .map((name) => harmOfMissed(name, run));
   const grave: (readonly [FigureName, boolean])[] = [
-    [loss, outcome === 'data-lost' || has('lostKeys')],
-    ['downtimeMs', outcome === 'writes-stop'],
+    [loss, isDataLost && (missed.length === 0 || missed.some((name) => LOSS_FIGURES.includes(name)))],
+    ['downtimeMs', outcome === 'writes-stop' && (missed.length === 0 || missedHarms.includes('downtimeMs'))],
     ...missedHarms.map((name) => [name, has(name === 'unsyncedReplicas' ? 'unhealthyNodes' : name)] as const),
-    ['unsyncedReplicas', isUnsynced && (outcome === 'two-masters' || has('spoiltFailover'))],
-    ['downtimeMs', has('spoiltFailover') && isSerious('downtimeMs', run)],
+    [loss, isDataLost],
+    ['downtimeMs', outcome === 'writes-stop'],
+    [
+      'unsyncedReplicas',
+      isUnsynced && (outcome === 'two-masters' || has('spoiltFailover') || has('failedSteps')),
+    ],
+    [isLossGraver ? loss : 'downtimeMs', has('spoiltFailover') && isSerious('downtimeMs', run)],
     ['spoiltFailover', has('spoiltFailover')],
-    [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
+    [loss, isLossGraver],
     ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],
     [loss, hasLoss(run)],
     ['unsyncedReplicas', isUnsynced],

@@ -1,7 +1,7 @@
 /** Finds out whether the run has a different result with other seeds. */
 
 import { endingDifferencesOf, endingOf, endingsUnlike } from '../search/runEnding.ts';
-import { otherSeedsOf, type Replay } from './replay.ts';
+import { otherSeedsOf, type Replay, replay, shortReplay } from './replay.ts';
 
 /** The budget of simulated events for all other seeds together. One seed is always tried. */
 const BUDGET_EVENTS = 400_000;
@@ -24,14 +24,10 @@ export function otherEndingsOf(run: Replay): OtherEndings | null {
     others.push(next());
     events += next().events;
   }
-  const own = endingOf(run);
-  const differing = endingsUnlike(own, others.map(endingOf));
-  const [worst] = differing;
-  if (worst === undefined) return null;
-  return {
-    tried: others.length,
-    count: differing.length,
-    seed: worst.seed,
-    text: endingDifferencesOf(own, worst)[0]!,
-  };
+  const { prepared, document } = run;
+  const differing = endingsUnlike(endingOf(shortReplay(prepared, document.seed)), others.map(endingOf));
+  const seed = differing[0]?.seed;
+  if (seed === undefined) return null;
+  const [text] = endingDifferencesOf(endingOf(run), endingOf(replay(prepared, seed)));
+  return text === undefined ? null : { tried: others.length, count: differing.length, seed, text };
 }

@@ -1,4 +1,4 @@
-/** Replays: simulations of an incident that end as soon as its figures are known. */
+/** Replays: simulations of an incident, with what a diagnosis reads from them. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -184,12 +184,23 @@ function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string
  */
 export const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
-/** Simulates the run. It may end early, during an outage that has exceeded `maxOutageMs`. */
-export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
-  const simulation = new Simulation(prepared, seed);
-  runUntilKnown(simulation, maxOutageMs);
+function endedReplayOf(prepared: PreparedRun, simulation: Simulation): Replay {
   simulation.endAt(simulation.endUs);
   return replayOf(prepared, simulation, simulation.said);
+}
+
+/** Simulates the whole run. Only its figures may be printed. */
+export function replay(prepared: PreparedRun, seed: number): Replay {
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo();
+  return endedReplayOf(prepared, simulation);
+}
+
+/** For a search. It ends once the cluster seems settled, or during an outage that has exceeded `maxOutageMs`. */
+export function shortReplay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
+  const simulation = new Simulation(prepared, seed);
+  runUntilKnown(simulation, maxOutageMs);
+  return endedReplayOf(prepared, simulation);
 }
 
 /** The `Replay` for a simulation that has already ended. */
@@ -223,6 +234,6 @@ const MAX_OTHER_SEEDS = 12;
 /** The same incident with the following seeds. Each is simulated once, when it is first asked for. */
 export const otherSeedsOf = memoize(({ prepared, document }: Replay): readonly (() => Replay)[] =>
   Array.from({ length: MAX_OTHER_SEEDS }, (_, index) =>
-    lazy(() => replay(prepared, document.seed + 1 + index)),
+    lazy(() => shortReplay(prepared, document.seed + 1 + index)),
   ),
 );

@@ -21,7 +21,7 @@ import { toMs } from '../../util/time.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossOnsetMs, lossPartsOf } from './lossParts.ts';
-import { type Replay, replay, withActions } from './replay.ts';
+import { type Replay, shortReplay, withActions } from './replay.ts';
 
 export interface Trigger {
   readonly atMs: number;
@@ -165,7 +165,7 @@ export function findTrigger(figure: FigureName, run: Replay): Trigger | undefine
   if (immediate.length === 1 && candidates.length === 1) return triggerFrom(immediate[0]!, run);
   const occursWithout = (entries: readonly TimelineEntry[]): boolean => {
     const rest = timeline.filter((each) => !entries.includes(each));
-    return occursIn(replay(withActions(run.withActualDuration, rest), seed));
+    return occursIn(shortReplay(withActions(run.withActualDuration, rest), seed));
   };
   const removed = new Set<TimelineEntry>();
   for (const action of candidates.toReversed()) {

@@ -202,17 +202,17 @@ export interface TriedFix {
   readonly omittedEntries?: readonly number[];
   /** The client that it changes, and whose downtime the effects give. */
   readonly client?: string;
-  /** The most important figure that it improves. */
+  /** The harm that it cures. */
   readonly aim: FigureName;
   /** Measured with the seed of the run. */
   readonly effects: readonly Effect[];
-  /** A cost that the run does not show. */
+  /** A cost that no run measures. */
   readonly tradeOff?: string;
   /** The weakness that it removes. */
   readonly cause?: string;
-  /** Where it fails: with a shorter or a longer fault, or with one server down. */
+  /** Its measured cost: the follow-up fault that it makes clearly worse, with both figures. */
   readonly limit?: string;
-  /** Set if all writes stop at that limit. */
+  /** Set if writes stop for good in that fault. */
   readonly stopsWrites?: true;
   /** Set if it only ends a fault of the timeline sooner. */
   readonly endsFault?: true;
@@ -220,6 +220,8 @@ export interface TriedFix {
   readonly rest?: string;
   /** Set for what an operator can do during this incident. It does not prevent the next one. */
   readonly isImmediate?: true;
+  /** Set if it loses writes or weakens a safety setting, and writes never resume otherwise. */
+  readonly isLastResort?: true;
 }
 
 export interface Explanation {

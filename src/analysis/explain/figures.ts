@@ -66,10 +66,6 @@ export const LOSS_FIGURES: readonly FigureName[] = [
   'lostLoadBytes',
 ];
 
-/** Saving some recent writes is no answer to a lost data set. */
-export const isSameHarm = (aim: FigureName, harm: FigureName): boolean =>
-  aim === harm || (harm !== 'lostKeys' && LOSS_FIGURES.includes(aim) && LOSS_FIGURES.includes(harm));
-
 export interface Figure {
   readonly value: number;
   /** Set if the outage lasts to the end of the run. */

@@ -2,11 +2,10 @@
 
 import type { Cause } from '../../domain/causes/cause.ts';
 import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
-import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { failoverObstaclesOf } from '../../input/lint/failoverBlockers.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import { type LintContext, nameOf, serversOf } from '../../input/lint/lintContext.ts';
-import { breaksLinks, type LintFinding, losesData } from '../../input/lint/runRules.ts';
+import { type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import { nodesConfiguredAt } from '../../input/lint/startupFailures.ts';
 import type { WriteObstacle } from '../../input/lint/writeObstacles.ts';
 
@@ -19,10 +18,8 @@ export interface RunSymptom {
   readonly defects?: readonly (Cause | string)[];
   /** A finding also fits if it is proven to leave this obstacle to a failover. */
   readonly obstacle?: WriteObstacle['cause'];
-  /** The nodes that were stopped during the outage, for `obstacle`. */
-  readonly stopped?: readonly string[];
   /** A finding also fits if it has this outcome. */
-  readonly outcome?: BadOutcome;
+  readonly outcome?: 'data-lost' | 'cannot-start';
 }
 
 /** A finding about lost data stands for the servers that its fault restarts, and for all of their group without an AOF. */
@@ -38,7 +35,6 @@ function losesDataOf({ fault }: LintFinding, server: string): boolean {
 function hasOutcome(finding: LintFinding, { outcome, node }: RunSymptom): boolean {
   if (outcome === 'data-lost')
     return losesData(finding) && (node === undefined || losesDataOf(finding, node));
-  if (outcome === 'never-in-sync' && breaksLinks(finding)) return true;
   // The simulated clients always ask the Sentinels or the proxy.
   return (
     finding.severity === 'error' &&
@@ -53,20 +49,16 @@ function fits(
   findings: readonly LintFinding[],
   context: LintContext,
 ): boolean {
-  const { server, defects = [], obstacle, stopped } = symptom;
+  const { server, defects = [], obstacle } = symptom;
   const group = context.groups.find((each) => serversOf(each).some((member) => nameOf(member) === server));
   if (group !== undefined && (finding.fault?.group ?? group) !== group) return false;
-  // A broken link explains a node that does not rejoin. To explain a missing failover, it needs the proof.
-  const isSevere =
-    finding.severity === 'error' ||
-    finding.consequence === 'stops-writes' ||
-    (obstacle === undefined && breaksLinks(finding));
+  const isSevere = finding.severity === 'error' || finding.consequence === 'stops-writes';
   return (
     (isSevere && defects.some((each) => each === finding.cause || each === finding.rule.id)) ||
     hasOutcome(finding, symptom) ||
     (obstacle !== undefined &&
       group !== undefined &&
-      failoverObstaclesOf(finding, findings, context, group, stopped).includes(obstacle))
+      failoverObstaclesOf(finding, findings, context, group).includes(obstacle))
   );
 }
 

@@ -4,16 +4,11 @@ import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
-import { withServer } from '../../domain/deployment/changes/serverChange.ts';
 import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode, SizeLimit } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes, PodContainer } from '../../domain/deployment/platforms/kubernetes.ts';
-import {
-  formatVersion,
-  SIMULATED_VERSION,
-  serverName,
-} from '../../domain/deployment/versions/serverVersion.ts';
-import { isAtLeast, seriesOf } from '../../domain/deployment/versions/versions.ts';
+import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
+import { isAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
@@ -242,22 +237,6 @@ function versions({ redis }: Deployment): Remedy[] {
     );
 }
 
-/** The versions to try where the input names none. They qualify a result, whatever its cause. */
-export function assumedVersionPartsOf(deployment: Deployment): Remedy[] {
-  if (nodesOf(deployment).some(({ server }) => server !== undefined)) return [];
-  return [[], [6, 2]].map((version) => {
-    const server = seriesOf({ product: 'redis', version });
-    return partOf('versions', {
-      cause: `${formatVersion(SIMULATED_VERSION)} is only assumed`,
-      at: fileStart(''),
-      text: `State your version, as in --change server=${serverName(server)}`,
-      condition: `on ${formatVersion(server)}`,
-      rules: [],
-      apply: (each) => ({ deployment: each, ...withServer(each, serverName(server)) }).deployment,
-    });
-  });
-}
-
 /** Sets with one part for each client library: its recommended options, and at last the generic client. They act through `withDeployment`. */
 export function clientPartsOf({ clients }: Scenario): Remedy[][] {
   const users = groupBy(
@@ -289,7 +268,7 @@ export function clientPartsOf({ clients }: Scenario): Remedy[][] {
 const PROBE_EFFECTS = {
   livenessProbe: [
     'stops a container that the cluster needs',
-    'Check the command and port of the livenessProbe. It must pass in either role, and while a server loads its data',
+    'Check the command, port and failureThreshold of the livenessProbe. It must pass in either role and while a server loads its data, and wait longer than a failover',
   ],
   startupProbe: [
     'stops a container before it has started',
@@ -368,29 +347,43 @@ export const separatePartsOf = (deployment: Deployment): Remedy[] => [
   ...probes(deployment, ['readinessProbe']),
 ];
 
-const WORKLOAD_PARTS = {
-  'load-too-high': { id: 'links', condition: 'with faster links', ideal: { bandwidth: true } },
-  'wait-too-high': { id: 'wait', condition: 'without WAIT', ideal: { withoutWait: true } },
-} as const;
+const ENDLESS_GRACE_MS = 3_600_000;
 
-/** Faster links and a client without WAIT hide many other causes, so they are tried only to confirm a finding. */
-export function workloadPartsOf(findings: readonly LintFinding[]): Remedy[] {
-  return Object.entries(WORKLOAD_PARTS).flatMap(([ruleId, { id, condition, ideal }]) =>
-    findings
-      .filter(({ rule }) => rule.id === ruleId)
-      .slice(0, 1)
-      .map((finding) =>
-        partOf(id, {
-          cause: defectOf(finding),
-          at: finding.at,
-          text: withoutFullStop(finding.fix),
-          condition,
-          rules: [ruleId],
-          ...(id === 'wait' && { settings: /^WAIT$/ }),
-          apply: (each) => withIdeal(each, ideal),
-        }),
-      ),
-  );
+function withEndlessGrace(deployment: Deployment): Deployment {
+  return onPods(onServers((node) => ({ ...node, stopGraceMs: ENDLESS_GRACE_MS }))(deployment), (pods) => ({
+    workloads: pods.workloads.map((each) => ({ ...each, terminationGraceMs: ENDLESS_GRACE_MS })),
+  }));
+}
+
+const PARTS_BY_RULE: Readonly<
+  Record<string, Pick<IdealWorld & Remedy, 'id' | 'condition' | 'settings' | 'apply'>>
+> = {
+  'load-too-high': {
+    id: 'links',
+    condition: 'with faster links',
+    apply: (each) => withIdeal(each, { bandwidth: true }),
+  },
+  'wait-too-high': {
+    id: 'wait',
+    condition: 'without WAIT',
+    settings: /^WAIT$/,
+    apply: (each) => withIdeal(each, { withoutWait: true }),
+  },
+  'grace-too-short': {
+    id: 'grace',
+    condition: 'without a limit on the grace period',
+    apply: withEndlessGrace,
+  },
+};
+
+/** These are tried only to confirm a finding, since faster links or a client without WAIT hide many other causes. */
+export function partsOfFindings(findings: readonly LintFinding[]): Remedy[] {
+  return Object.entries(PARTS_BY_RULE).flatMap(([ruleId, { id, ...part }]) => {
+    const finding = findings.find(({ rule }) => rule.id === ruleId);
+    if (finding === undefined) return [];
+    const text = withoutFullStop(finding.fix);
+    return partOf(id, { ...part, cause: defectOf(finding), at: finding.at, text, rules: [ruleId] });
+  });
 }
 
 export function withoutReplicaMonitors(context: LintContext): Remedy[] {

@@ -39,6 +39,7 @@ export interface IdealWorld {
     | 'dns'
     | 'addresses'
     | 'start-order'
+    | 'grace'
     | 'wait';
   /** A phrase such as "with unlimited disk space". */
   readonly condition: string;
@@ -51,6 +52,8 @@ export interface IdealWorld {
 export interface Remedy extends Pick<Repair, 'text' | 'cause' | 'at' | 'steps' | 'move'> {
   /** The repairs with which `--fix` writes it, where the files allow that. */
   readonly repairs: readonly RepairCandidate[];
+  /** Set if `apply` has only a part of their effect: the rules of `check` for which that is enough. */
+  readonly rules?: readonly string[];
   /** If set, `apply` makes the world ideal, and `text` is advice that has not been tried. */
   readonly ideal?: IdealWorld;
   /** The one setting that it changes. */
@@ -191,6 +194,7 @@ function fixedAddresses(context: LintContext, deployment: Deployment): Remedy[] 
       text: 'Give the containers fixed IP addresses',
       at,
       repairs: tableRepairs(context, ['fixed-addresses']),
+      rules: ['saved-addresses'],
       apply: (each) => ({ ...each, wiring: { ...each.wiring, dynamicAddresses: new Map() } }),
     }));
 }

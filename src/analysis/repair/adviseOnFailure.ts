@@ -11,7 +11,7 @@ import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../check/simulateCost.ts';
-import { adviseOnRun, bestFixOf } from '../diagnosis/adviseOnRun.ts';
+import { adviseOnRun } from '../diagnosis/adviseOnRun.ts';
 import type { Defect, FoundDefects } from '../diagnosis/defects/defect.ts';
 import { cureOf } from '../diagnosis/defects/defect.ts';
 import type { TriedFix } from '../explain/explanation.ts';
@@ -77,7 +77,7 @@ async function withRepairsByHand(planned: Revision, trials: Trials): Promise<Rev
 /** What an operator could have done otherwise in the faults that the user has named. */
 function timelineFixOf({ run, cause }: TestCause, { plan }: RecordedSearch): TriedFix | undefined {
   if (run === undefined || plan.space.kind !== 'around') return undefined;
-  const fix = bestFixOf(adviseOnRun(run, cause, null), 'lasting');
+  const fix = adviseOnRun(run, cause, null).bestFix('lasting');
   return fix?.endsFault ? undefined : fix;
 }
 

@@ -9,13 +9,12 @@ import type { RunCause } from '../diagnosis/cause.ts';
 import { diagnoseCause } from '../diagnosis/cause.ts';
 import { causeText } from '../diagnosis/causeText.ts';
 import { cureOf, type Defect, defectOfFinding } from '../diagnosis/defects/defect.ts';
-import { decidingVersionOf, findDefects } from '../diagnosis/defects/findDefects.ts';
-import { startDefectOf } from '../diagnosis/defects/fittingDefects.ts';
+import { findDefects } from '../diagnosis/defects/findDefects.ts';
+import { startDefectOf } from '../diagnosis/defects/provenDefects.ts';
 import { harmOfMissed, harmsOf } from '../diagnosis/harms.ts';
 import type { Replay } from '../diagnosis/replay.ts';
 import { replay } from '../diagnosis/replay.ts';
 import type { FigureName } from '../explain/figures.ts';
-import { assumedVersionPartsOf } from '../remedies/idealParts.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
@@ -45,8 +44,6 @@ export interface TestDiagnosis extends FirstDiagnosis {
   readonly otherDefects: readonly Defect[];
   /** The largest part of the outage, if only thresholds have failed, and one is on the downtime. */
   readonly downtimeCause: DowntimePart | null;
-  /** Set if the version is assumed, and the failing runs pass on another. */
-  readonly version: string | undefined;
 }
 
 const UNKNOWN: RunCause = { harm: undefined, trigger: undefined, reasons: [], defects: [] };
@@ -98,12 +95,6 @@ async function otherDefectsOf(
   return defects;
 }
 
-async function versionBehind({ run, cause }: TestCause): Promise<string | undefined> {
-  if (run === undefined || assumedVersionPartsOf(run.prepared.scenario.deployment).length === 0)
-    return undefined;
-  return interruptibly(() => decidingVersionOf(run, cause.harm));
-}
-
 function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
   const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
   const run = failed.find(({ check }) => check.requirement?.expectation.kind === 'downtime')?.counterexample;
@@ -131,7 +122,6 @@ export async function diagnoseTest(
     ...first,
     otherDefects: await findOthers(),
     downtimeCause: downtimeCauseIn(test),
-    version: await versionBehind(worst),
   };
 }
 

@@ -14,7 +14,7 @@ import type { Defect } from '../diagnosis/defects/defect.ts';
 import { cureOf } from '../diagnosis/defects/defect.ts';
 import { findDefects } from '../diagnosis/defects/findDefects.ts';
 import { harmsOf } from '../diagnosis/harms.ts';
-import { replay } from '../diagnosis/replay.ts';
+import { shortReplay } from '../diagnosis/replay.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import { maxFailingEventsOf, maxReplayEventsOf } from '../search/eventLimits.ts';
@@ -210,7 +210,7 @@ export class Trials {
         (each) => (each.name === run.check && figureOfCheck(each)) || [],
       );
       const found = await interruptibly(() => {
-        const failed = replay(prepared, seed);
+        const failed = shortReplay(prepared, seed);
         return findDefects(failed, harmsOf(failed, missed)[0], { revision });
       });
       known.set(run.check, cureOf(found) ? found.defects : []);

@@ -1,12 +1,14 @@
 /** The parts of the downtime, the Cause and the Fix of one run. */
 
-import { bestFixOf, defectFixesOf, type RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { type DefectFix, type RunAdvice, unlessHarmful } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../analysis/diagnosis/causeText.ts';
+import { defectOfFinding, defectText } from '../../analysis/diagnosis/defects/defect.ts';
 import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
 import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
 import { LOSS_FIGURES } from '../../analysis/explain/figures.ts';
-import { notSimulated, triedFixText } from '../../analysis/explain/fixText.ts';
+import { fixWithoutCostText } from '../../analysis/explain/fixText.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { costText } from '../../domain/runResult/followUpText.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import {
   type DowntimeBreakdown,
@@ -16,13 +18,7 @@ import {
   partText,
   partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
-import {
-  formatDowntime,
-  formatNumber,
-  formatRoughTime,
-  pluralize,
-  withoutFullStop,
-} from '../../util/text/format.ts';
+import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { afterLines } from '../afterRow.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
@@ -36,7 +32,8 @@ const MAX_STEPS_PER_PART = 3;
 const STEP_DELAY_MS = 100;
 
 const instructionOf = (fix: TriedFix): Instruction => ({
-  text: triedFixText(fix),
+  text: fixWithoutCostText(fix),
+  cost: fix.limit,
   // Options can add an action, but not replace one.
   options: fix.entry || fix.omittedEntries ? [] : fix.options,
 });
@@ -52,28 +49,35 @@ export function isCauseMinor(
   return promotionsOf(document).length === 1 && mainPartOf(breakdown!).condition === 'detection';
 }
 
-/** Unless verbose, one Fix and at most one Now, both against the harm of the headline. */
+/** A list of at most one. */
+export const defectInstructionsOf = (fix: DefectFix | undefined): Instruction[] =>
+  fix === undefined ? [] : [{ text: fix.text, cost: fix.cost && costText(fix.cost) }];
+
+function untriedText({ untried: [first, ...others] = [] }: RunAdvice): string | undefined {
+  if (first === undefined) return undefined;
+  const count = pluralize(others.length + 1, 'finding');
+  return `${count} of sentinelsim check could not be replayed${others.length > 0 ? ', first' : ''}: ${defectText(defectOfFinding(first))}`;
+}
+
+function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): Instruction[] {
+  const best = advice.bestFix(kind);
+  return best === undefined || best.endsFault ? [] : [instructionOf(best)];
+}
+
+/** Unless verbose, at most one Fix and one Now. */
 export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAndFix {
-  const { harm, also, version, placementFix, fixes, failedTries } = advice;
-  const best = [bestFixOf(advice, 'lasting') ?? [], bestFixOf(advice, 'immediate') ?? []].flat();
-  const shown = isVerbose ? fixes : best.filter(({ endsFault }) => !endsFault);
-  const lasting = [
-    ...defectFixesOf(advice).map((text) => ({ text })),
-    ...shown.filter(({ isImmediate }) => !isImmediate).map(instructionOf),
-  ];
-  if (placementFix !== undefined) lasting.push({ text: notSimulated(withoutFullStop(placementFix)) });
-  else if (failedTries > 0)
-    lasting.push({
-      text: `None was found in ${pluralize(failedTries, 'replay')} with other settings or actions`,
-    });
-  if (lasting.length === 0 && harm?.needsFix && !advice.isHarmUncertain)
-    lasting.push({ text: 'None was found' });
+  const rows = { cause: causeText(advice), untried: untriedText(advice) };
+  if (!isVerbose) {
+    const own = defectInstructionsOf(unlessHarmful(advice.defectFix()));
+    const fixes = own.length > 0 ? own : bestInstructionsOf(advice, 'lasting');
+    return { ...rows, fixes, now: bestInstructionsOf(advice, 'immediate') };
+  }
+  const all = advice.fixes();
+  const lasting = all.filter(({ isImmediate }) => !isImmediate).map(instructionOf);
   return {
-    cause: causeText(advice),
-    also: also?.isMinor && !isVerbose ? undefined : also?.text,
-    version,
-    fixes: isVerbose ? lasting : lasting.slice(0, 1),
-    now: shown.filter(({ isImmediate }) => isImmediate).map(instructionOf),
+    ...rows,
+    fixes: [...defectInstructionsOf(advice.defectFix()), ...lasting],
+    now: all.filter(({ isImmediate }) => isImmediate).map(instructionOf),
   };
 }
 

@@ -1,7 +1,5 @@
 /** The default screen of `run` and `explain`: the harm, the story, the parts of the downtime, one Cause and one Fix. */
 
-import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { eventsOfCause } from '../../analysis/diagnosis/cause.ts';
 import { createEventContext, type EventContext } from '../../analysis/explain/eventContext.ts';
 import { notSimulated } from '../../analysis/explain/fixText.ts';
@@ -9,7 +7,7 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { joinSentences, pluralize } from '../../util/text/format.ts';
 import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
-import { causeAndFixLines } from '../causeAndFix.ts';
+import { type CauseAndFix, causeAndFixLines } from '../causeAndFix.ts';
 import { shortFooterLines } from '../footer.ts';
 import { noteLines } from '../screen.ts';
 import {
@@ -23,7 +21,6 @@ import {
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
-import type { RunNote } from './runNote.ts';
 import { runNotesOf } from './runNotes.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { storySection } from './story.ts';
@@ -40,11 +37,15 @@ function failedChecksSection(document: RunDocument, { tests, steps }: ReportCont
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-/** A broken state that has its own fix. Undefined if the diagnosis has found one. */
-function brokenStateOf(events: EventContext, advice: RunAdvice): RunNote['defect'] {
-  if (defectFixesOf(advice).length > 0 || advice.fixes.some(({ isImmediate }) => !isImmediate))
-    return undefined;
-  return runNotesOf(events).find(({ defect }) => defect)?.defect;
+/** Without another Fix, the rows get a broken state that has its own. */
+function withBrokenState(rows: CauseAndFix, events: EventContext): CauseAndFix {
+  const state = rows.fixes?.length ? undefined : runNotesOf(events).find(({ defect }) => defect)?.defect;
+  if (state === undefined) return rows;
+  return {
+    ...rows,
+    cause: joinSentences([rows.cause, state.text]),
+    fixes: [{ text: notSimulated(state.fix) }],
+  };
 }
 
 function noteTexts(document: RunDocument, context: ReportContext): string[] {
@@ -70,14 +71,8 @@ export function runScreenText(
   const forecasts = context.applications?.() ?? null;
   const advice = context.advice!();
   const hidesCause = isCauseMinor(advice, document);
-  const state = brokenStateOf(events, advice);
-  let rows = causeAndFixOfRun(advice, false);
-  if (state !== undefined)
-    rows = {
-      ...rows,
-      also: joinSentences([rows.also, state.text]),
-      fixes: [{ text: notSimulated(state.fix) }],
-    };
+  const own = causeAndFixOfRun(advice, false);
+  const rows = withBrokenState(hidesCause ? { ...own, cause: undefined } : own, events);
   const sections = [
     runVerdictSection(document, context, paint, false),
     storySection(
@@ -89,11 +84,7 @@ export function runScreenText(
     fixedSection(notableFigureLines(document, context)),
     failedChecksSection(document, context, paint),
     partsSection(advice, steps, hidesCause),
-    fixedSection([
-      ...afterRowOf(context),
-      ...causeAndFixLines(hidesCause ? { ...rows, cause: undefined } : rows),
-      ...otherSeedsLines(context),
-    ]),
+    fixedSection([...afterRowOf(context), ...causeAndFixLines(rows), ...otherSeedsLines(context)]),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     warningsSection('Warnings', context.furtherWarnings?.() ?? [], paint),
     fixedSection([

@@ -1,6 +1,6 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
-import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { defectFixOf, unlessHarmful } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
@@ -27,7 +27,7 @@ import {
   speedText,
 } from '../../cli/printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
-import { isCauseMinor } from '../../cli/runScreen/adviceRows.ts';
+import { defectInstructionsOf, isCauseMinor } from '../../cli/runScreen/adviceRows.ts';
 import { cornerFields, podFailures, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
 import { testOutcomeOf } from '../../cli/runScreen/masterOutcome.ts';
 import { runScreenText } from '../../cli/runScreen/runScreen.ts';
@@ -316,7 +316,7 @@ function summaryTexts(
     explainedSeed: seed,
     advice: {
       cause: cause && `With seed ${seed}: ${cause}`,
-      fixes: defectFixesOf(diagnosis.cause()).map((text) => ({ text })),
+      fixes: defectInstructionsOf(unlessHarmful(defectFixOf(diagnosis.original(), diagnosis.cause()))),
     },
     warnings: configWarningsOf({ ...diagnosis, deployment, tests }, request.verbose === true),
   };

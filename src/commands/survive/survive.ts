@@ -2,9 +2,9 @@
  * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
  */
 
-import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { diagnoseCause } from '../../analysis/diagnosis/cause.ts';
 import { causeText } from '../../analysis/diagnosis/causeText.ts';
+import { defectsFixText } from '../../analysis/diagnosis/defects/defect.ts';
 import { replay } from '../../analysis/diagnosis/replay.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -178,7 +178,7 @@ function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOption
     const told = seed === options.seed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
     // The report has a Fix of its own for a setting that the reason cites.
     const hasDefect = cause.defects.some((each) => each.cause !== undefined);
-    return { why: `${joinSentences([told, ...(hasDefect ? defectFixesOf(cause) : [])])}.`, hasDefect };
+    return { why: `${joinSentences([told, hasDefect ? defectsFixText(cause) : undefined])}.`, hasDefect };
   }
   return { hasDefect: false };
 }

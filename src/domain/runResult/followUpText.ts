@@ -58,6 +58,15 @@ function followUpSentence(followUp: FollowUp): string {
   return `${capitalize(followUp.text)} would ${after}; without your actions, ${before}.`;
 }
 
+/** The same as the cost of a change: a clause. */
+export function costText(followUp: FollowUp): string {
+  const [after, before] = figureTexts(followUp);
+  const { text, trial, reference } = followUp;
+  const isOfFailover =
+    followUp.harm === 'lost-writes' && reference.failoverMs === null && trial.failoverMs !== null;
+  return `${text} would then ${after}; without the change, ${before}${isOfFailover ? ', as no failover happens' : ''}`;
+}
+
 /** The sentences of the row `After`. `hasOtherMasters` if the row must say which master it is about. */
 export function afterText({ nextCrash, followUp }: AfterRun, hasOtherMasters: boolean): string {
   if (nextCrash === undefined) return '';

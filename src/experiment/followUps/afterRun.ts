@@ -8,6 +8,7 @@ import { type ActionName, MEMBERSHIP_ACTIONS } from '../../domain/scenario/actio
 import { OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { partText } from '../../simulation/conditions/breakdown.ts';
 import { type JudgedTrial, obstacleOfTrial } from '../../simulation/conditions/trialObstacle.ts';
 import { ENDS_PROCESS } from '../../simulation/run/builtInChecks.ts';
@@ -96,7 +97,7 @@ function rowsAfter(
   { cluster }: Simulation,
 ): FollowUpRow[] {
   const { deployment } = cluster.scenario;
-  const rows = followUpsOf(deployment).filter((row) => row !== NEXT_CRASH);
+  const rows = followUpsOf(longFaultMs(deployment, false)).filter((row) => row !== NEXT_CRASH);
   if (trial === null || unsimulatedCommands !== undefined) return [];
   if (!isSpoilt) return rows;
   if (!deployment.allow?.includes(SURVIVES_NEXT_CRASH)) return [];

@@ -2,12 +2,12 @@
 
 import type { FollowUp } from '../../domain/runResult/followUp.ts';
 import { worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
-import { type Margins, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import { isWorseTrial, type Margins, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
 import { trialPlanOf } from '../../simulation/run/faultTrial.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import { idleUntil, latestSettledUs, settle, type TrialSimulation } from '../../simulation/run/settling.ts';
-import { marginsOf, worstTrialOf } from '../../simulation/run/worstTrial.ts';
+import { closeMarginsOf, marginsOf, worstTrialOf } from '../../simulation/run/worstTrial.ts';
 import { lazy } from '../../util/memoize.ts';
 import type { FollowUpRow } from './followUpTable.ts';
 
@@ -29,7 +29,7 @@ function compareNow(
   { changed, masterName }: ComparedStates,
   settledReference: () => TrialSimulation | undefined,
   { name, faults, describe }: FollowUpRow,
-  margins: Margins,
+  { margins, isCost }: { readonly margins: Margins; readonly isCost: boolean },
 ): FollowUp | undefined {
   const trialOn = (simulation: TrialSimulation) =>
     worstTrialOf(simulation, trialPlanOf(simulation.cluster, groupIn(simulation, masterName), faults));
@@ -40,14 +40,21 @@ function compareNow(
   const reference = trialOn(other);
   if (reference === null) return undefined;
   const harm = trialHarmOf(trial, reference, margins);
+  // Writes that go on only to be lost are no advantage of the reference.
+  if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return undefined;
   return harm && { name, text: describe(trial.master), masterName, harm, trial, reference };
 }
 
 /**
  * The follow-up with the gravest harm that `reference` does not have. One trial can be worse by chance, or in a state
  * that passes, so it must be worse again when every such state has passed.
+ * @param isCost Set for a change that we advise, of which a few seconds of downtime count too.
  */
-export function worstFollowUpOf(states: ComparedStates, rows: readonly FollowUpRow[]): FollowUp | undefined {
+export function worstFollowUpOf(
+  states: ComparedStates,
+  rows: readonly FollowUpRow[],
+  isCost = false,
+): FollowUp | undefined {
   const { changed, masterName } = states;
   const group = groupIn(changed, masterName);
   const latestUs = latestSettledUs(changed);
@@ -56,8 +63,10 @@ export function worstFollowUpOf(states: ComparedStates, rows: readonly FollowUpR
     const reference = states.reference();
     return settle(reference, groupIn(reference, masterName)) === undefined ? reference : undefined;
   });
-  const margins = marginsOf(changed.cluster, group);
-  const compare = (row: FollowUpRow) => compareNow(states, settledReference, row, margins);
+  const wide = marginsOf(changed.cluster, group);
+  const { downtimeMs } = isCost ? closeMarginsOf(changed.cluster, group) : wide;
+  const margins = { ...wide, downtimeMs };
+  const compare = (row: FollowUpRow) => compareNow(states, settledReference, row, { margins, isCost });
 
   const suspects = rows.flatMap((row) => compare(row) ?? []);
   if (suspects.length === 0) return undefined;

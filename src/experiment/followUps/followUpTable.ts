@@ -1,10 +1,8 @@
 /** The follow-up faults: a few common ones, of which each shows mistakes that the others hide. */
 
 import { masterByName } from '../../../models/sentinel/state.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { OTHER_NODES } from '../../domain/scenario/targets.ts';
-import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import { isStandIn } from '../../simulation/run/trialClients.ts';
 import {
@@ -60,10 +58,10 @@ const PLANNED_FAILOVER: TrialFault = {
 };
 
 /** The master's host and one client, which goes on writing to it. */
-const partitionFor = (deployment: Deployment, forMs: number): TrialFault => ({
+const partitionFor = (forMs: number): TrialFault => ({
   aimAt(fault) {
     const client = fault.clients.find(({ connect, at }) => connect === null && at === null);
-    const nodes = nodesOnHostOf(fault, deployment);
+    const nodes = nodesOnHostOf(fault);
     const side = client ? [...nodes, client.name] : nodes;
     // A stand-in exists only in trials.
     const named = client && isStandIn(client) ? nodes : side;
@@ -80,14 +78,13 @@ export const NEXT_CRASH: FollowUpRow = {
   describe: (master) => `a crash of ${master}`,
 };
 
-/** The simplest first. `deployment` gives the hosts, and the timers that the partition outlasts. */
-export function followUpsOf(deployment: Deployment): FollowUpRow[] {
-  const partitionMs = longFaultMs(deployment, false);
+/** The simplest first. `partitionMs` must outlast a failover in both states. */
+export function followUpsOf(partitionMs: number): FollowUpRow[] {
   return [
     NEXT_CRASH,
     {
       name: 'host-loss',
-      faults: [hostLossIn(deployment)],
+      faults: [hostLossIn()],
       describe: (master) => `the loss of the host of ${master}`,
     },
     { name: 'quick-restart', faults: [QUICK_RESTART], describe: (master) => `a quick restart of ${master}` },
@@ -103,7 +100,7 @@ export function followUpsOf(deployment: Deployment): FollowUpRow[] {
     },
     {
       name: 'partition',
-      faults: [partitionFor(deployment, partitionMs)],
+      faults: [partitionFor(partitionMs)],
       describe: (master) => `a partition of ${master} and its client for ${formatExactMs(partitionMs)}`,
     },
     {

@@ -1,6 +1,6 @@
 /** Selects the findings that explain why a master can never be replaced. */
 
-import { type LintContext, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
+import type { LintContext, ReplicationGroup } from './lintContext.ts';
 import type { LintRule } from './rule.ts';
 import { commandRenamed } from './rules/commandRenamed.ts';
 import { masterNotFound } from './rules/masterNotFound.ts';
@@ -40,26 +40,18 @@ export const BLOCKER_RULES: readonly LintRule[] = [
   quorumNeedsAll,
 ];
 
-/**
- * What stops the failover because of this finding and the others of its rule: after a crash of the first master alone,
- * or after the loss of a host or site whose nodes are exactly those of the group that are `stopped`.
- */
+/** What stops the failover after a crash of the first master, because of this finding and the others of its rule. */
 export function failoverObstaclesOf(
   { rule, consequence }: LintFinding,
   findings: readonly LintFinding[],
   context: LintContext,
   group: ReplicationGroup,
-  stopped: readonly string[] = [],
 ): WriteObstacle['cause'][] {
   if (typeof consequence !== 'object') return [];
-  const members = [...serversOf(group), ...group.monitors.map(({ sentinel }) => sentinel)].map(nameOf);
-  const applies = ({ master, lost }: WriteObstacle): boolean => {
-    if (lost.kind === 'server') return master === group.master;
-    return members.every((name) => lost.nodes.includes(name) === stopped.includes(name));
-  };
   const obstaclesWith = (defects: readonly LintFinding[]) =>
     findWriteObstacles(context, group, { isBroken: linksBrokenBy(defects) }).filter(
-      (each) => each.cause !== 'min-replicas' && applies(each),
+      ({ cause, lost, master }) =>
+        cause !== 'min-replicas' && lost.kind === 'server' && master === group.master,
     );
   const before = obstaclesWith([]);
   const obstacles =

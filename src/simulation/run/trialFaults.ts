@@ -35,15 +35,19 @@ export const MASTER_CRASH: TrialFault = {
 };
 
 /** The nodes that share the master's host, itself included. */
-export function nodesOnHostOf({ cluster, master }: FaultTarget, deployment: Deployment): string[] {
+export function nodesOnHostOf(
+  { cluster, master }: FaultTarget,
+  deployment = cluster.scenario.deployment,
+): string[] {
   const host = placementOf(deployment).hosts.find(({ nodes }) => nodes.includes(master));
   return (host?.nodes ?? [master]).filter((node) => isPresent(cluster, node));
 }
 
-/** The master's whole host, as this deployment places it. */
-export const hostLossIn = (deployment: Deployment): TrialFault => ({
+/** The master's whole host, as this version places it. Default: that of the cluster. */
+export const hostLossIn = (version?: Deployment): TrialFault => ({
   removesMaster: true,
   aimAt(fault) {
+    const deployment = version ?? fault.cluster.scenario.deployment;
     const target = platformOf(deployment) === 'pods' ? [fault.master] : nodesOnHostOf(fault, deployment);
     return { verb: { do: 'power-off', target, forUs: fault.foreverUs }, option: `down ${fault.master}` };
   },

@@ -2,11 +2,10 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bestFixOf, defectFixesOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
-import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
-import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
+import { defectsFixText } from '../../../src/analysis/diagnosis/defects/defect.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
+import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/variants.ts';
 import { figuresOf } from '../../../src/analysis/explain/figures.ts';
 import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { notableFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
@@ -19,7 +18,7 @@ import { writeFiles } from '../../support/inputFiles.ts';
 
 function adviceOn(...args) {
   const advice = diagnose(...args).advice();
-  const optionsOf = (kind) => bestFixOf(advice, kind)?.options.filter((each) => !each.startsWith('--'));
+  const optionsOf = (kind) => advice.bestFix(kind)?.options.filter((each) => !each.startsWith('--'));
   return {
     harm: advice.harm?.figure,
     cause: causeText(advice),
@@ -53,7 +52,7 @@ test('a long resync is the cause, and not the brief fault before it', () => {
 });
 
 test('a change that uncovers the next obstacle comes with a second one', () => {
-  expect(adviceOn(['down host-2 for 150s', 'shutdown redis-1 at 20s for 1m'], 'quorum=3')).toMatchObject({
+  expect(adviceOn(['down host-2 for 150s', 'shutdown redis-1 at 20s for 2m'], 'quorum=3')).toMatchObject({
     fix: ['quorum=2', 'replicas=3'],
     now: [expect.stringMatching(/^start redis-1 /)],
   });
@@ -87,7 +86,7 @@ test('a full resync after a restart names the AOF', () => {
 test('a client with a fixed address is told to ask the Sentinels', () => {
   const advice = diagnosisOf(['examples/scenarios/partition.yaml']).advice();
   expect(advice.breakdown.parts[0].condition).toBe('fixed-address');
-  expect(bestFixOf(advice, 'lasting')).toMatchObject({
+  expect(advice.bestFix('lasting')).toMatchObject({
     client: 'pinned',
     text: expect.stringContaining('ask the Sentinels'),
   });
@@ -110,9 +109,9 @@ test('Sentinels that no longer monitor the master are named', () => {
 
 test('a flush is the cause of a lost data set', () => {
   expect(adviceOn(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause).toContain('receives FLUSHALL');
-  expect(defectFixesOf(diagnose(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause())).toEqual([
-    expect.stringContaining('Replayed without FLUSHALL'),
-  ]);
+  expect(defectsFixText(diagnose(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause())).toContain(
+    'Replayed without FLUSHALL',
+  );
 });
 
 test('other seeds are reported only if they end otherwise, with one that shows it', () => {
@@ -149,8 +148,12 @@ test('a partition of the master gets the mildest min-replicas-to-write, and no n
   expect(withSharedFaults(prepared, old).scenario.timeline[0].verb.groups[1]).toContain('sentinel-4');
 });
 
-test('a master without replicas accepts writes again by CONFIG SET, only if no replica can be started', () => {
-  expect(adviceOn(['down redis-2,redis-3 for 40s']).now[0]).toContain('min-replicas-to-write 0');
+test('min-replicas-to-write is lowered only if writes never resume otherwise, and the advice says so', () => {
+  expect(adviceOn(['down redis-2,redis-3 for 40s'])).toMatchObject({ fix: undefined, now: undefined });
+  expect(diagnose(['down redis-2,redis-3']).advice().bestFix('immediate')).toMatchObject({
+    text: expect.stringContaining('min-replicas-to-write 0'),
+    isLastResort: true,
+  });
   expect(adviceOn(['crash redis-2,redis-3 for 40s']).now[0]).toMatch(/^start /);
 });
 
@@ -210,28 +213,13 @@ const WITH_AOF = { primary: AOF, r2: AOF, r3: AOF };
 
 const CLIENT_AT_MASTER = { 's.yaml': 'deployment: d\nclients: [{ name: app, at: primary, write: 100ms }]' };
 
-test('a stricter value of a setting precedes a milder one only if it loses a fifth less', () => {
-  const file = join(filesWith(WITH_AOF, CLIENT_AT_MASTER), 's.yaml');
-  // The length of the partition stands for the effect of a value.
-  const [mild, similar, better] = [60, 50, 20].map((seconds) => {
-    const run = replay(preparedRunOf([file, '--fault', `partition host-1 for ${seconds}s`]), 1);
-    return { fix: { group: 'min-replicas-to-write' }, run, aim: 'lostWrites', seconds };
-  });
-  const firstOf = (...trials) => rankTrials(trials, 'lostWrites')[0].seconds;
-  expect([firstOf(mild, similar), firstOf(mild, better)]).toEqual([60, 20]);
-});
-
 test('with large data, the handover to the next master does not make a sound layout fail', () => {
   const fenced = `${AOF}\nmin-replicas-to-write 1`;
   const folder = filesWith({ primary: fenced, r2: fenced, r3: fenced });
-  const prepared = preparedRunOf([
-    join(folder, 'd'),
-    '--change',
-    'data=6gb',
-    '--fault',
-    'down host-1 for 1s',
-  ]);
-  const [next] = nextMasterRunsOf(prepared, prepared.scenario, replay(prepared, 1).document);
+  const args = [join(folder, 'd'), '--change', 'data=6gb', '--fault', 'down host-1 for 1s'];
+  const prepared = preparedRunOf(args);
+  const fixed = preparedRunOf([...args, '--change', 'sentinels=5']);
+  const [next] = nextMasterRunsOf(fixed, prepared.scenario, replay(prepared, 1).document);
   expect(writeDowntimeOf(replay(next, 1).document).isOpen).toBe(false);
 });
 
@@ -263,7 +251,7 @@ test('a wrong masterauth is undone, and not hidden by a lower min-replicas-to-wr
     'command: [[redis-2, redis-3], CONFIG, SET, masterauth, wrong]',
     'partition redis-1 from redis-2,redis-3 at 10s for 70s',
   ]).advice();
-  expect(fixes.flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
+  expect(fixes().flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
   expect(cause.defects[0].fix).toMatch(/^Keep the old login, or/);
   expect(causeText(cause).match(/needs 1 replica/g)).toHaveLength(1);
 });
@@ -329,7 +317,7 @@ test.each([
   [['shutdown redis-1,redis-2,redis-3 for 20s'], '', /in turn/],
   [['crash redis-1'], 'down-after-milliseconds=30s', /^lower down-after/],
 ])('the first Fix of %j with "%s" undoes the Cause', (faults, changes, text) => {
-  expect(bestFixOf(diagnose(faults, changes).advice(), 'lasting').text).toMatch(text);
+  expect(diagnose(faults, changes).advice().bestFix('lasting').text).toMatch(text);
 });
 
 test('keys that only the incident evicts lead, and those that a full cache evicts anyway do not', () => {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { diagnoseCause } from '../../../src/analysis/diagnosis/cause.ts';
-import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
+import { chargedLossPartsOf } from '../../../src/analysis/diagnosis/lossSettings.ts';
 import { figureOfExpectation } from '../../../src/analysis/search/checkAdvice.ts';
 import { diagnose, diagnosisOf } from '../../support/diagnosis.ts';
 
@@ -20,9 +20,9 @@ test.each([
   ['partition redis-1 for 30s', 'min-replicas-max-lag=0', 'min-replicas-max-lag'],
   ['crash redis-1 for 1s', 'appendonly=no', 'appendonly'],
   ['down redis-1 for 1s', 'appendfsync=no', 'appendfsync'],
-  ['failover', 'wait=1', 'WAIT'],
+  ['failover', 'wait=1', 'min-replicas-to-write'],
 ])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
-  expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
+  expect(chargedLossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
 });
 
 test.each([

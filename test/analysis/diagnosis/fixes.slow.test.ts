@@ -41,7 +41,7 @@ test('writes that a replica had: that replica is named, and WAIT 1 is no fix', a
     ],
   });
   const screen = await screenOf('run', file, '--verbose');
-  expect(screen).toMatch(/Lost 100 redis-1 accepted them while redis-3 was down.* redis-2 had them/);
+  expect(screen).toMatch(/Lost 100 redis-1 accepted them while redis-3 was down/);
   expect(screen).toMatch(/(Fix|Now) .*lost writes \d+ → 0/);
   expect(screen).not.toContain('WAIT 1');
 });
@@ -68,12 +68,52 @@ test('a fix that lowers a setting names its cost', async () => {
 
 const fixFor = ({ fixes }, words: string) => fixes.find(({ text }) => text.includes(words));
 
+test('a timer that prevents a loss only after a slow restart is no fix', async () => {
+  const args = basic(['appendonly=no', 'down-after-milliseconds=15s'], 'crash redis-1 for 10s');
+  expect(fixFor(await explained(...args), 'lower down-after')).toBeUndefined();
+});
+
+test('a fix after which a crash stops writes for good is marked, and not on the default screen', async () => {
+  const args = basic(['replicas=1', 'min-replicas-to-write=0'], 'partition host-1 for 9s');
+  expect(fixFor(await explained(...args), 'WAIT 1')).toMatchObject({
+    limit: expect.stringMatching(/^a crash of redis-1 would then stop writes for over/),
+    stopsWrites: true,
+  });
+  expect(await screenOf('run', ...args)).not.toMatch(/Fix .*WAIT 1/);
+});
+
 test.each([
-  [['appendonly=no', 'down-after-milliseconds=15s'], 'crash redis-1 for 10s', 'lower down-after', /shorter/],
-  [['replicas=1', 'min-replicas-to-write=0'], 'partition host-1 for 9s', 'WAIT 1', /stop while redis-2/],
-  [['min-replicas-to-write=0'], 'partition redis-1 from @sentinels for 9s', 'raise down-after', /as long/],
-])('with %s and %s, "%s" says where it fails', async (changes, fault, words, limit) => {
-  expect(fixFor(await explained(...basic(changes, fault)), words).limit).toMatch(limit);
+  [
+    basic(['min-replicas-to-write=0'], 'partition redis-1 from @sentinels for 9s'),
+    /Fix Raise down-after.* Cost .* would then stop writes for 1\d\.\d s; without the change, for \d\.\d s/,
+  ],
+  [
+    basic([], 'crash redis-2', 'crash redis-1 at 10s'),
+    /Fix Add a replica.* Cost A planned failover from redis-1 would then lose \d\d writes; without the change, \d\./,
+  ],
+  [
+    basic(['replicas=1', 'sentinels=2', 'quorum=1', 'min-replicas-to-write=0'], 'down host-1 for 3m'),
+    /Fix Run three Sentinels(?!.*Trade-off).* Cost A partition .* as no failover happens/,
+  ],
+])('the Cost of the Fix of %j is measured', async (args, rows) => {
+  expect(await screenOf('run', ...args, '--verbose')).toMatch(rows);
+});
+
+test('servers that were restarted in turn are not told to take turns', async () => {
+  const stops = [3, 2, 1].map((n, index) => `shutdown redis-${n},sentinel-${n} at ${30 * index}s for 20s`);
+  expect(await screenOf('run', ...basic(['data=1gb', 'maxmemory=8gb'], ...stops))).not.toContain('at once (');
+});
+
+test('a fix starts from the loss of the whole run, although the cluster settles long before its end', async () => {
+  const file = fileOf({
+    clients: [{ name: 'export', write: '100ms', connect: 'redis-1' }],
+    duration: '2m',
+    timeline: [{ at: '0s', shutdown: 'redis-1', for: '30s' }],
+  });
+  const args = [file, '--change', 'replica-read-only=no', '--change', 'min-replicas-to-write=0'];
+  const { clients } = JSON.parse((await runCli(['run', ...args, '--json'])).out);
+  expect(clients[0].lost.count).toBeGreaterThan(500);
+  expect(await screenOf('run', ...args)).toContain(`lost writes ${clients[0].lost.count} → 0`);
 });
 
 test('an unnecessary failover: the quorum is its cause and its fix', async () => {
@@ -209,7 +249,11 @@ test.each([
     basic(['sentinels=4', 'replicas=3', 'sites=2'], 'down site-1'),
     /Cause .*needs 3 votes.*only 2.*Fix .*three sites/,
   ],
-  ['run', basic(['min-replicas-to-write=2'], 'shutdown redis-3 for 40s'), /Fix Add a replica.*from 2 to 1/],
+  [
+    'run',
+    basic(['min-replicas-to-write=2'], 'shutdown redis-3 for 40s'),
+    /Fix Set min-replicas-to-write 1.*Fix Add a replica/,
+  ],
   [
     'explain',
     basic(['min-replicas-to-write=0'], 'partition host-1 for 40s'),
@@ -218,7 +262,7 @@ test.each([
   [
     'explain',
     basic(['down-after-milliseconds=3s'], 'pause @master for 4500ms'),
-    /Fix Raise down-after.*false failovers 1 → 0/,
+    /Fix Raise down-after.*lost writes 3 → 0/,
   ],
   ['explain', basic([], 'partition redis-2 for 20s'), /stale reads: up to .* redis-2/],
 ])('%s %s gives the answer of an operator', async (command, args, answer) => {

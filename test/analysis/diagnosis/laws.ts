@@ -5,20 +5,22 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
+import { cureOf } from '../../../src/analysis/diagnosis/defects/defect.ts';
 import { diagnoseRun } from '../../../src/analysis/diagnosis/diagnoseRun.ts';
 import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
-import { figuresOf, LOSS_FIGURES, sizeOf } from '../../../src/analysis/explain/figures.ts';
+import { effectsText, figuresOf, LOSS_FIGURES, sizeOf } from '../../../src/analysis/explain/figures.ts';
+import { LAST_RESORT } from '../../../src/analysis/explain/fixText.ts';
 import { figureOfCheck } from '../../../src/analysis/search/checkAdvice.ts';
 import { failedWorstFirst } from '../../../src/analysis/verdict/faultSummary.ts';
 import { asSentence, causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../../src/cli/testAdvice.ts';
-import { summarizeLostWrites } from '../../../src/domain/runResult/lostWrites.ts';
-import { eventsWithStartUp } from '../../../src/domain/runResult/runDocument.ts';
+import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
+import { eventsWithStartUp, MINOR_LOSS_WRITES } from '../../../src/domain/runResult/runDocument.ts';
 import { CHECK_NAMES } from '../../../src/domain/scenario/checkNames.ts';
+import { promptFailoverMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { failedRunLines } from '../../../src/library/failedRunLines.ts';
 import { mainPartOf, mainPartsOf } from '../../../src/simulation/conditions/breakdown.ts';
 import { settingValuesOf } from '../../../src/simulation/run/settingValues.ts';
@@ -231,9 +233,9 @@ async function citesTruly({ args, advice, otherCauses }) {
   return settings.length === 0 ? null : settings.flatMap((each) => originViolationsOf(each, args));
 }
 
-function replayWith({ options, entry, omittedEntries = [] }, args) {
+function preparedWith({ options, entry, omittedEntries = [] }, args) {
   const prepared = preparedRunOf([...args, ...options]);
-  if (entry === undefined && omittedEntries.length === 0) return replay(prepared, 1);
+  if (entry === undefined && omittedEntries.length === 0) return prepared;
   const original = preparedRunOf(args).scenario.timeline.map((each) => JSON.stringify(each));
   const indexOf = (each) => original.indexOf(JSON.stringify(each));
   const timeline = prepared.scenario.timeline
@@ -241,40 +243,69 @@ function replayWith({ options, entry, omittedEntries = [] }, args) {
     .map((each) => (indexOf(each) === entry?.index ? entry.by : each))
     .sort((a, b) => a.atUs - b.atUs);
   const durationUs = prepared.scenario.durationUs + 600_000_000;
-  return replay({ ...prepared, scenario: { ...prepared.scenario, timeline, durationUs } }, 1);
+  return { ...prepared, scenario: { ...prepared.scenario, timeline, durationUs } };
 }
 
-/** The sizes of the parts of a harm, by condition or reason. */
-function partSizesOf(run, figure) {
-  if (figure === 'lostWrites') return summarizeLostWrites(run.lostWrites()).reasons;
-  return Object.fromEntries((run.breakdown()?.parts ?? []).map(({ condition, ms }) => [condition, ms]));
+/** The runs that the rows Fix and Now promise, each with the figures that it claims. */
+function promisedRunsOf({ args, advice, screen }) {
+  const promised = (label, prepared, effects, actsAtMs = 0) => ({
+    text: rowOf(screen, label),
+    fixed: replay(prepared, 1),
+    effects,
+    actsAtMs,
+  });
+  const [fix, now, cure] = [advice.bestFix('lasting'), advice.bestFix('immediate'), cureOf(advice)];
+  const runs = [];
+  if (cure && rowOf(screen, 'Fix').includes('Replayed'))
+    runs.push(promised('Fix', cure.prepared, cure.effects));
+  else if (fix && !fix.client && rowOf(screen, 'Fix').includes(effectsText(fix.effects)))
+    runs.push(promised('Fix', preparedWith(fix, args), fix.effects));
+  if (now && rowOf(screen, 'Now') !== '') {
+    const [, seconds] = / at ([\d.]+) s/.exec(now.text);
+    runs.push(promised('Now', preparedWith(now, args), now.effects, 1000 * seconds));
+  }
+  return runs;
 }
 
-/** Precondition: the screen has a Fix. An edit of a client has no options, so only its figures are required. */
-function fixUndoesIt({ args, run, advice, screen }) {
+function standardViolationsOf({ run, figure }, { text, fixed, effects, actsAtMs }) {
+  const [before, after] = [figuresOf(run), figuresOf(fixed)];
+  const aim = figure === 'unsyncedReplicas' ? 'unhealthyNodes' : figure;
+  const deployments = [run, fixed].map(({ prepared }) => prepared.scenario.deployment);
+  const ordinaryMs = Math.min(...deployments.map(promptFailoverMs));
+  const ordinary = LOSS_FIGURES.includes(aim) ? MINOR_LOSS_WRITES : Number(aim.endsWith('Ms')) * ordinaryMs;
+  const past = aim === 'downtimeMs' ? Math.max(0, actsAtMs - writeDowntimeOf(run.document).gap[0]) : 0;
+  const [harm, left] = [before, after].map((figures) => sizeOf(figures[aim]) - past);
+  const lossOf = (figures) => Math.max(...LOSS_FIGURES.map((name) => figures[name]?.value ?? 0));
+  const isLastResort = text.includes(LAST_RESORT);
+  return [
+    ...effects.flatMap((each) => [
+      ...unless(each.before?.value === before[each.figure]?.value, `not this run's ${each.figure}: ${text}`),
+      ...unless(
+        each.after?.isOpen || each.after?.value === after[each.figure]?.value,
+        `another replay differs in ${each.figure}: ${text}`,
+      ),
+    ]),
+    ...unless(left < harm / 3 || left <= ordinary, `it leaves ${left} of ${harm}: ${text}`),
+    ...unless(
+      isLastResort || lossOf(after) <= Math.max(MINOR_LOSS_WRITES, 1.1 * lossOf(before)),
+      `it loses ${lossOf(after)} instead of ${lossOf(before)}: ${text}`,
+    ),
+    ...unless(!isLastResort || before.downtimeMs.isOpen, `writes resume without it: ${text}`),
+  ];
+}
+
+/** Precondition: the screen has a Fix or a Now. An edit of a client has no options, so only its figures are required. */
+function meetsTheStandard(observed) {
+  const { screen } = observed;
   const text = rowOf(screen, 'Fix');
-  if (text === '' || text.startsWith('None')) return null;
-  const fix = bestFixOf(advice, 'lasting');
-  if (fix === undefined || fix.client)
-    return unless(
-      /→|\.(?:conf|yaml):\d/.test(rowOf(screen, 'Cause') + text),
+  if (text + rowOf(screen, 'Now') === '') return null;
+  return [
+    ...unless(
+      text === '' || /→|\.(?:conf|yaml):\d/.test(rowOf(screen, 'Cause') + text),
       `neither replayed nor of a defect: ${text}`,
-    );
-  const fixed = replayWith(fix, args);
-  const wrong = fix.effects.filter(
-    ({ figure, after }) => !after?.isOpen && figuresOf(fixed)[figure]?.value !== after?.value,
-  );
-  if (wrong.length > 0) return [`another replay differs in ${wrong[0].figure}: ${text}`];
-  const totalOf = (each) => sizeOf(figuresOf(each).totalDowntimeMs);
-  if (fix.aim === 'downtimeMs' && totalOf(fixed) > totalOf(run))
-    return [`it only splits the outage: ${text}`];
-  if (fix.aim !== 'downtimeMs' && fix.aim !== 'lostWrites') return [];
-  const [before, after] = [partSizesOf(run, fix.aim), partSizesOf(fixed, fix.aim)];
-  const large = Object.entries(before).filter(([, size]) => size > sum(Object.values(before)) / 5);
-  return unless(
-    large.some(([name, size]) => (after[name] ?? 0) < 0.8 * size),
-    `no large part shrinks: ${text}`,
-  );
+    ),
+    ...promisedRunsOf(observed).flatMap((each) => standardViolationsOf(observed, each)),
+  ];
 }
 
 /** Precondition: the screen has a Cause. These clusters are sound, so an action has started each harm. */
@@ -383,7 +414,9 @@ function repeatsForEver(run, name) {
 function downtimePartOf(run, condition, name) {
   if (repeatsForEver(run, name)) return (each) => (each.breakdown()?.isOpen ? Infinity : 0);
   return (each) =>
-    repeatsForEver(each, name) ? Infinity : (partSizesOf(each, 'downtimeMs')[condition] ?? 0);
+    repeatsForEver(each, name)
+      ? Infinity
+      : (each.breakdown()?.parts.find((part) => part.condition === condition)?.ms ?? 0);
 }
 
 /** The settings of the rows and of the Cause, each with the size of its own part in a run. */
@@ -446,7 +479,7 @@ export const LAWS = {
   agreesWithEvents,
   addsUp,
   citesTruly,
-  fixUndoesIt,
+  meetsTheStandard,
   storyHasItsEvents,
   hasOneCause,
   blamesWhatMatters,

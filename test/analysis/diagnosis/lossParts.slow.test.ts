@@ -1,12 +1,14 @@
 /** A loss is charged to what decided it. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
+import { chargedLossPartsOf } from '../../../src/analysis/diagnosis/lossSettings.ts';
 import { diagnosisOf } from '../../support/diagnosis.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 import { argsOf } from './smallIncidents.ts';
 
 function lossOf(config, ...faults) {
   const diagnosis = diagnosisOf(argsOf({ config, faults }));
-  return { ...lossPartsOf(diagnosis.original())[0], trigger: diagnosis.cause().trigger };
+  return { ...chargedLossPartsOf(diagnosis.original())[0], trigger: diagnosis.cause().trigger };
 }
 
 test('a stale server that starts as the master is no fault of a setting, and its start is the trigger', () => {
@@ -14,7 +16,7 @@ test('a stale server that starts as the master is no fault of a setting, and its
   expect([setting, trigger.atMs]).toEqual([undefined, 30_000]);
 });
 
-test('a replica that answers but lags is not called silent', () => {
+test('the writes that a lagging replica lacks are charged to WAIT', () => {
   const bandwidth = (at, rate) => `{ at: ${at}, network: { bandwidth: ${rate} } }`;
   const loss = lossOf(
     'load-fenced',
@@ -22,14 +24,33 @@ test('a replica that answers but lags is not called silent', () => {
     'crash r1 at 20s',
     bandwidth('24s', '100mb/s'),
   );
-  expect(loss).toMatchObject({ setting: { name: 'WAIT' }, reason: expect.stringMatching(/ s behind$/) });
+  expect(loss).toMatchObject({ setting: { name: 'WAIT' } });
 });
 
-test('a master that keeps a replica is told how many it would have to need', () => {
+test('a master that keeps a replica is told which one had the writes', () => {
   const { reason } = lossOf('five', 'partition r1,r2,app from r3,r4,r5,s1,s2,s3,s4,s5 for 30s');
-  expect(reason).toContain('r2 had them, so min-replicas-to-write 0 (the default) would have to be 2');
+  expect(reason).toMatch(/^with min-replicas-to-write 0 .* only r2 got them$/);
 });
 
 test('a replica that had only the first lost writes is not said to have had them', () => {
   expect(lossOf('defaults', 'failover').reason).toMatch(/^with min-replicas-to-write 0 /);
+});
+
+test('a loss that no value of a setting prevents is charged to none', () => {
+  const sentinel = [
+    'sentinel resolve-hostnames yes',
+    'sentinel monitor m r1 6379 1',
+    'sentinel monitor n other 6379 1',
+  ];
+  const scenario = {
+    topology: { redis: { r1: [], r2: ['replicaof r1 6379'], other: [] }, sentinels: { s1: sentinel } },
+    clients: [{ name: 'app', write: '100ms' }],
+    dataset: { keys: 50_000 },
+    duration: '3m',
+    timeline: [{ at: '10s', command: ['r1', 'REPLICAOF', 'other', '6379'] }],
+  };
+  const file = join(writeFiles({ 'a.yaml': JSON.stringify(scenario) }), 'a.yaml');
+  const [loss] = chargedLossPartsOf(diagnosisOf([file]).original());
+  expect(loss.count).toBeGreaterThan(50);
+  expect(loss.setting).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { afterOptions, afterText } from '../../../src/domain/runResult/followUpText.ts';
+import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
 import { worstFollowUpOf } from '../../../src/experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
@@ -92,7 +93,7 @@ test('any two states can be compared', () => {
   const compare = (flags, referenceFlags) => {
     const state = stateOf(flags);
     const states = { changed: state, reference: () => stateOf(referenceFlags), masterName: 'mymaster' };
-    return worstFollowUpOf(states, followUpsOf(state.cluster.scenario.deployment));
+    return worstFollowUpOf(states, followUpsOf(longFaultMs(state.cluster.scenario.deployment, false)));
   };
   expect(compare(changed('quorum=3'), [])).toMatchObject({ name: 'host-loss', harm: 'writes-stop' });
   expect(compare([], changed('quorum=3'))).toBeUndefined();

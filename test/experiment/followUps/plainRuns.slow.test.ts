@@ -1,7 +1,9 @@
 /** The trials of the follow-up faults, against plain runs that have these faults in their timeline. */
+
 import { afterAll, expect, test } from 'vitest';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { afterOptions } from '../../../src/domain/runResult/followUpText.ts';
+import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -95,7 +97,7 @@ function expectEachTrialToAgree(target, actions) {
   const { cluster } = simulation;
   const group = masterGroupOf(cluster.scenario.deployment);
   settle(simulation, group);
-  for (const { faults } of followUpsOf(cluster.scenario.deployment)) {
+  for (const { faults } of followUpsOf(longFaultMs(cluster.scenario.deployment, false))) {
     const trial = tryFaults(simulation, trialPlanOf(cluster, group, faults));
     if (trial !== null) expectSameResult(trial, plainRun(target, [...actions, ...trial.faults]));
   }

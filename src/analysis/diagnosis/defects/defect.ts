@@ -2,17 +2,17 @@
  * Types for the defects that cause the harm of a run and for their evidence, and their formatting as text.
  */
 
-import { briefTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { briefTradeOff, unmeasuredTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { defectOf, losesData, remarkOutsideCheck } from '../../../input/lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { formatList, joinSentences, withoutFullStop } from '../../../util/text/format.ts';
-import type { Effect } from '../../explain/figures.ts';
 import { effectsText } from '../../explain/figures.ts';
-import { notSimulated } from '../../explain/fixText.ts';
+import { LAST_RESORT, notSimulated } from '../../explain/fixText.ts';
 import type { Remedy } from '../../remedies/remedies.ts';
+import type { Cure } from '../cure.ts';
 
 /** What causes a harm: a line of the files, an option or a login of a client, or an avoidable action. */
 export interface Defect {
@@ -49,16 +49,6 @@ export interface Defect {
   readonly setting?: Remedy['setting'] | undefined;
 }
 
-/** What the replays without the defects have shown. */
-export interface Cure {
-  readonly effects: readonly Effect[];
-  /** The number of seeds that show the harm, and how many of those are cured. */
-  readonly replayed: number;
-  readonly cured: number;
-  /** A warning, set if the cured cluster copes worse with the next crash. */
-  readonly limit?: string;
-}
-
 export interface FoundDefects {
   /** Several only if the cure needs all their fixes. */
   readonly defects: readonly Defect[];
@@ -66,10 +56,11 @@ export interface FoundDefects {
    * How certain the defects are:
    * - a `Cure`: replays without them have ended the harm;
    * - `proven`: the state of the run or the files show them;
-   * - `insufficient`: proven, but replays have not confirmed that the repair ends the harm;
-   * - `likely`: they fit the symptoms, and no replay has tested them.
+   * - `insufficient`: proven, but replays have not confirmed that the repair ends the harm.
    */
-  readonly evidence?: Cure | 'proven' | 'insufficient' | 'likely';
+  readonly evidence?: Cure | 'proven' | 'insufficient';
+  /** If no defect was found: the findings of `check` for which no change can be replayed. */
+  readonly untried?: readonly LintFinding[];
 }
 
 export const NO_DEFECTS: FoundDefects = { defects: [] };
@@ -100,10 +91,10 @@ export function defectText({ cause, at }: Pick<Defect, 'cause' | 'at'>): string 
   return `${cause} (${lineText(at)})`;
 }
 
-function replayedText({ defects }: FoundDefects, { effects, limit }: Cure): string {
+function replayedText({ defects }: FoundDefects, { effects, isLastResort }: Cure): string {
   const conditions = defects.flatMap(({ condition }) => condition ?? []);
   const lead = conditions.length === 0 ? 'Replayed' : `Replayed ${formatList(conditions)}`;
-  return joinSentences([`${lead}: ${effectsText(effects)}`, limit && `But ${limit}`]);
+  return joinSentences([`${lead}: ${effectsText(effects)}`, isLastResort && LAST_RESORT]);
 }
 
 /**
@@ -112,14 +103,16 @@ function replayedText({ defects }: FoundDefects, { effects, limit }: Cure): stri
  */
 export function defectsText(found: FoundDefects): string {
   const text = found.defects.flatMap((each) => defectText(each) ?? []).join('; ');
-  if (found.evidence === 'likely') return `likely, but not confirmed by a replay: ${text}`;
   const cure = cureOf(found);
   const hasFix = found.defects.some(({ fix }) => fix !== '');
   return joinSentences([text, cure && !hasFix ? replayedText(found, cure) : undefined]);
 }
 
-/** The fixes of the defects as text, without a final full stop. Empty if they have none. */
-export function defectsFixText(found: FoundDefects): string {
+/**
+ * The fixes of the defects as text, without a final full stop. Empty if they have none.
+ * @param isCostMeasured Leaves out the trade-offs that the follow-up faults show.
+ */
+export function defectsFixText(found: FoundDefects, isCostMeasured = false): string {
   const { defects, evidence } = found;
   const cure = cureOf(found);
   const isReplayed = cure !== undefined || evidence === 'insufficient';
@@ -135,6 +128,7 @@ export function defectsFixText(found: FoundDefects): string {
   if (evidence === 'insufficient')
     return joinSentences([...fixes, 'Replays do not show that this alone is enough', ...remarks]);
   const moves = defects.flatMap(({ move }) => move ?? []);
-  const tradeOff = moves.length === 0 ? undefined : withoutFullStop(briefTradeOff(...moves));
+  const stock = moves.length === 0 ? undefined : withoutFullStop(briefTradeOff(...moves));
+  const tradeOff = isCostMeasured ? unmeasuredTradeOff(moves) : stock;
   return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff, ...remarks]);
 }

@@ -19,9 +19,9 @@ import {
   limitPartsOf,
   networkPartsOf,
   orderedStartOf,
+  partsOfFindings,
   separatePartsOf,
   withoutReplicaMonitors,
-  workloadPartsOf,
 } from '../../remedies/idealParts.ts';
 import { proxyPartsOf } from '../../remedies/proxyRemedies.ts';
 import type { Remedy } from '../../remedies/remedies.ts';
@@ -95,14 +95,14 @@ export class FileSuspects {
     return edited.withRemedies(remedies).prepared()?.scenario.deployment ?? null;
   }
 
-  #addsNodes(candidate: RepairCandidate): boolean {
-    return this.#selector().planOf(candidate)?.steps?.includes('new-nodes') === true;
+  #takes(step: 'new-nodes' | 'new-addresses', candidate: RepairCandidate): boolean {
+    return this.#selector().planOf(candidate)?.steps?.includes(step) === true;
   }
 
   #editsOf(finding: LintFinding): readonly RepairCandidate[] {
     const { repairs } = finding;
     // Repairs that add nodes are only an alternative, so they are used only if the others have no effect.
-    const edits = repairs.filter((each) => !this.#addsNodes(each));
+    const edits = repairs.filter((each) => !this.#takes('new-nodes', each));
     if (repairs.length > 0) return this.#selector().apply(edits).effective.length > 0 ? edits : repairs;
     if (finding.severity !== 'error' && finding.consequence === undefined) return [];
     return this.#selector().withRevertsFor([], (each) => each === finding);
@@ -116,11 +116,15 @@ export class FileSuspects {
     const reverts = edits.filter((each) => each.reverts !== undefined);
     const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
     const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
-    const remedies = this.#plainRemedies().filter(({ repairs }) => sharesRepair(finding.repairs, repairs));
+    const remedies = this.#plainRemedies().filter(
+      ({ repairs, rules }) =>
+        sharesRepair(finding.repairs, repairs) && rules?.includes(finding.rule.id) !== false,
+    );
     // Prefer a remedy to edits: it needs no file to be written or read again. But it cannot add the nodes
     // that an edit depends on.
     const isCovered = (edit: RepairCandidate): boolean =>
-      sharesRepair([edit], remedies[0]!.repairs) && !edit.needs.some((each) => this.#addsNodes(each));
+      sharesRepair([edit], remedies[0]!.repairs) &&
+      !edit.needs.some((each) => this.#takes('new-nodes', each));
     if (remedies.length === 1 && edits.every(isCovered)) return { defect, remedy: remedies[0]! };
     const { revision, effective } = this.#selector().apply(edits);
     return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
@@ -176,10 +180,13 @@ export class FileSuspects {
     // On pods, a remedy without repairs is tried separately, since it can also break the pods' first start.
     const hasPods = podsOf(deployment).size > 0;
     const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
+    // New addresses also remove other defects, so they come last.
+    const isBroad = ({ edits = [] }: Suspect): boolean =>
+      edits.some((each) => this.#takes('new-addresses', each));
     const harmless = [
       ...this.#ofFindings().filter((each) => !isTradeOff(each)),
       ...plain.filter((each) => !isSeparate(each)),
-    ];
+    ].sort((a, b) => Number(isBroad(a)) - Number(isBroad(b)));
     const tradeOffs = this.#ofFindings().filter((each) => isTradeOff(each) && !this.#errors().includes(each));
     yield* this.#withErrors([this.#errors(), harmless, ...oneSetEach(tradeOffs)]);
     if (tradeOffs.length > 0) yield* this.#withErrors([[...harmless, ...tradeOffs]]);
@@ -199,13 +206,21 @@ export class FileSuspects {
     const suspectsOf = (parts: readonly Remedy[]): Suspect[] =>
       parts.filter((each) => each.ideal && isWanted(each)).map((each) => this.ofRemedy(each));
     const separate = [
-      ...workloadPartsOf(this.revision.findings()),
+      ...partsOfFindings(this.revision.findings()),
       ...withoutReplicaMonitors(this.revision.context),
       ...separatePartsOf(deployment),
       ...networkPartsOf(deployment),
       ...orderedStartOf(deployment),
     ];
     return this.#withErrors([suspectsOf(limitPartsOf(deployment)), ...oneSetEach(suspectsOf(separate))]);
+  }
+
+  /** The findings for which no set has a change. */
+  untried(): LintFinding[] {
+    const covered = this.idealParts().flatMap((set) =>
+      set.flatMap(({ defect }) => defect.ideal?.rules ?? []),
+    );
+    return this.findings().filter((each) => this.ofFinding(each) === null && !covered.includes(each.rule.id));
   }
 
   /** Sets that each revert one choice of the user: a setting, or the scripts of some nodes. */

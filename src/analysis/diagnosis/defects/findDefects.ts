@@ -1,6 +1,6 @@
 /**
  * Finds the defects that cause the harm of a run. A suspect is a defect if replays without it do no harm,
- * with other seeds too. A lint finding that merely fits the symptoms counts only if no replay can test it.
+ * with other seeds too, or if the state of the run proves it.
  */
 
 import { failedServersOf, hasFailedStart } from '../../../domain/metrics/failedServers.ts';
@@ -12,22 +12,20 @@ import { isLeftDown } from '../../../simulation/run/builtInChecks.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { isSameLine } from '../../../util/parsing/diagnostic.ts';
 import type { FigureName } from '../../explain/figures.ts';
-import { effectsText } from '../../explain/figures.ts';
-import { assumedVersionPartsOf, clientPartsOf } from '../../remedies/idealParts.ts';
+import { clientPartsOf, partsOfFindings } from '../../remedies/idealParts.ts';
 import type { Remedy } from '../../remedies/remedies.ts';
 import type { Revision } from '../../remedies/revision.ts';
 import { revisionOfRun } from '../../remedies/revisionOfRun.ts';
 import { withDeployment } from '../../search/replayRun.ts';
+import { aimOf, CureTrials } from '../cure.ts';
 import type { Harm } from '../harms.ts';
 import { isSerious, mainConditionOf } from '../harms.ts';
 import type { Replay } from '../replay.ts';
-import { CureTrials } from './cure.ts';
 import type { Defect, FoundDefects } from './defect.ts';
 import { NO_DEFECTS } from './defect.ts';
 import type { Suspect } from './fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from './fileSuspects.ts';
-import type { FittingDefect } from './fittingDefects.ts';
-import { fittingDefectsOf } from './fittingDefects.ts';
+import { type ProvenDefect, provenDefectsOf } from './provenDefects.ts';
 import { timelineSuspectsOf } from './timelineSuspects.ts';
 
 export interface DefectSources {
@@ -56,12 +54,6 @@ function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
   if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
   return !LESSER_HARMS.includes(harm.figure) && isSerious(aimOf(harm), run);
 }
-
-/**
- * The figure that a cure must lower. `unhealthyNodes` also counts a second master or a Sentinel that fails to
- * start.
- */
-const aimOf = ({ figure }: Harm): FigureName => (figure === 'unsyncedReplicas' ? 'unhealthyNodes' : figure);
 
 function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][] {
   const suspectOf = (remedy: Remedy): Suspect => ({
@@ -112,23 +104,25 @@ function* suspectSetsOf(
   run: Replay,
   harm: Harm,
   suspects: FileSuspects,
-  fitting: FittingDefect | undefined,
+  proven: ProvenDefect | undefined,
 ): Generator<Suspect[]> {
-  const own = fitting?.finding && suspects.ofFinding(fitting.finding);
-  const named = own && { ...own, defect: { ...own.defect, ...fitting!.defect } };
+  // A longer grace period hides no other defect, so it comes first.
+  const grace = partsOfFindings(suspects.revision.findings()).find(({ ideal }) => ideal!.id === 'grace');
+  if (grace && mayHaveDefect(harm, run)) yield [suspects.ofRemedy(grace)];
+  const own = proven?.finding && suspects.ofFinding(proven.finding);
+  const named = own && { ...own, defect: { ...own.defect, ...proven!.defect } };
   if (named) yield [named];
   if (harm.figure === 'downtimeMs' && harm.needsFix) {
     const isOfClient = conditionNamed(mainConditionOf(run)).isOfClient;
     if (isOfClient || !mayHaveDefect(harm, run)) return yield* clientSetsOf(run, suspects);
   }
   if (!mayHaveDefect(harm, run)) return;
-  const proven = fitting?.isProven ? fitting.defect : undefined;
   // If a proven defect has no repair to replay, skip the real edits: they could only hide it.
   for (const set of proven && !named ? [] : suspects.realEdits()) {
     const others = set.filter((each) => each !== own);
-    if (others.length > 0) yield named && (proven || set.includes(own)) ? [named, ...others] : others;
+    if (others.length > 0) yield named ? [named, ...others] : others;
   }
-  yield* idealSetsOf(run, harm, suspects, proven);
+  yield* idealSetsOf(run, harm, suspects, proven?.defect);
 }
 
 /** The first set that cures the run, without the suspects that it does not need. */
@@ -149,10 +143,10 @@ function firstCureOf(
     }
     return known.get(key)!;
   };
-  const confirm = memoize((prepared: PreparedRun) => trials.confirm(prepared));
+  const confirm = memoize((prepared: PreparedRun) => trials.confirm({ prepared }));
   const curing = new Set<Suspect>();
   const cures = (set: readonly Suspect[]): boolean | null => {
-    const isCured = preparedOf(set) && trials.cures(preparedOf(set)!);
+    const isCured = preparedOf(set) && trials.cures({ prepared: preparedOf(set)! });
     if (isCured) for (const suspect of set) curing.add(suspect);
     return isCured;
   };
@@ -188,14 +182,14 @@ function replayedDefectsOf(
   run: Replay,
   harm: Harm,
   suspects: FileSuspects,
-  fitting: FittingDefect | undefined,
+  proven: ProvenDefect | undefined,
 ): FoundDefects | null {
   const trials = new CureTrials(run, aimOf(harm));
   for (const { defect, prepared } of mayHaveDefect(harm, run) ? timelineSuspectsOf(run) : []) {
-    const evidence = trials.cures(prepared) && trials.confirm(prepared);
+    const evidence = trials.cures({ prepared }) && trials.confirm({ prepared });
     if (evidence) return { defects: [defect], evidence };
   }
-  return firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, fitting));
+  return firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, proven));
 }
 
 export function findDefects(
@@ -204,31 +198,12 @@ export function findDefects(
   { revision = revisionOfRun(run.prepared), emptiedMasters = [] }: DefectSources = {},
 ): FoundDefects {
   const suspects = suspectsIn(revision);
-  const fitting = [...fittingDefectsOf(run, harm, suspects, emptiedMasters)];
+  const [proven] = provenDefectsOf(run, harm, suspects, emptiedMasters);
   const canReplay = harm !== undefined && run.prepared.scenario.next === undefined;
-  const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, fitting[0]) : null;
+  const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, proven) : null;
   if (replayed !== null) return replayed;
-  const hasReplay = ({ finding }: FittingDefect): boolean =>
-    canReplay && finding !== undefined && suspects.ofFinding(finding) !== null;
-  const first = fitting.find((each) => each.isProven || !hasReplay(each));
-  if (first === undefined) return NO_DEFECTS;
-  const proof = mayHaveDefect(harm, run) && hasReplay(first) ? 'insufficient' : 'proven';
-  return { defects: [first.defect], evidence: first.isProven ? proof : 'likely' };
-}
-
-/**
- * A sentence without a full stop that names a Redis version on which the run does no harm. Undefined if there
- * is none, or the deployment states its version.
- */
-export function decidingVersionOf(run: Replay, harm: Harm | undefined): string | undefined {
-  if (!mayHaveDefect(harm, run)) return undefined;
-  const { deployment } = run.prepared.scenario;
-  const trials = new CureTrials(run, aimOf(harm));
-  for (const { cause, text, ideal, apply } of assumedVersionPartsOf(deployment)) {
-    const prepared = withDeployment(run.prepared, apply(deployment));
-    const cure = trials.cures(prepared) && trials.confirm(prepared);
-    if (cure)
-      return `${cause}. Replayed ${ideal!.condition}: ${effectsText(cure.effects.slice(0, 1))}. ${text}`;
-  }
-  return undefined;
+  if (proven === undefined)
+    return mayHaveDefect(harm, run) ? { defects: [], untried: suspects.untried() } : NO_DEFECTS;
+  const isRefuted = mayHaveDefect(harm, run) && proven.finding && suspects.ofFinding(proven.finding) !== null;
+  return { defects: [proven.defect], evidence: isRefuted ? 'insufficient' : 'proven' };
 }

@@ -119,7 +119,7 @@ function isOnlyStartedAgain({ atUs, verb }: TimelineEntry, next: TimelineEntry |
   return next?.verb.do === 'start' && 'target' in verb && next.verb.target.join() === verb.target.join();
 }
 
-/** Replaces a simultaneous restart of several nodes with a rolling restart. */
+/** Replaces a simultaneous restart of several servers with a rolling restart. */
 function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
   const { timeline } = prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
@@ -129,7 +129,7 @@ function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
     const nodes = document.actions
       .filter((each) => each.t === toMs(atUs) && each.do === 'stop')
       .flatMap(({ args }) => args);
-    if (nodes.length < 2) continue;
+    if (prepared.scenario.deployment.redis.filter(({ name }) => nodes.includes(name)).length < 2) continue;
     yield {
       text: `restart the nodes in turn instead of at once (rolling-restart ${verb.target.join(',')})`,
       group: 'in-turn',

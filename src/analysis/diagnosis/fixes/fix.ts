@@ -13,7 +13,6 @@ import {
 } from '../../../domain/scenario/timeSpans.ts';
 import { withFaults } from '../../../input/load/faultOptions.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import type { FigureName } from '../../explain/figures.ts';
 
 export interface Fix {
   /** An instruction in lower case. */
@@ -22,13 +21,12 @@ export interface Fix {
   readonly group: string;
   /** What was wrong, if this fix helps. */
   readonly cause?: string;
-  /** A further figure by which the fix is judged. */
-  readonly alsoAims?: FigureName;
   /**
    * The write condition, such as `no-eligible-replica`, whose part of the downtime the fix should shorten.
    */
   readonly condition?: string;
-  readonly isImmediate?: true;
+  /** Set for what an operator can do during the incident: the time of the action. */
+  readonly actsAtMs?: number;
   /** Set if it only ends a fault of the timeline sooner. */
   readonly endsFault?: true;
   /** Set if it does what an action of the timeline was meant to do, in a safe way. */
@@ -43,8 +41,9 @@ export interface Fix {
   readonly omittedEntries?: readonly number[];
   /** Replaces the client of the same name. Its effect is measured on that client. */
   readonly client?: ClientPlan;
-  /** The settings that the fix raises or lowers. They give the trade-offs that one incident does not show. */
+  /** The settings that the fix raises or lowers. */
   readonly moves?: readonly SettingMove[];
+  /** A cost that no follow-up fault shows. */
   readonly tradeOff?: string;
   /** Set if it changes nothing before the harm begins, so that it cannot avoid a rare race by chance. */
   readonly actsAfterOnset?: true;

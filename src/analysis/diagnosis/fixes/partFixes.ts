@@ -28,7 +28,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
     if (condition === 'no-eligible-replica') {
       yield {
         ...higherDownAfter(nowMs),
-        tradeOff: 'each failover takes longer, and can promote a replica that lacks more writes',
+        tradeOff: 'a failover can promote a replica that lacks more writes',
       };
       return;
     }

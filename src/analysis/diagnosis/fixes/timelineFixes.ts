@@ -67,7 +67,7 @@ function fixOf(group: string, atMs: number, actions: readonly OperatorAction[]):
     group,
     fault: actions.flatMap(({ faultsAt }) => faultsAt(atMs)),
     actsAfterOnset: true,
-    isImmediate: true,
+    actsAtMs: atMs,
   };
 }
 

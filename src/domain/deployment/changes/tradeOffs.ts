@@ -7,6 +7,8 @@ interface TradeOff {
   readonly increases: string;
   /** What else raising it reduces, where that is no reason to raise it. */
   readonly alsoReduces?: string;
+  /** The directions whose cost the follow-up faults show. */
+  readonly measured?: readonly ('raise' | 'lower')[];
   /** Set if the setting is a switch: the feature that it turns on. */
   readonly feature?: string;
   /** Set for a safety setting: the direction that weakens it, and what to try before that. */
@@ -17,24 +19,31 @@ export const TRADE_OFFS = {
   'min-replicas-to-write': {
     reduces: 'lost writes',
     increases: 'write downtime',
+    measured: ['raise', 'lower'],
     safety: { weakenedBy: 'lower', alternative: 'add a replica on another host' },
   },
   'min-replicas-max-lag': {
     reduces: 'write downtime',
     increases: 'lost writes',
+    measured: ['raise', 'lower'],
     safety: { weakenedBy: 'raise', alternative: 'remove the cause of the lag' },
   },
   'down-after-milliseconds': {
     reduces: 'false failovers',
     alsoReduces: 'replicas excluded for a lost link',
     increases: 'write downtime',
+    measured: ['raise'],
   },
   'failover-timeout': {
     reduces: 'aborted failovers',
     alsoReduces: 'resyncs beyond parallel-syncs',
     increases: 'write downtime after a failed attempt',
   },
-  quorum: { reduces: 'false failovers', increases: 'write downtime while Sentinels are down' },
+  quorum: {
+    reduces: 'false failovers',
+    increases: 'write downtime while Sentinels are down',
+    measured: ['raise'],
+  },
   'parallel-syncs': { reduces: 'time until all replicas have synced', increases: 'read downtime' },
   appendonly: {
     reduces: 'lost writes',
@@ -96,6 +105,14 @@ export function describeTradeOff(move: SettingMove): string {
 /** The cost alone, to follow advice that states the gain: "Trade-off: risks more write downtime." */
 export function briefTradeOff(...moves: readonly SettingMove[]): string {
   return `Trade-off: risks more ${[...new Set(moves.map((move) => effectsOf(move).cost))].join(', and more ')}.`;
+}
+
+/** For advice whose cost is measured: what those runs cannot show, without a full stop. */
+export function unmeasuredTradeOff(moves: readonly SettingMove[]): string | undefined {
+  const rest = moves.filter(
+    ({ setting, direction }) => !(TRADE_OFFS[setting] as TradeOff).measured?.includes(direction),
+  );
+  return rest.length === 0 ? undefined : briefTradeOff(...rest).slice(0, -1);
 }
 
 /** Both sides in few words, to follow a remark that names the setting. `subject` stands for the move. */

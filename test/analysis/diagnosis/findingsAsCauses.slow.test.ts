@@ -55,7 +55,7 @@ test.each([
 
 test('test names only the defect that blocks every failover as the cause', async () => {
   const text = await textOf('test', withDefects('replicas without replicaof'), '--runs', '12');
-  expect(text).toMatch(/Cause redis-0 has no replica to promote .* there is none\. Fix (?!.* Also )/);
+  expect(text).toMatch(/Cause redis-0 has no replica to promote .* there is none\. Fix /);
 });
 
 test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
@@ -63,7 +63,7 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   async (other) => {
     const path = withDefects(other, 'no masterauth on the first master');
     expect(await textOf('run', path)).toMatch(
-      /(Cause|Also) redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
+      /Cause .*redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
     );
   },
 );
@@ -82,28 +82,14 @@ test.each([2000, 30_000])(
 
 const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
 
-test('the placement of the Sentinels is named only if their host, and nothing else, is down', async () => {
-  const path = withDefects('two of three Sentinels on the host of a server');
-  expect(await textOf('run', path, ...faultsOf('down host-0'))).toMatch(
-    /\. Likely, .* if the host host-0 goes down .*compose\.yaml:\d+\)\. Fix Spread the Sentinels/,
+test('a finding that no replay can try is counted, and not named as the Cause', async () => {
+  const text = await textOf('run', withDefects('all servers on one host'), ...faultsOf('down host-0'));
+  const [, cause, untried] = / Cause (.*) Untried (.*)/.exec(text);
+  expect(cause).toContain('No replica can take over');
+  expect(cause).not.toContain('if the host');
+  expect(untried).toMatch(
+    /^1 finding of sentinelsim check could not be replayed: .*if the host host-0 goes down/,
   );
-  const others = faultsOf('pause host-0 for 100ms', 'kill @master', 'kill sentinel-1', 'kill sentinel-2');
-  expect(await textOf('run', path, ...others)).not.toContain('if the host');
-});
-
-test.each([
-  [true, ['down host-0']],
-  [false, ['down host-0', 'kill sentinel-2']],
-  [false, ['down host-0 for 1s', 'kill @master at 20s', 'kill redis-1 at 20s', 'pause redis-2 at 20s']],
-])('servers that share a host are blamed (%s) after %j', async (isBlamed, faults) => {
-  const text = await textOf('run', withDefects('all servers on one host'), ...faultsOf(...faults));
-  expect(text).toContain('No replica can take over');
-  expect(text.includes('if the host host-0 goes down')).toBe(isBlamed);
-});
-
-test('a failover under another name is blamed on that name', async () => {
-  const path = withDefects('another master name on one Sentinel');
-  expect(await textOf('run', path, ...faultsOf('kill @master for 30s'))).toContain('Fix Use one name');
 });
 
 test.each([

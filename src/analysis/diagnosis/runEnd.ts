@@ -1,11 +1,11 @@
 /** Compares how a run ends with and without a fix. */
 
-import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
-import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
-import { figuresOf, sizeOf } from '../../explain/figures.ts';
-import type { Replay } from '../replay.ts';
+import { lostDatasetText } from '../../domain/metrics/lostDataset.ts';
+import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
+import { figuresOf, sizeOf } from '../explain/figures.ts';
+import type { Replay } from './replay.ts';
 
-const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
+export const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
 
 /**
  * True if the fix ends the outage by a failover during a partition. Its second master is acceptable: a
@@ -46,7 +46,7 @@ export function hasWorstEnd(run: Replay): boolean {
 
 /**
  * Compares the ends of the runs, and simulates the next crash for both. `worse`: the fix must not be advised.
- * `weaker`: it may be advised against a graver harm, with a warning.
+ * `weaker`: it may be advised against a graver harm.
  */
 export function endDifferenceOf(original: Replay, fixed: Replay): 'worse' | 'weaker' | 'no-worse' {
   if (endsWorse(original, fixed)) return 'worse';

@@ -1,27 +1,19 @@
-/** Variants of an incident, which show whether a change of settings fits more than one run. */
+/** Variants of an incident, which show whether a change of the deployment fits more than one run. */
 
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { placementOf } from '../../../domain/deployment/placement.ts';
-import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
+import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import {
   actionDurationUs,
   type Scenario,
   type Target,
   type TimelineEntry,
-} from '../../../domain/scenario/scenario.ts';
-import { asDerived, defaultDurationUs, runLengthOf } from '../../../domain/scenario/timeSpans.ts';
-import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
-import { SECOND_US } from '../../../util/time.ts';
-
-export interface Variant {
-  /** A phrase such as "while redis-2 is down". */
-  readonly condition: string;
-  /** Set if the variant has another fault than the incident. A fix need not help there, only do no harm. */
-  readonly isOtherFault?: true;
-  apply(prepared: PreparedRun): PreparedRun;
-}
+} from '../../domain/scenario/scenario.ts';
+import { asDerived, defaultDurationUs, runLengthOf } from '../../domain/scenario/timeSpans.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { SECOND_US } from '../../util/time.ts';
 
 function withTimeline(prepared: PreparedRun, timeline: readonly TimelineEntry[]): PreparedRun {
   const { failoverTest: _, ...scenario } = { ...prepared.scenario, timeline };
@@ -32,45 +24,26 @@ function withTimeline(prepared: PreparedRun, timeline: readonly TimelineEntry[])
 const isRepair = ({ verb }: TimelineEntry): boolean =>
   ['start', 'resume', 'rejoin', 'heal'].includes(verb.do);
 
-/** Resizes each duration and each wait for a repair. Other waits only grow, so that faults do not begin to overlap. */
-function withResizedDurations(prepared: PreparedRun, resize: (us: number) => number): PreparedRun {
+/** Each fault lasts a second at most, and each repair follows within one. Null if no fault has an end. */
+export function withShortFaults(prepared: PreparedRun): PreparedRun | null {
+  const { timeline } = prepared.scenario;
+  const hasEnd = timeline.some((entry) => isRepair(entry) || actionDurationUs(entry.verb) !== null);
+  if (!hasEnd || prepared.isDeployment) return null;
   let shiftUs = 0;
-  const timeline = prepared.scenario.timeline.map((entry, index, all) => {
+  const shortened = timeline.map((entry, index) => {
     const { atUs, verb } = entry;
-    const waitUs = atUs - (all[index - 1] ?? entry).atUs;
-    if (isRepair(entry) || resize(waitUs) > waitUs) shiftUs += resize(waitUs) - waitUs;
+    if (isRepair(entry)) shiftUs += Math.max(0, atUs - (timeline[index - 1] ?? entry).atUs - SECOND_US);
     const forUs = actionDurationUs(verb);
-    return { ...entry, atUs: atUs + shiftUs, verb: { ...verb, ...(forUs && { forUs: resize(forUs) }) } };
+    return {
+      ...entry,
+      atUs: atUs - shiftUs,
+      verb: { ...verb, ...(forUs && { forUs: Math.min(forUs, SECOND_US) }) },
+    };
   });
-  return withTimeline(prepared, timeline);
+  return withTimeline(prepared, shortened);
 }
-
-const LENGTHS: readonly Variant[] = [
-  {
-    condition: 'with a shorter fault (1 s)',
-    apply: (each) => withResizedDurations(each, (us) => Math.min(us, SECOND_US)),
-  },
-  {
-    condition: 'with a fault three times as long',
-    apply: (each) => withResizedDurations(each, (us) => 3 * us),
-  },
-];
 
 const replicasOf = ({ redis }: Deployment) => redis.filter(({ config }) => config.replicaof !== null);
-
-export function variantsOf({ scenario: { deployment, timeline }, isDeployment }: PreparedRun): Variant[] {
-  const hasEnd = timeline.some((entry) => isRepair(entry) || actionDurationUs(entry.verb) !== null);
-  // Test the fix with one server down. A replica is killed and not the master, which leaves as many servers,
-  // but needs no election with its random delays.
-  const down = replicasOf(deployment).map(
-    ({ name }): Variant => ({
-      condition: `while ${name} is down`,
-      isOtherFault: true,
-      apply: (each) => withTimeline(each, [{ atUs: 0, verb: { do: 'kill', target: [name], forUs: null } }]),
-    }),
-  );
-  return [...down.slice(0, 1), ...(hasEnd && !isDeployment ? LENGTHS : [])];
-}
 
 /**
  * A key that is equal for the entries of one fault. That of a command has no time, since an operator sends it
@@ -126,7 +99,7 @@ function failedDomainOf({ deployment }: Scenario, { actions }: RunDocument): 'si
 }
 
 /**
- * If the incident is the loss of a host or site: one run for each host or site of `fixed` with a promotable
+ * If the incident is the loss of a host or site, and `fixed` has another layout: one run for each host or site of `fixed` with a promotable
  * replica. Each fails over to that replica, and then loses its host or site.
  */
 export function nextMasterRunsOf(
@@ -137,7 +110,10 @@ export function nextMasterRunsOf(
   const { deployment } = fixed.scenario;
   const kind = failedDomainOf(incident, document);
   const [group] = masterGroupsOf(deployment);
-  if (kind === undefined || group === undefined) return [];
+  const layoutOf = (each: Deployment): string =>
+    JSON.stringify(placementOf(each)[kind!].map(({ nodes }) => nodes));
+  if (kind === undefined || group === undefined || layoutOf(deployment) === layoutOf(incident.deployment))
+    return [];
   const commandAt = (atUs: number, node: string, text: string): TimelineEntry => ({
     atUs,
     verb: { do: 'command', target: [node], words: text.split(' ') },

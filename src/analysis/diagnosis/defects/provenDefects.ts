@@ -1,7 +1,4 @@
-/**
- * Finds defects of the configuration without further simulations: those that the state of a run proves, and
- * lint findings that match its symptoms.
- */
+/** Finds the defects that the state of a run proves, without further simulations. */
 
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { placeKeyOf } from '../../../domain/deployment/config/nodeSettings.ts';
@@ -30,32 +27,24 @@ import type { Replay } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
 import { defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { FileSuspects } from './fileSuspects.ts';
-import { symptomsOfRun } from './symptoms.ts';
 
-export interface FittingDefect {
+export interface ProvenDefect {
   readonly defect: Defect;
   readonly finding?: LintFinding | undefined;
-  readonly isProven: boolean;
 }
 
 const NO_SENTINEL_RULE = 'no-sentinel';
 
-const proven = (defect: Defect, finding?: LintFinding): FittingDefect => ({
-  defect,
-  finding,
-  isProven: true,
-});
-
 function defectsOfProblem(
   { why, at, fix, rule }: PermanentProblem,
   { revision }: FileSuspects,
-): FittingDefect[] {
+): ProvenDefect[] {
   const findings = rule === undefined ? [] : revision.findings().filter((each) => each.rule.id === rule);
   // `revision` is the user's files with edits in memory. If those have removed the finding, it is no defect.
   if (rule !== undefined && findings.length === 0 && revision.repairs.length > 0) return [];
   const finding = findings.find((each) => isSameLine(each.at, at)) ?? findings[0];
   const advice = finding === undefined ? { fix: withoutFullStop(fix) } : defectOfFinding(finding);
-  return [proven({ ...advice, cause: why, at, rule }, finding)];
+  return [{ defect: { ...advice, cause: why, at, rule }, finding }];
 }
 
 /**
@@ -96,7 +85,7 @@ function dataLossDefects(
   run: Replay,
   suspects: FileSuspects,
   emptiedMasters: readonly string[],
-): FittingDefect[] {
+): ProvenDefect[] {
   const symptoms = [...restartedMastersOf(run), ...emptiedMasters].map((node) => ({
     node,
     outcome: 'data-lost' as const,
@@ -104,30 +93,32 @@ function dataLossDefects(
   const found = symptoms.length > 0 && findingFor(symptoms, suspects.findings(), suspects.revision.context);
   if (!found) return [];
   const isPod = podsOf(run.prepared.scenario.deployment).size > 0;
-  return [proven(defectOfServer(found.finding, found.symptom.node, isPod), found.finding)];
+  return [{ defect: defectOfServer(found.finding, found.symptom.node, isPod), finding: found.finding }];
 }
 
-function sentinelLoginDefects(run: Replay): FittingDefect[] {
+function sentinelLoginDefects(run: Replay): ProvenDefect[] {
   const { clients, deployment } = run.prepared.scenario;
   if (mainConditionOf(run) !== 'no-sentinel-answer') return [];
   const client = clients.find(({ name }) => name === run.breakdown()!.client)!;
   const problem = sentinelLoginProblem(client, deployment);
-  return problem ? [proven({ cause: `the client ${client.name} ${problem.text}`, fix: problem.fix })] : [];
+  return problem
+    ? [{ defect: { cause: `the client ${client.name} ${problem.text}`, fix: problem.fix } }]
+    : [];
 }
 
 /** The lack of any Sentinel, if a failover would have ended the outage. */
-function noSentinelDefects(run: Replay, suspects: FileSuspects): FittingDefect[] {
+function noSentinelDefects(run: Replay, suspects: FileSuspects): ProvenDefect[] {
   if (run.prepared.scenario.deployment.sentinels.length > 0) return [];
   if (!FAILOVER_CONDITIONS.some(({ name }) => name === mainConditionOf(run))) return [];
   const finding = suspects.findings().find(({ rule }) => rule.id === NO_SENTINEL_RULE);
-  return finding ? [proven(defectOfFinding(finding), finding)] : [];
+  return finding ? [{ defect: defectOfFinding(finding), finding }] : [];
 }
 
 /**
  * Reports a resync loop at the output buffer limit as proven. Otherwise the search for a fix might advise
  * another replica, which only hides the loop.
  */
-function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): FittingDefect[] {
+function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): ProvenDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
   const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
   if (fix === undefined) return [];
@@ -137,7 +128,7 @@ function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspect
     .find(Boolean);
   const own = { cause: `${last!.replica} is in a resync loop`, ...(at && { at }) };
   const defect = load ? defectOfFinding(load) : own;
-  return [proven({ ...defect, fix, isFixTried: true })];
+  return [{ defect: { ...defect, fix, isFixTried: true } }];
 }
 
 /** The first error with which a node does not start, or the lack of any Sentinel. */
@@ -149,15 +140,15 @@ export function startDefectOf(revision: Revision): FoundDefects {
 }
 
 /**
- * The defects that fit the run, the most certain first. `emptiedMasters` have lost their data in a related
+ * The defects that the run proves, the most certain first. `emptiedMasters` have lost their data in a related
  * run, such as a restart of their pod.
  */
-export function* fittingDefectsOf(
+export function* provenDefectsOf(
   run: Replay,
   harm: Harm | undefined,
   suspects: FileSuspects,
   emptiedMasters: readonly string[],
-): Generator<FittingDefect> {
+): Generator<ProvenDefect> {
   const { document, prepared } = run;
   const { revision } = suspects;
   const interrupted = interruptedLoadOf(document.events, prepared.scenario.deployment);
@@ -168,13 +159,4 @@ export function* fittingDefectsOf(
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
   if (harm.figure === 'downtimeMs') yield* noSentinelDefects(run, suspects);
   yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run, suspects)];
-  let findings = suspects.findings();
-  const symptoms = findings.length === 0 ? [] : symptomsOfRun(run);
-  for (;;) {
-    const finding = findingFor(symptoms, findings, revision.context)?.finding;
-    const same = findings.filter(({ rule }) => rule === finding?.rule);
-    if (finding === undefined) return;
-    yield { defect: defectOfFinding(finding), finding: same[0], isProven: false };
-    findings = findings.filter((each) => !same.includes(each));
-  }
 }
