@@ -23,7 +23,7 @@ export function attemptStartStep(evidence: Evidence, failover: RunFailover): Ste
       numbers: { epoch },
     });
   }
-  if (odownAt === null) {
+  if (isForced(failover)) {
     return step(tryAt, leader, `starts a failover in epoch ${epoch}`, {
       because: 'SENTINEL FAILOVER forced it, which needs no quorum',
       rule: 'S-FORCE-1',
@@ -32,7 +32,7 @@ export function attemptStartStep(evidence: Evidence, failover: RunFailover): Ste
     });
   }
   const delayedUntil = view?.nextAttemptAt ?? null;
-  if (view === undefined || delayedUntil === null || delayedUntil <= odownAt) {
+  if (view === undefined || odownAt === null || delayedUntil === null || delayedUntil <= odownAt) {
     return step(tryAt, leader, what, { rule: 'S-START-3', numbers: { epoch } });
   }
   const waitMs = 2 * view.failoverTimeoutMs;

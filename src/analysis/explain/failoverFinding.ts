@@ -78,11 +78,12 @@ function startText(
   startAt: number,
   action?: RunAction,
 ): string {
-  const isCommand = action === undefined ? failover.odownAt === null : action.do === 'command';
+  const isCommand = action === undefined ? failover.requested : action.do === 'command';
   if (action === undefined && document.events.some(({ t, event }) => t === startAt && isPodEvent(event)))
     return 'its pod began to terminate';
   if (isCommand) return 'a manual command';
   if (action !== undefined) return 'the fault';
+  if (startAt === failover.tryAt) return 'the start of the attempt';
   if (startAt === firstSdownAt(failover, document.events)) return 'the first SDOWN';
   return Object.values(failover.lastOkAt ?? {}).includes(startAt)
     ? 'its last reply'

@@ -5,6 +5,8 @@
 
 import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { failedSwitchesOf } from '../../domain/runResult/stateSpans.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { formatExactMs, formatList, formatMs, formatTime } from '../../util/text/format.ts';
 import { nextAttemptText } from './electionSteps.ts';
 import { type Evidence, eventsIn, viewAt } from './evidence.ts';
@@ -124,7 +126,9 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
     const change = parseSwitch(event.message);
     return event.t >= promotedAt && event.node !== leader && change.master === master && change.to === to;
   });
-  const first = others.filter((event) => others.find(({ node }) => node === event.node) === event);
+  const failed = failedSwitchesOf(evidence.document.events);
+  const attempts = firstOfEach(others, ({ node }) => node);
+  const first = attempts.filter((event) => !failed.has(event));
   const groups = groupByTime(first, 50);
   return [
     ...groups.map((events) => {
@@ -141,9 +145,19 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
         },
       );
     }),
+    ...attempts.filter((event) => failed.has(event)).map(failedSwitchStep),
     ...replicaSteps(evidence, failover),
     ...(switchAt === null ? [] : [leaderSwitchStep(evidence, failover, first)]),
   ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+}
+
+function failedSwitchStep({ t, node, message }: RunEvent): Step {
+  const { from, to } = parseSwitch(message);
+  return step(t, node, `logs +switch-master, but keeps ${from} as master`, {
+    because: `the hostname of ${to} does not resolve`,
+    rule: 'S-SWITCH-2',
+    importance: 'high',
+  });
 }
 
 function groupByTime(events: readonly RunEvent[], windowMs: number): RunEvent[][] {

@@ -25,11 +25,12 @@ import {
   namesText,
   sentenceAbout,
 } from '../../domain/runResult/actions/timelineEntryText.ts';
-import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
+import { parseInstance, parseQuorum, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
+import { failedSwitchesOf } from '../../domain/runResult/stateSpans.ts';
 import { is, type Predicate } from '../../domain/scenario/actionMeaning.ts';
 import { firstOfEach, groupBy } from '../../util/sorted.ts';
 import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
@@ -296,10 +297,25 @@ function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent
       { at: failover.tryAt, text: `${leader} receives SENTINEL FAILOVER`, rank: RANK.high, step: 'change' },
     ];
   if (isForced(failover) || electedAt === null) return [];
+  const missed = missedMasterOf(context, failover);
+  if (missed !== null) {
+    const text = `${leader} could not resolve ${missed}, and fails over from ${failover.from} again`;
+    return [{ at: electedAt, text, rank: RANK.high }];
+  }
   const [votes, needed] = [votesFor(context, leader, epoch), configuredVotesNeeded(context, master)];
   // The number required comes from the configuration, which commands in the timeline can override.
   const count = votes >= needed ? ` (${pluralize(votes, 'vote')}, ${needed} required)` : '';
   return [{ at: electedAt, text: `${leader} is elected leader${count}`, rank: RANK.low, step: 'election' }];
+}
+
+/** The new master that the leader failed to switch to, while it held the old one as down (S-SWITCH-2). */
+function missedMasterOf({ document }: EventContext, failover: RunFailover): string | null {
+  const { leader, master, sdownAt, tryAt } = failover;
+  for (const { node, t, message } of failedSwitchesOf(document.events)) {
+    const change = parseSwitch(message);
+    if (node === leader && change.master === master && t >= (sdownAt ?? tryAt) && t < tryAt) return change.to;
+  }
+  return null;
 }
 
 function handoverEvents(

@@ -3,7 +3,7 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { createEventIndex, type EventIndex } from './eventIndex.ts';
 import { parseInstance, parseSwitch } from './eventPayloads.ts';
-import type { RunEvent, RunFailover } from './runDocument.ts';
+import type { RunAction, RunEvent, RunFailover } from './runDocument.ts';
 
 type FailoverDraft = { -readonly [Field in keyof RunFailover]: RunFailover[Field] };
 
@@ -16,8 +16,15 @@ interface ParserState {
   readonly epoch: Map<string, number>;
 }
 
-/** Returns every failover attempt in order of its start. `sentinels` lists all Sentinels of the run. */
-export function failoversOf(events: readonly RunEvent[], sentinels: readonly string[]): RunFailover[] {
+/**
+ * Returns every failover attempt in order of its start. `sentinels` lists all Sentinels of the run. Only a recording
+ * needs `actions`, because it may lack the log line of a request.
+ */
+export function failoversOf(
+  events: readonly RunEvent[],
+  sentinels: readonly string[],
+  actions: readonly RunAction[] = [],
+): RunFailover[] {
   if (!events.some(({ event }) => event === '+try-failover')) return [];
   const state: ParserState = {
     drafts: [],
@@ -28,18 +35,31 @@ export function failoversOf(events: readonly RunEvent[], sentinels: readonly str
   for (const event of events) advance(state, event);
   for (const draft of state.drafts) {
     draft.everySentinelAt = everySentinelAt(draft, state.index, sentinels);
+    if (isRequested(draft, state.index, actions)) draft.requested = true;
     if (isCoordinated(draft, state.index)) draft.coordinated = true;
   }
   return state.drafts;
+}
+
+/** An attempt follows its request within this time. */
+const REQUEST_MS = 1000;
+
+/** A missing +odown proves no request: an excerpt of a log may lack it. */
+function isRequested(attempt: RunFailover, index: EventIndex, actions: readonly RunAction[]): boolean {
+  const { leader, master, tryAt } = attempt;
+  const isForMaster = ({ message }: RunEvent): boolean => message.endsWith(`'${master}'`);
+  if (index.first(leader, 'user-failover', tryAt - REQUEST_MS, tryAt + 1, isForMaster)) return true;
+  const request = `${leader} SENTINEL FAILOVER ${master}`;
+  return actions.some(
+    ({ t, args, reply }) => reply === 'OK' && Math.abs(tryAt - t) < REQUEST_MS && args.join(' ') === request,
+  );
 }
 
 /** A real Sentinel logs the same line for both kinds of SENTINEL FAILOVER, so only what follows tells them apart. */
 function isCoordinated(attempt: RunFailover, index: EventIndex): boolean {
   const { leader, master, from, epoch, outcome, tryAt, odownAt, electedAt, promotedAt, abortedAt } = attempt;
   if (outcome === 'master-timeout') return true;
-  // An excerpt of a log may lack the +odown of an attempt that nobody requested.
-  const isRequested = index.first(leader, 'user-failover', tryAt - 1000, tryAt + 1) !== undefined;
-  if (outcome === 'not-elected' && odownAt === null && isRequested) return true;
+  if (outcome === 'not-elected' && odownAt === null && attempt.requested) return true;
   const end = promotedAt ?? abortedAt ?? Number.POSITIVE_INFINITY;
   const isRequest = ({ t, message }: RunEvent) => t - tryAt < 1 && message === master;
   if (index.first(leader, 'coordinated-failover', tryAt, Math.min(end, tryAt + 1), isRequest)) return true;
@@ -48,14 +68,13 @@ function isCoordinated(attempt: RunFailover, index: EventIndex): boolean {
   const wasDown = index.downAt(from, tryAt).some(({ sentinel }) => sentinel === leader);
   const isOwnVote = ({ message }: RunEvent) => message.endsWith(` voted for ${leader} ${epoch}`);
   const hasVotes = index.first(leader, 'vote-received', tryAt, electedAt ?? end, isOwnVote) !== undefined;
-  return (
-    (isRequested && hasVotes && !wasDown) || index.first(from, 'handover-requested', tryAt, end) !== undefined
-  );
+  if (attempt.requested && hasVotes && !wasDown) return true;
+  return index.first(from, 'handover-requested', tryAt, end) !== undefined;
 }
 
 /** Whether an attempt skipped the election, as a plain SENTINEL FAILOVER does. */
-export function isForced({ odownAt, coordinated }: RunFailover): boolean {
-  return odownAt === null && coordinated !== true;
+export function isForced({ requested, coordinated }: RunFailover): boolean {
+  return requested === true && coordinated !== true;
 }
 
 function advance(state: ParserState, event: RunEvent): void {

@@ -64,11 +64,13 @@ export interface RunFailover {
   /** The selected replica. Null if none was selected. */
   readonly to: string | null;
   readonly outcome: FailoverOutcome;
+  /** Set if the events or the actions show that the leader received SENTINEL FAILOVER. */
+  readonly requested?: true;
   /** Set for `SENTINEL FAILOVER … COORDINATED`: after an election, the old master hands over with FAILOVER. */
   readonly coordinated?: true;
   /** For each Sentinel that marked the master as down: when it last knew it to work. Only in a simulated run. */
   readonly lastOkAt?: Readonly<Record<string, number>>;
-  /** When the leader marked the master as down (SDOWN). Null for a forced failover. */
+  /** When the leader marked the master as down (SDOWN). Null if the events show no ODOWN of the leader. */
   readonly sdownAt: number | null;
   readonly odownAt: number | null;
   readonly tryAt: number;

@@ -31,14 +31,30 @@ const STATE_CHANGES: ReadonlyMap<string, string | null> = new Map([
   ...[...START_BY_END_EVENT, ...[...START_BY_END_EVENT.values()].map((event) => [event, event] as const)],
 ]);
 
+/** The `+switch-master` events that changed nothing, because the new master's name did not resolve (S-SWITCH-2). */
+export function failedSwitchesOf<Event extends UntimedEvent>(events: readonly Event[]): Set<Event> {
+  const failed = new Set<Event>();
+  /** Sentinel → its `+switch-master`, until its next event. */
+  const pending = new Map<string, Event>();
+  for (const event of events) {
+    const last = pending.get(event.node);
+    if (last && event.event === 'resolve-failed' && event.message === parseSwitch(last.message).to)
+      failed.add(last);
+    if (event.event === '+switch-master') pending.set(event.node, event);
+    else if (last) pending.delete(event.node);
+  }
+  return failed;
+}
+
 /** Returns the periods of all states, in order of their start. */
 export function stateSpansOf<Event extends UntimedEvent>(events: readonly Event[]): StateSpan<Event>[] {
   const spans: StateSpan<Event>[] = [];
   /** Node → its active states, by start event and instance. */
   const active = new Map<string, Map<string, StateSpan<Event>>>();
+  const failedSwitches = failedSwitchesOf(events);
   for (const event of events) {
     const startEvent = STATE_CHANGES.get(event.event);
-    if (startEvent === undefined) continue;
+    if (startEvent === undefined || failedSwitches.has(event)) continue;
     const own = active.get(event.node) ?? new Map<string, StateSpan<Event>>();
     active.set(event.node, own);
     const { type, name, master } = parseInstance(event.message);

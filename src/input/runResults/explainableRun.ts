@@ -192,6 +192,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
   rememberPasswordsOf(raw);
   const final = raw.final.flatMap(finalOf);
   const sentinels = final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
+  const actions = raw.actions.filter((action) => action.do !== 'end').map(actionOf);
   const { topology } = raw;
   return {
     schema: 'sentinelsim/run/1',
@@ -203,8 +204,8 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     durationMs: raw.durationMs ?? Math.max(0, ...events.map(({ t }) => t)),
     startUp: raw.startUp,
     events,
-    actions: raw.actions.filter((action) => action.do !== 'end').map(actionOf),
-    failovers: failoversOf(events, sentinels).map((failover, index) => {
+    actions,
+    failovers: failoversOf(events, sentinels, actions).map((failover, index) => {
       const lastOkAt = raw.failovers[index]?.lastOkAt;
       return lastOkAt ? { ...failover, lastOkAt } : failover;
     }),

@@ -161,6 +161,13 @@ function* explanations(): Generator<Explanation> {
   );
   const repointed = ['pause redis-1 for 10s', 'at: 11s, command: [redis-1, REPLICAOF, 10.0.0.3, 6379]'];
   yield explainRun(prepare('examples/basic', { fault: repointed }), 1);
+  const unresolved = { at: '0s', names: { unresolvable: ['r2', 'r3'] } };
+  const redis = { r2: ['replica-announce-ip r2'], r3: ['replica-announce-ip r3'] };
+  const sentinel = ['sentinel announce-hostnames yes'];
+  yield explainRun(scenario([unresolved, { at: '5s', kill: 'r1' }], { redis, sentinel }), 1);
+  const forced = simulate(prepare('examples/basic', { fault: ['failover'] }), 1).document;
+  const failovers = forced.failovers.map(({ requested: _, ...failover }) => failover);
+  yield explainDocument({ ...forced, failovers, actions: [], settings: SETTINGS });
   for (const id of ['no-sentinel', 'peer-rights']) yield explainRun(prepare(`examples/causes/${id}.yaml`), 1);
   for (const folder of ['examples/scenarios', 'examples/surprises']) {
     for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);

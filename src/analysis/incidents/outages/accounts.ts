@@ -136,7 +136,7 @@ export class OutageAccounts {
 
   #isForced({ master, startT, endT }: LogIncident): boolean {
     return this.#view.run.failovers.some(
-      (each) => each.master === master && each.odownAt === null && each.tryAt >= startT && each.tryAt <= endT,
+      (each) => each.master === master && each.requested && each.tryAt >= startT && each.tryAt <= endT,
     );
   }
 

@@ -118,7 +118,7 @@ function phaseLines(failover: RunFailover, measured: ReturnType<typeof phasesOf>
 }
 
 function startName(failover: RunFailover, startAt: number): string {
-  if (failover.odownAt === null) return 'the command';
+  if (failover.odownAt === null) return failover.requested ? 'the command' : 'the start of the attempt';
   return startAt < failover.tryAt && startAt !== failover.sdownAt
     ? `the fault at ${formatRoughTime(startAt)}`
     : 'SDOWN';

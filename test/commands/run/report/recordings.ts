@@ -10,7 +10,11 @@ export function loadRecording(name: string): RunDocument {
   const url = new URL(`./fixtures/${name}.json`, import.meta.url);
   const document = JSON.parse(readFileSync(url, 'utf8')) as RunDocument;
   const sentinels = document.final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
-  return { ...document, startUp: document.startUp ?? [], failovers: failoversOf(document.events, sentinels) };
+  return {
+    ...document,
+    startUp: document.startUp ?? [],
+    failovers: failoversOf(document.events, sentinels, document.actions),
+  };
 }
 
 const at = { file: 'scenario.yaml', line: 1, column: 1 };
