@@ -1,7 +1,7 @@
 /** Decides whose lost writes are the loss of a run. */
 
 import { groupBy } from '../../util/sorted.ts';
-import { formatList, pluralize } from '../../util/text/format.ts';
+import { formatList, formatNumber, pluralize } from '../../util/text/format.ts';
 import type { RunClient } from '../runResult/runDocument.ts';
 import { isWriter } from './writeOutage.ts';
 
@@ -39,17 +39,39 @@ export function losingClientsOf(clients: readonly RunClient[]): string[] {
   return clientsWithCountedLoss(clients).flatMap(({ name, lost }) => (lost?.count ? name : []));
 }
 
+function namesText(names: readonly string[]): string {
+  return names.length > MAX_NAMED_CLIENTS ? pluralize(names.length, 'client') : formatList(names);
+}
+
 /** Such as " of app", to follow "writes". Empty if there is no name to give. */
 export function whoseLossText(clients: readonly RunClient[]): string {
   const losing = losingClientsOf(clients);
-  if (losing.length === 0) return '';
-  if (losing.length > MAX_NAMED_CLIENTS) return ` of ${pluralize(losing.length, 'client')}`;
-  return ` of ${formatList(losing)}`;
+  return losing.length === 0 ? '' : ` of ${namesText(losing)}`;
+}
+
+/** Like {@link whoseLossText}, for a headline, whose reader has not yet met the master-side client. */
+export function whoseLossInHeadline(clients: readonly RunClient[]): string {
+  const added = new Set(clients.filter(({ measuresLossOnly }) => measuresLossOnly).map(({ name }) => name));
+  const describe = (name: string): string =>
+    added.has(name) ? `${name} (an extra client on the master's host)` : name;
+  const losing = losingClientsOf(clients).map(describe);
+  return losing.length === 0 ? '' : ` of ${namesText(losing)}`;
+}
+
+/** The loss of the application's clients, where that of a master-side client counts instead. */
+function ownLossText(clients: readonly RunClient[]): string {
+  const counted = clientsWithCountedLoss(clients);
+  const own = clients.filter(
+    (client) => storesWrites(client) && client.lost && !client.measuresLossOnly && !counted.includes(client),
+  );
+  if (own.length === 0) return '';
+  const count = lostCountOf(own);
+  return `; ${namesText(own.map(({ name }) => name))} lost ${count === 0 ? 'none' : formatNumber(count)}`;
 }
 
 /** Such as "552 acknowledged writes of app were lost". */
 export function lostWritesClause(clients: readonly RunClient[]): string {
   const count = countedLossOf(clients);
-  const verb = count === 1 ? 'was' : 'were';
-  return `${pluralize(count, 'acknowledged write')}${whoseLossText(clients)} ${verb} lost`;
+  const writes = pluralize(count, 'acknowledged write') + whoseLossInHeadline(clients);
+  return `${writes} ${count === 1 ? 'was' : 'were'} lost${ownLossText(clients)}`;
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { harmText } from '../../../src/analysis/diagnosis/harmText.ts';
 import { lostWritesClause } from '../../../src/domain/metrics/countedLoss.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';
@@ -10,6 +11,7 @@ import { APP, prepareTimeline, simulateTimeline } from '../../support/simulateTi
 
 const client = (name, count, more = {}) => ({ name, acked: 900, gaps: [], lost: { count }, ...more });
 const LOSS_ONLY = { measuresLossOnly: true };
+const LOCAL = "local (an extra client on the master's host)";
 
 test('the loss lies between that of any client and that of all, and a copy that only measures adds none', () => {
   const anyClient = fc
@@ -29,13 +31,40 @@ test('the loss lies between that of any client and that of all, and a copy that 
 test.each([
   ['1 acknowledged write was lost', [client('app', 1)]],
   ['7 acknowledged writes of app were lost', [client('local', 7, LOSS_ONLY), client('app', 7)]],
-  ['8 acknowledged writes of local were lost', [client('app', 7), client('local', 8, LOSS_ONLY)]],
+  [
+    `8 acknowledged writes of ${LOCAL} were lost; app lost 7`,
+    [client('app', 7), client('local', 8, LOSS_ONLY)],
+  ],
+  [
+    `8 acknowledged writes of ${LOCAL} were lost; app lost none`,
+    [client('app', 0), client('local', 8, LOSS_ONLY)],
+  ],
+  [
+    `13 acknowledged writes of ${LOCAL} and b were lost; a lost 2`,
+    [client('a', 2), client('local', 8, LOSS_ONLY), client('b', 5, { initialMaster: 'other' })],
+  ],
   [
     '9 acknowledged writes of a and c were lost',
     [client('a', 4), client('b', 0), client('c', 5), client('local', 8, LOSS_ONLY)],
   ],
 ])('%s', (text, clients) => {
   expect(lostWritesClause(clients)).toBe(text);
+});
+
+test('the headline has the loss of the application, although the master-side client has lost more', () => {
+  const run = simulateTimeline({
+    clients: [
+      { name: 'app', connect: 'r1', write: '200ms' },
+      { name: 'local', at: 'r1', connect: 'r1', write: '100ms', ...LOSS_ONLY },
+    ],
+    timeline: [{ at: '0s', cut: [['r1'], ['r2', 'r3', 's1', 's2', 's3']], for: '10s' }],
+    durationS: 45,
+  });
+  const [ofApp, ofLocal] = run.clients.map(({ lost }) => lost.count);
+  expect(ofApp).toBeGreaterThan(0);
+  expect(harmText(run, 0, undefined)).toContain(
+    `${ofLocal} acknowledged writes of ${LOCAL} were lost; app lost ${ofApp}`,
+  );
 });
 
 test('the losses of two masters add up', () => {

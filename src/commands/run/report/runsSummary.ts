@@ -21,7 +21,7 @@ import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
 import { spoiltClauseOf, unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
 import { warningsSection } from '../../../cli/runScreen/warnings.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
-import { clientsWithCountedLoss, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
+import { clientsWithCountedLoss, whoseLossInHeadline } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,
@@ -100,7 +100,7 @@ export function summarizeRun(
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     refusals: applicationClientsOf(document).map(({ refused }) => refused),
     losses: clientsWithCountedLoss(clients).map(({ lost }) => lost?.reasons ?? {}),
-    whoseLoss: whoseLossText(clients),
+    whoseLoss: whoseLossInHeadline(clients),
     unmet: unmetChecksOf(runChecksOf(document, tests)),
   };
 }
