@@ -7,7 +7,7 @@ import { parseInstance, parseVote } from '../../domain/runResult/eventPayloads.t
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type NodeLabels, nodeLabelsOf } from './nodeLabels.ts';
 
-/** Everything that an event formatter can look up besides the event itself. */
+/** Everything that the description of an event can look up besides the event itself. */
 export interface EventContext {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
@@ -26,7 +26,7 @@ export function createEventContext(document: RunDocument, deployment: Deployment
   return { document, deployment, nodeLabels: nodeLabelsOf(document, deployment), byEvent };
 }
 
-/** Returns a node's short label for the event timeline of a report, such as `s1` or `r2`. */
+/** Returns a node's short label for the grid of nodes, such as `s1` or `r2`. */
 export function shortLabel(context: EventContext, node: string): string {
   return context.nodeLabels.shortNames.get(node) ?? node;
 }
@@ -69,18 +69,6 @@ export function findMonitoredMaster(context: EventContext, master: string): Moni
 
 export function findRedisNode(context: EventContext, node: string): RedisNode | undefined {
   return context.deployment?.redis.find((candidate) => candidate.name === node);
-}
-
-/** Returns the latest failover attempt that `leader` had started for `master` by the time `at`. */
-export function attemptOf(
-  context: EventContext,
-  leader: string,
-  master: string,
-  at: number,
-): RunFailover | undefined {
-  return context.document.failovers.findLast(
-    (failover) => failover.leader === leader && failover.master === master && failover.tryAt <= at + 1,
-  );
 }
 
 /** Returns the number of Sentinels that voted for the candidate in the epoch. */
@@ -126,14 +114,6 @@ export function promotedAfter(context: EventContext, node: string, at: number): 
     ({ to, promotedAt }) => to === node && promotedAt !== null && promotedAt >= at,
   );
   return found?.promotedAt ?? null;
-}
-
-/** True if a failover of this master is in progress at `at`, or ended at most 1.5 s earlier. */
-export function isDuringFailover(context: EventContext, master: string, at: number): boolean {
-  return context.document.failovers.some((failover) => {
-    const end = failover.switchAt ?? failover.abortedAt ?? failover.everySentinelAt ?? Infinity;
-    return failover.master === master && failover.tryAt <= at + 1 && at <= end + 1500;
-  });
 }
 
 /** True if no Sentinel reported the same event for the same instance in the preceding `windowMs`. */

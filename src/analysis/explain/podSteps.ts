@@ -50,7 +50,7 @@ export function podServerText({ document, nodeLabels }: EventContext, event: Run
 const RESTART_EVENTS: ReadonlySet<string> = new Set(['pod-started', 'container-restarted']);
 
 /** Null unless the event is a pod event, or one that `podServerText` describes. */
-export function podStep({ context }: Evidence, event: RunEvent): Step | null {
+export function podStep({ context }: Pick<Evidence, 'context'>, event: RunEvent): Step | null {
   const { t, node } = event;
   if (isPodEvent(event.event))
     return step(t, node, podEventText(event), { importance: IMPORTANCE[event.event], isClause: true });

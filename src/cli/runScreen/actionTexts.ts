@@ -1,4 +1,4 @@
-/** The words for a restart and for a command, in the story and in the timeline. */
+/** The words for a restart and for a command, in the story and in the grid of nodes. */
 
 import {
   demotedAfter,

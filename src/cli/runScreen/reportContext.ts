@@ -4,7 +4,7 @@ import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
 import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
 import type { RunCause } from '../../analysis/diagnosis/cause.ts';
 import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
-import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
+import type { Explanation, NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -28,6 +28,8 @@ export interface ReportContext extends VerdictContext, AfterRun {
   readonly speed?: string;
   /** Why no replica was promoted, as determined by `explain`. */
   readonly noFailover: readonly NoFailover[];
+  /** The findings of `explain`, whose steps the verbose report prints. Simulates the run again. */
+  readonly explanation?: () => Explanation;
   /** Takes replays. */
   readonly cause?: () => RunCause;
   /** By client name: what the client was waiting for during each of its outages. */

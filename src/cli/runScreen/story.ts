@@ -213,7 +213,7 @@ function actionEvents(context: EventContext, action: RunAction): StoryEvent[] {
   }));
 }
 
-function actionTexts(context: EventContext, action: RunAction): string[] {
+export function actionTexts(context: EventContext, action: RunAction): string[] {
   if (action.do === 'command') return [`${action.args[0]} receives ${commandText(action)}`];
   if (action.do === 'network' && action.remainingMs === 0) return ['The change of network conditions ends'];
   if (action.args.length === 0 && action.do !== 'heal' && action.do !== 'network')

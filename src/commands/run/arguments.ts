@@ -56,7 +56,7 @@ Examples:
   sentinelsim run example:basic --fault "down host-1" --require "downtime within 10s"
   sentinelsim run example:basic --change sites=2 --fault "partition site-1 for 60s"
   sentinelsim run . --client ioredis                   your deployment, with your client library
-  sentinelsim run scenario.yaml --seed 7 --verbose     one scenario, with the timeline per node
+  sentinelsim run scenario.yaml --seed 7 --verbose     one scenario, with the grid of nodes
   sentinelsim run scenario.yaml --runs 200             the distribution over 200 seeds
   sentinelsim run scenario.yaml --json | jq .failovers
 
@@ -66,7 +66,7 @@ Exit status: 0 PASS, WARN or no expectations, 1 FAIL or INCONCLUSIVE, 2 invalid 
 export function registerRun(program: Command, accept: (request: RunRequest) => void): void {
   addVerboseOption(
     addClientOption(addQuestionOptions(addDeploymentOptions(program.command('run')))),
-    'the timeline per node, each test step and all client libraries',
+    'the grid of nodes, the steps of explain and of the test, and all client libraries',
   )
     .description('Simulate a failover, or a fault of your choice, and show what happens')
     .argument('[target]', 'a deployment (Compose file, manifests, folder, redis:// URL) or a scenario')

@@ -65,7 +65,7 @@ describe('examples/redis-ha', () => {
     expect(out).toMatch(/\njedis .* no failover +no change is needed/);
   });
 
-  test('--verbose has the timeline, the steps, all libraries, rule ids and the speed', async () => {
+  test('--verbose has the grid, the steps, all libraries, rule ids and the speed', async () => {
     const { out } = await outcomeOf('examples/redis-ha --verbose');
     for (const text of ['SDOWN', 'Phases', ' 8 one master', 'ioredis', 'jedis', 'S-ELECT-2', 'real time'])
       expect(out).toContain(text);

@@ -1,7 +1,9 @@
-/** The report of `run --verbose`: the verdict, the timeline per node, what clients saw, and all notes. */
+/** The report of `run --verbose`: the verdict, the grid of nodes, the steps of `explain`, what clients saw, and all notes. */
 
 import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
-import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import type { Finding, FindingKind } from '../../../analysis/explain/explanation.ts';
+import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
+import { bodyLines, notesOf, titleLines } from '../../../cli/explanation/findingText.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { afterRowOf, fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import { clientLibrarySection } from '../../../cli/runScreen/clientLibraryTable.ts';
@@ -19,15 +21,18 @@ import {
   type RunFailover,
 } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict, StepVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { formatMs, formatRoughTime } from '../../../util/text/format.ts';
+import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { clientsText } from './clientResults.ts';
 import { filterByMaster } from './filterByMaster.ts';
 import { headerText } from './header.ts';
-import { timelineText } from './timeline/timelineText.ts';
+import { nodeGridLines } from './nodeGrid.ts';
 
 const LABEL_WIDTH = 10;
+
+/** The findings about the Sentinels. The grid, the figures and the rows of the clients cover the others. */
+const TOLD_KINDS: readonly FindingKind[] = ['failover', 'attempt', 'no-failover'];
 
 /**
  * Yields the report's paragraphs lazily, so the verdict can be printed before the slower parts are computed.
@@ -42,7 +47,7 @@ export function* reportParagraphs(
 }
 
 function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint): Generator<string[]> {
-  const { deployment, tests, noFailover, waits = new Map() } = context;
+  const { deployment, tests, waits = new Map() } = context;
   yield sectionLines(runVerdictSection(document, context, paint, true));
   const forecasts = context.applications?.() ?? null;
   yield keyFigureLines(document, context, forecasts !== null);
@@ -52,10 +57,11 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
     document.actions.length === 0 ? { ...document, events: eventsWithStartUp(document) } : document;
   const story = createEventContext(shownDocument, deployment);
   yield headerText(story, paint);
+  const findings = (context.explanation?.().findings ?? []).filter(({ kind }) => TOLD_KINDS.includes(kind));
   if (tests.length > 1) {
-    for (const test of tests) yield* masterSections(document, context, test, paint);
+    for (const test of tests) yield* masterSections(document, context, test, findings, paint);
   } else {
-    yield* timelineSections(story, tests[0], noFailover, waits, paint);
+    yield* timelineSections(story, tests[0], findings, waits, paint);
   }
   yield expectationsText(document, paint);
   yield* notesSections(story, context, paint);
@@ -69,43 +75,46 @@ function masterSections(
   document: RunDocument,
   { tests, deployment }: ReportContext,
   test: MasterVerdict,
+  findings: readonly Finding[],
   paint: Paint,
 ): string[][] {
   const masterRun = filterByMaster(document, deployment, test, tests);
   const story = createEventContext(masterRun.document, masterRun.deployment);
-  return [[paint.bold(`── ${test.name} ──`)], ...timelineSections(story, test, [], new Map(), paint)];
+  const own = findings.filter(({ subject }) => subject === test.name);
+  return [[paint.bold(`── ${test.name} ──`)], ...timelineSections(story, test, own, new Map(), paint)];
 }
 
-/** The timeline, the failover phases and client results, and the steps of the failover test. */
+/** The grid, the findings, the failover phases and client results, and the steps of the failover test. */
 function timelineSections(
   story: EventContext,
   test: MasterVerdict | undefined,
-  noFailover: readonly NoFailover[],
+  findings: readonly Finding[],
   waits: NonNullable<ReportContext['waits']>,
   paint: Paint,
 ): string[][] {
-  // For a failover test, the verdict has the whole reason why no failover happened.
-  const unreportedReasons = test === undefined ? noFailover : [];
+  const { failovers, events, actions, clients } = story.document;
+  const phases = failovers
+    .filter(({ promotedAt }) => promotedAt !== null)
+    .flatMap((failover) => phaseLines(failover, phasesOf(failover, events, actions)));
   return [
-    timelineText(story, paint),
-    [
-      ...outcomeText(story, unreportedReasons),
-      ...clientsText(story.document.clients, waits, LABEL_WIDTH, paint),
-    ],
+    nodeGridLines(story, paint),
+    ...findings.map((finding, index) => findingLines(finding, index === 0, paint)),
+    [...phases, ...clientsText(clients, waits, LABEL_WIDTH, paint)],
     stepsText(test?.steps ?? [], paint),
   ];
 }
 
-function outcomeText(context: EventContext, noFailover: readonly NoFailover[]): string[] {
-  const { failovers, events, actions } = context.document;
-  const lines: string[] = [];
-  for (const failover of failovers) {
-    if (failover.outcome === 'completed' || failover.promotedAt !== null) {
-      lines.push(...phaseLines(failover, phasesOf(failover, events, actions)));
-    }
-  }
-  for (const { text } of noFailover) lines.push(...wrap(text, PAGE_WIDTH));
-  return lines;
+/**
+ * A finding as `explain` prints it, with the decisive steps that give a reason: the grid has the others. The
+ * milestones of the protocol are alike in each failover, so only the first finding has them.
+ */
+function findingLines(finding: Finding, hasMilestones: boolean, paint: Paint): string[] {
+  const decisive = decisiveSteps(finding).filter(
+    ({ because, importance }) => because !== '' && (hasMilestones || importance === 'high'),
+  );
+  const steps = finding.steps.filter((step) => decisive.includes(step));
+  const outlook = notesOf(finding).filter(({ label }) => label === 'Outlook:');
+  return [...titleLines(finding, paint), ...bodyLines(steps, outlook, paint, formatTime)];
 }
 
 function phaseLines(failover: RunFailover, measured: ReturnType<typeof phasesOf>): string[] {

@@ -1,6 +1,10 @@
+import { explainDocument } from '../../../../src/analysis/explain/explain.ts';
 import { reportParagraphs } from '../../../../src/commands/run/report/runReport.ts';
 
-/** The complete report, without a trailing newline. */
+const SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
+
+/** The complete report, without a trailing newline. By default, its steps come from the run result alone. */
 export function reportText(document, context, options) {
-  return [...reportParagraphs(document, context, options)].join('\n\n');
+  const explanation = () => explainDocument({ ...document, settings: SETTINGS }, context.deployment);
+  return [...reportParagraphs(document, { explanation, ...context }, options)].join('\n\n');
 }

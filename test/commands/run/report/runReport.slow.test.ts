@@ -123,7 +123,7 @@ describe('the run report', () => {
     expect(calls).toEqual(['applications']);
   });
 
-  it('reports Sentinels that announce the same address only once, although they replace each other at every hello', () => {
+  it('shows each of two Sentinels with the same address only once, although they replace each other at every hello', () => {
     const document = loadRecording('master-kill');
     const first = document.events.find(({ event }) => event === '+sdown')!;
     const replacements = [0, 1, 2, 3].flatMap((round) =>
@@ -134,8 +134,8 @@ describe('the run report', () => {
     );
     const events = [...document.events, ...replacements].sort((a, b) => a.t - b.t);
     const text = reportText({ ...document, events }, reportContext(threeSentinels), { colour: false });
-    expect(text.match(/several Sentinels announce/g)).toHaveLength(1);
-    expect(text).not.toContain('+peer');
+    expect(text.match(/ s {2}address /g)).toHaveLength(2);
+    expect(text.match(/ s {2}\+peer /g)).toHaveLength(2);
   });
 
   it.each([
