@@ -78,7 +78,7 @@ async function pushesOf(target: string) {
   return [
     ...pushesInText('run', await textOf('run')),
     // The failover test alone needs no fix.
-    ...pushesInText('run', await textOf('run', '--fault', 'crash @replicas for 30s')),
+    ...pushesInText('run', await textOf('run', '--fault', 'crash @replicas')),
     ...pushesInText('explain', await textOf('explain')),
     ...pushesInText('test', await textOf('test', '--runs', '25', ...out)),
     ...pushesInJson('check', (await jsonOf('check')).findings),

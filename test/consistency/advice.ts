@@ -23,7 +23,7 @@ export function pushesInText(command: string, text: string): Push[] {
         command,
         setting: match[1] ?? match[2],
         direction,
-        namesTradeOff: /Trade-off|, but (can increase|refuses)| but refuses/.test(paragraph),
+        namesTradeOff: /Trade-off|This risks data|, but (can increase|refuses)| but refuses/.test(paragraph),
       })),
     ),
   );

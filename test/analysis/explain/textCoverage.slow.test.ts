@@ -181,8 +181,8 @@ function* explanations(): Generator<Explanation> {
 it('every sentence in src/analysis/explain appears in the output for some scenario or recording', () => {
   const uncovered = new Set(
     readdirSync(SOURCE_FOLDER)
-      // The figures are those of replayed fixes, which an explanation alone lacks.
-      .filter((file) => file.endsWith('.ts') && file !== 'figures.ts')
+      // These two tell of replayed fixes, which an explanation alone lacks.
+      .filter((file) => file.endsWith('.ts') && file !== 'figures.ts' && file !== 'fixText.ts')
       .flatMap((file) => textFragmentsOf(join(SOURCE_FOLDER, file))),
   );
   for (const explanation of explanations()) {

@@ -96,12 +96,6 @@ function topologyWith(serverLines, sentinelLines, masterLines = [], rest = {}) {
   return `${writeFiles({ 'cluster.yaml': JSON.stringify({ topology, ...rest }) })}/cluster.yaml`;
 }
 
-test('says that the assumed version decides whether bind turns protected mode off', async () => {
-  const file = topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []);
-  const { assumedVersion } = await adviceOn(file, ...oneRunOf('crash a for 9s'));
-  expect(assumedVersion).toContain('Replayed on Redis 6.2');
-});
-
 test.each([
   [
     /has no AOF[^.]* \(cluster.yaml:1\)\. .* restarted without data .* Fix Set appendonly yes on a [^.]*CONFIG SET first/,
@@ -110,7 +104,7 @@ test.each([
     ['appendonly no', 'save 60 1'],
     'crash a for 1s',
   ],
-  [/only assumed. Replayed on Redis 6.2/, ['bind 0.0.0.0', 'protected-mode yes'], [], [], 'crash a for 9s'],
+  [/Cause [^.]*protected.mode/, ['bind 0.0.0.0', 'protected-mode yes'], [], [], 'crash a for 9s'],
   [
     /Cause The servers refuse the login of app/,
     ['requirepass oak', 'masterauth oak'],

@@ -73,10 +73,13 @@ describe('examples/redis-ha', () => {
 });
 
 test('without a failover, the verdict has the reason and the fix, and --client says that it was skipped', async () => {
-  const outcome = await outcomeOf('test/deployments/one-sentinel --client ioredis');
+  const command = 'test/deployments/one-sentinel --client ioredis';
+  const outcome = await outcomeOf(command);
   expectOneScreen(outcome);
+  // The Fix leaves the quorum as it is.
+  expect(oneLine(outcome.out)).not.toContain('false failovers');
   expect(outcome.out).toMatch(/^FAIL {2}No failover is possible.*\nCause .*sentinel\.conf:3\)\..*\nFix /s);
-  expect(outcome.out).toContain('--client was not simulated');
+  expect((await outcomeOf(`${command} --verbose`)).out).toContain('--client was not simulated');
 });
 
 test('two masters: what is not simulated stays on stderr', async () => {

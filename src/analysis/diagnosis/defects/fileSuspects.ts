@@ -111,7 +111,9 @@ export class FileSuspects {
   /** Null if the finding has no repair that can be replayed. */
   readonly ofFinding = memoize((finding: LintFinding): Suspect | null => {
     const edits = this.#editsOf(finding);
-    const move = edits.map((each) => this.#selector().planOf(each)?.move).find(Boolean);
+    const { revision, effective } = this.#selector().apply(edits);
+    // Only the applied repairs tell: after more Sentinels are added, the quorum may need no change.
+    const move = revision.repairs.slice(this.revision.repairs.length).find((each) => each.move)?.move;
     const choice = finding.severity === 'warning' ? move?.setting : undefined;
     const reverts = edits.filter((each) => each.reverts !== undefined);
     const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
@@ -126,7 +128,6 @@ export class FileSuspects {
       sharesRepair([edit], remedies[0]!.repairs) &&
       !edit.needs.some((each) => this.#takes('new-nodes', each));
     if (remedies.length === 1 && edits.every(isCovered)) return { defect, remedy: remedies[0]! };
-    const { revision, effective } = this.#selector().apply(edits);
     return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
   });
 
