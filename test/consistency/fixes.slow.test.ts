@@ -2,7 +2,9 @@
  * Applies each fix that `explain` prints for a random incident as a user would, and compares the headlines of `run`
  * and `explain` with the final state. `INCIDENTS=200` draws more of them, and `FIRST_INCIDENT` others.
  */
+
 import { expect, test } from 'vitest';
+import { compareFigure } from '../../src/domain/metrics/pairedComparison.ts';
 import { asLowerBound, formatDowntime, formatNumber } from '../../src/util/text/format.ts';
 import { runCli } from '../support/cli.ts';
 import { argsOf, drawIncident, type Incident, withEditedClient } from './incidents.ts';
@@ -24,10 +26,11 @@ function figuresOf({ clients }) {
   const { gaps, hasOpenOutage = false } = clients.find(({ name }) => name === 'app');
   const downtimeMs = Math.max(0, ...gaps.map(([from, to]) => to - from));
   const isCounted = clients.every(({ lost, acked }) => lost !== null || acked === 0);
+  const lostCount = isCounted ? clients.reduce((sum, { lost }) => sum + (lost?.count ?? 0), 0) : 0;
   return {
-    lost: isCounted
-      ? formatNumber(clients.reduce((sum, { lost }) => sum + (lost?.count ?? 0), 0))
-      : 'unknown',
+    lostCount,
+    downtimeMs: hasOpenOutage ? Infinity : downtimeMs,
+    lost: isCounted ? formatNumber(lostCount) : 'unknown',
     downtime: downtimeMs === 0 ? 'none' : asLowerBound(formatDowntime(downtimeMs), hasOpenOutage),
     isOpen: hasOpenOutage,
   };
@@ -74,19 +77,19 @@ const fixesOn = (screen: string): string[] =>
     // An edit of the files has no options to follow.
     .filter((each) => each.includes('→') && !each.includes('Replayed:'));
 
+/** A figure that the Fix does not give has not clearly changed. */
 function expectEffect(printed: string, before, after): void {
   const compared = printed
-    .replace(/ But .*/, '')
     .replace(/stays? at ([\d.,]*\d)/g, '$1 → $1')
+    .replace(/downtime ([^;→]*?), as before/, 'downtime $1 → $1')
     .replace(/lost writes (\S+) afterwards/, 'lost writes unknown → $1')
     .replace('lost writes cannot be counted afterwards', `lost writes ${before.lost} → unknown`);
-  const lost = /lost writes (\S+) → ([\w,]+)/.exec(compared)?.slice(1) ?? [before.lost, before.lost];
-  expect(lost, printed).toEqual([before.lost, after.lost]);
-  const [, old = 'none', now = 'none'] =
-    /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(
-      printed.replace(/downtime ([^;→]*?), as before/, 'downtime $1 → $1'),
-    ) ?? [];
-  expect([/\d$/.test(old) ? `${old} s` : old, now], printed).toEqual([before.downtime, after.downtime]);
+  const lost = /lost writes (\S+) → ([\w,]+)/.exec(compared)?.slice(1);
+  if (lost) expect(lost, printed).toEqual([before.lost, after.lost]);
+  else expect(compareFigure(before.lostCount, after.lostCount, 'count'), printed).toBe('undecided');
+  const [, old, now] = /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(compared) ?? [];
+  if (old) expect([old.replace(/\d$/, '$& s'), now], printed).toEqual([before.downtime, after.downtime]);
+  else expect(compareFigure(before.downtimeMs, after.downtimeMs, 'ms'), printed).toBe('undecided');
 }
 
 async function expectTrueHeadline(args: readonly string[], screen: string, result): Promise<void> {
