@@ -21,6 +21,7 @@ import {
 import { figureOfExpectation } from '../search/checkAdvice.ts';
 import { lostMsOf } from '../search/runEnding.ts';
 import { type Harm, harmOfMissed, hasLoss, isSerious, mainConditionOf } from './harms.ts';
+import { outlookAfterDuration } from './outlook.ts';
 import { maxOutageMsAfter, otherSeedsOf, type Replay, replay, shortReplay } from './replay.ts';
 import { endDifferenceOf, endsWorse, hasWorstEnd, isStillDown } from './runEnd.ts';
 import { nextMasterRunsOf, withSharedFaults, withShortFaults } from './variants.ts';
@@ -235,12 +236,10 @@ export class CureTrials {
     const changesDeployment = prepared.scenario.deployment !== original.prepared.scenario.deployment;
     if (changesDeployment && !(this.#holdsWithShortFaults(change) && this.#holdsForNextMaster(change)))
       return null;
-    const effects = this.#effectsOf(changed, change);
-    return {
-      prepared,
-      effects,
-      ...counts,
-      ...(isLastResort(original, changed, change) && { isLastResort: true }),
-    };
+    const cure = { prepared, effects: this.#effectsOf(changed, change), ...counts };
+    if (!isLastResort(original, changed, change)) return cure;
+    // The end of the run may merely have cut the outage short.
+    if (outlookAfterDuration(original.prepared, original.document) !== null) return null;
+    return { ...cure, isLastResort: true };
   }
 }

@@ -19,8 +19,9 @@ export interface LossPart {
   readonly isSelfEvident?: true;
   /** Set if a setting may keep writes that are lost in this way. */
   readonly way?: 'restart' | 'eviction' | 'replication';
-  /** The server that acknowledged them or restarted without them, and the time of the last one. */
+  /** The server that acknowledged them or restarted without them, and the times of the first and the last one. */
   readonly server: string;
+  readonly firstMs: number;
   readonly lastMs: number;
   /** The setting that allowed the loss. Only `chargedLossPartsOf` looks for it. */
   readonly setting?: SourcedSetting | undefined;
@@ -120,6 +121,7 @@ export const lossPartsOf = memoize((run: Replay): LossPart[] => {
       count: writes.length,
       ...textsOf(first, run),
       server: first.trace?.gap === 'restart' ? first.trace.node : first.by,
+      firstMs: first.t,
       lastMs: writes.at(-1)!.t,
       onsetMs: lossOnsetMs(first),
       discardedCopy: discardedCopyOf(first),

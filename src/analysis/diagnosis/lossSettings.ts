@@ -1,6 +1,7 @@
 /** Charges a part of the lost writes to a setting, if the run loses clearly fewer of them with another value. */
 
 import { type SourcedSetting, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
+import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -60,9 +61,15 @@ function keepsWrites(run: Replay, part: LossPart, [setting, otherValue]: Candida
   const changed =
     setting.value === `${otherValue}` ? null : withValue(run.prepared, setting.name, `${otherValue}`);
   if (changed === null) return false;
-  const maxLost = run.lostWrites().length - MIN_KEPT_SHARE * part.count;
+  const isOfPart = ({ t }: LostWrite): boolean => t >= part.firstMs && t <= part.lastMs;
+  // The total alone would charge a small part to what cures a large one.
+  const keptCountsOf = (other: Replay): number[] => [
+    run.lostWrites().length - other.lostWrites().length,
+    part.count - other.lostWrites().filter(isOfPart).length,
+  ];
   const losesFewer = (other: Replay): boolean =>
-    other.document.clients.some(({ lost }) => lost !== null) && other.lostWrites().length <= maxLost;
+    other.document.clients.some(({ lost }) => lost !== null) &&
+    keptCountsOf(other).every((count) => count >= MIN_KEPT_SHARE * part.count);
   const { seed } = run.document;
   return losesFewer(shortReplay(changed, seed, maxOutageMsAfter(run))) && losesFewer(replay(changed, seed));
 }

@@ -7,7 +7,7 @@ import { effectsText } from './figures.ts';
 /** For advice that no replay has tried. */
 export const notSimulated = (advice: string): string => `${advice} (not simulated)`;
 
-export const LAST_RESORT = 'This risks data, but without it writes do not resume';
+export const LAST_RESORT = 'This risks data, but without it writes do not resume in this run';
 
 /** The instruction and its effect, in lower case and without a full stop. */
 export function fixWithoutCostText({ text, effects, rest, tradeOff, isLastResort }: TriedFix): string {

@@ -37,8 +37,8 @@ export interface CrashTrial {
   readonly clients: readonly CrashedClient[];
   /** The writes that this crash lost. Null without a new master. */
   readonly lostWrites: number | null;
-  /** Set if the master has fewer keys afterwards. */
-  readonly keys?: { readonly before: number; readonly after: number } | undefined;
+  /** Set if the master has fewer keys afterwards. `written` counts the writes that were acknowledged in between. */
+  readonly keys?: { readonly before: number; readonly after: number; readonly written?: number } | undefined;
   /** After a fault that ends: the servers that were in sync, and do not get in sync again. Absent if there are none. */
   readonly outOfSync?: readonly string[] | undefined;
   /** In a report, if writes do not resume: the condition for a write that stays unmet. */

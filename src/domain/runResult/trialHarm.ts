@@ -30,6 +30,13 @@ function lostKeyShareOf({ keys, lostWrites }: CrashTrial): number {
   return Math.max(0, keys.before - keys.after - (lostWrites ?? 0)) / Math.max(1, keys.before);
 }
 
+/** After a longer outage the master also lacks the keys that were never written, which are not lost. */
+function losesMoreKeys(trial: CrashTrial, reference: CrashTrial): boolean {
+  if (trial.keys === undefined) return false;
+  const unwritten = Math.max(0, (reference.keys?.written ?? 0) - (trial.keys.written ?? 0));
+  return lostKeyShareOf(trial) - unwritten / trial.keys.before > lostKeyShareOf(reference) + KEY_SHARE;
+}
+
 const stopsWrites = (trial: CrashTrial, reference: CrashTrial): boolean =>
   harmedClientsOf(trial, reference, Infinity).length > 0;
 
@@ -51,7 +58,7 @@ export function trialHarmOf(
   const isComparable = reference.lostWrites !== null;
   const marginMs = trial.splitVotes > 0 ? margins.splitVoteMs : margins.downtimeMs;
   const isWorse: Record<TrialHarm, boolean> = {
-    'lost-keys': isComparable && lostKeyShareOf(trial) > lostKeyShareOf(reference) + KEY_SHARE,
+    'lost-keys': isComparable && losesMoreKeys(trial, reference),
     'writes-stop': stopsWrites(trial, reference),
     'no-master': lacksMaster(trial, reference),
     'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,

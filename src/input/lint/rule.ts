@@ -60,6 +60,8 @@ export interface Hit {
   readonly fix?: string | undefined;
   /** Sentences that follow the fix: a condition, or another way out. */
   readonly remark?: string | undefined;
+  /** Set if `remark` is another way out. */
+  readonly hasAlternative?: true;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */

@@ -32,6 +32,7 @@ export interface LintFinding
     Hit,
     | 'cause'
     | 'remark'
+    | 'hasAlternative'
     | 'consequence'
     | 'keepsSnapshot'
     | 'isUnusual'

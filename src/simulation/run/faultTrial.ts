@@ -159,6 +159,9 @@ function resultsOf(all: readonly RunClient[], clients: readonly ClientPlan[]): R
   return clients.map(({ name }) => all.find((each) => each.name === name)!);
 }
 
+const acknowledgedOf = (results: readonly RunClient[]): number =>
+  results.reduce((sum, { acked }) => sum + acked, 0);
+
 function downtimeSince(atMs: number, { gaps, hasOpenOutage }: RunClient): number | null {
   return hasOpenOutage ? null : Math.round(longestOutageMs.wholeGap(gapsEndingAfter(gaps, atMs)));
 }
@@ -195,6 +198,7 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
   };
   const lost = lostWritesOf(results);
   const after = masterKeysOf(cluster, group) ?? before;
+  const written = acknowledgedOf(simulation.said.clients) - acknowledgedOf(resultsBefore);
   const outOfSync = missingServersOf(cluster, group, last);
   const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
   const [promotion] = promotionsOf({ failovers });
@@ -220,7 +224,7 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
       }),
     ),
     lostWrites: lost === null ? null : Math.max(0, lost - lostBefore),
-    ...(after < before && { keys: { before, after } }),
+    ...(after < before && { keys: { before, after, written } }),
     ...(outOfSync.length > 0 && { outOfSync }),
   };
 }

@@ -1,6 +1,6 @@
 /** The Cause and the fixes of one run. */
 
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { defectsFixText } from '../../../src/analysis/diagnosis/defects/defect.ts';
@@ -325,4 +325,25 @@ test('keys that only the incident evicts lead, and those that a full cache evict
   const lowered = diagnose(['command: [redis-1, CONFIG, SET, maxmemory, 15mb]'], cache).advice();
   expect([lowered.harm.figure, lowered.reasons[0].setting]).toEqual(['lostKeys', 'maxmemory-policy']);
   expect(diagnose(['crash sentinel-1'], `${cache} maxmemory=15mb`).original().evictedKeys()).toBe(0);
+});
+
+test('a safety setting is weakened only if writes do not resume, and not if the duration cuts the outage short', () => {
+  const fixOf = (fault) => {
+    const scenario = {
+      deployment: resolve('examples/basic'),
+      clients: [{ name: 'app', write: '100ms' }],
+      duration: '40s',
+      timeline: [{ at: '0s', crash: '@replicas', ...fault }],
+    };
+    const file = join(writeFiles({ 'a.yaml': JSON.stringify(scenario) }), 'a.yaml');
+    return diagnosisOf([file]).advice().bestFix('lasting');
+  };
+  expect(fixOf({}).isLastResort).toBe(true);
+  expect(fixOf({ for: '50s' })).toBeUndefined();
+});
+
+test('a Fix offers no alternative that was not replayed', () => {
+  const { text } = diagnose(['crash @master'], 'min-replicas-to-write=2').advice().defectFix();
+  expect(text).toContain('min-replicas-to-write 1');
+  expect(text).not.toMatch(/add 1 replica/i);
 });

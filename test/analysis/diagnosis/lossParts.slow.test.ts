@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { chargedLossPartsOf } from '../../../src/analysis/diagnosis/lossSettings.ts';
-import { diagnosisOf } from '../../support/diagnosis.ts';
+import { diagnose, diagnosisOf } from '../../support/diagnosis.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { argsOf } from './smallIncidents.ts';
 
@@ -53,4 +53,16 @@ test('a loss that no value of a setting prevents is charged to none', () => {
   const [loss] = chargedLossPartsOf(diagnosisOf([file]).original());
   expect(loss.count).toBeGreaterThan(50);
   expect(loss.setting).toBeUndefined();
+});
+
+test('a small part is not charged to the setting that keeps only a large one', () => {
+  const faults = [
+    'at: 0s, partition: [[redis-1, app], [redis-2, redis-3, "@sentinels"]], for: 20s',
+    'at: 80s, partition: [["@master", app], ["@replicas"]], for: 5s',
+    'crash @master at 80.8s',
+  ];
+  const run = diagnose(faults, 'min-replicas-to-write=0').original();
+  const settings = chargedLossPartsOf(run).map(({ setting }) => setting?.name);
+  expect(settings).toContain('min-replicas-to-write');
+  expect(settings.at(-1)).toBe('WAIT');
 });

@@ -31,6 +31,16 @@ test.each([
   [{ keys: { before: 1000, after: 990 } }, {}, undefined],
   [{ keys: { before: 1000, after: 500 } }, {}, 'lost-keys'],
   [{ keys: { before: 9000, after: 0 } }, { keys: { before: 1000, after: 0 } }, undefined],
+  [
+    { keys: { before: 300, after: 100, written: 100 } },
+    { keys: { before: 300, after: 200, written: 200 } },
+    undefined,
+  ],
+  [
+    { keys: { before: 300, after: 100, written: 100 } },
+    { keys: { before: 300, after: 200, written: 100 } },
+    'lost-keys',
+  ],
   [{ promoted: null }, {}, 'no-master'],
 ])('%j against %j has the harm %s', (trial, reference, harm) => {
   expect(trialHarmOf(trialWith(trial), trialWith(reference), margins)).toBe(harm);

@@ -27,6 +27,7 @@ export interface Defect {
   readonly isFixGeneral?: boolean;
   /** What `check` adds to the fix, such as an alternative. No replay has tried it. */
   readonly remark?: string | undefined;
+  readonly hasAlternative?: true | undefined;
   /** Whether `fix` itself was simulated. Default: true if the evidence comes from replays. */
   readonly isFixTried?: boolean;
   /** The instruction that was replayed, if `fix` is more general. */
@@ -76,6 +77,7 @@ export function defectOfFinding(finding: LintFinding): Defect {
     fix: withoutFullStop(finding.fixWithoutRemark),
     isFixGeneral: !finding.isFixedByRepairs,
     remark: remark && withoutFullStop(remark),
+    hasAlternative: finding.hasAlternative,
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,
@@ -110,7 +112,7 @@ export function defectsText(found: FoundDefects): string {
 
 /**
  * The fixes of the defects as text, without a final full stop. Empty if they have none.
- * @param isCostMeasured Leaves out the trade-offs that the follow-up faults show.
+ * @param isCostMeasured Leaves out the trade-offs that the follow-up faults show, and alternatives, whose cost is unknown.
  */
 export function defectsFixText(found: FoundDefects, isCostMeasured = false): string {
   const { defects, evidence } = found;
@@ -124,7 +126,9 @@ export function defectsFixText(found: FoundDefects, isCostMeasured = false): str
     .filter(isTried)
     .flatMap(({ fix, testedEdit }) => [fix, testedEdit && `The tested edit: ${testedEdit}`]);
   const fixes = [...tried, untried && notSimulated(untried)];
-  const remarks = own.map(({ remark }) => remark);
+  const remarks = own
+    .filter(({ hasAlternative }) => !(isCostMeasured && hasAlternative))
+    .map(({ remark }) => remark);
   if (evidence === 'insufficient')
     return joinSentences([...fixes, 'Replays do not show that this alone is enough', ...remarks]);
   const moves = defects.flatMap(({ move }) => move ?? []);
