@@ -1,6 +1,6 @@
 /** Finds out whether the end of a run has cut a write outage short. */
 
-import { applicationClientsOf, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { applicationClientsOf, longestGap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
@@ -28,6 +28,13 @@ function waitingClientText(document: RunDocument): string | null {
     : null;
 }
 
+/** A clause if writes have resumed after a longer outage, so that the last one shows nothing about the future. */
+function recurringOutageText(document: RunDocument): string | null {
+  const clients = applicationClientsOf(document).filter(({ hasOpenOutage }) => hasOpenOutage);
+  const isRecurring = clients.every(({ gaps }) => longestGap(gaps) !== gaps.at(-1));
+  return isRecurring ? 'writes stop repeatedly, and the run ends during an outage' : null;
+}
+
 /**
  * A clause on a write outage that lasts to the end of the run. Null if there is none, or a longer run would
  * not end it.
@@ -35,7 +42,7 @@ function waitingClientText(document: RunDocument): string | null {
 export function outlookAfterDuration(prepared: PreparedRun, document: RunDocument): string | null {
   const { scenario } = prepared;
   if (!hasTimeline(prepared) || !writeDowntimeOf(document)?.isOpen) return null;
-  if (hasDerivedDuration(scenario)) return waitingClientText(document);
+  if (hasDerivedDuration(scenario)) return recurringOutageText(document) ?? waitingClientText(document);
   const longer = asDerived({ ...scenario, ...extendedRunLength(scenario, defaultDurationUs) });
   if (exceededLimitOf(longer) !== null) return null;
   const later = simulateLazily({ ...prepared, scenario: longer }, document.seed).document;

@@ -61,7 +61,7 @@ export interface Hit {
   /** Sentences that follow the fix: a condition, or another way out. */
   readonly remark?: string | undefined;
   /** Set if `remark` is another way out. */
-  readonly hasAlternative?: true;
+  readonly hasAlternative?: boolean;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */

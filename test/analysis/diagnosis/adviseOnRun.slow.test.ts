@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { causeText } from '../../../src/analysis/diagnosis/causeText.ts';
 import { defectsFixText } from '../../../src/analysis/diagnosis/defects/defect.ts';
+import { outageFixes } from '../../../src/analysis/diagnosis/fixes/timelineFixes.ts';
+import { outlookAfterDuration } from '../../../src/analysis/diagnosis/outlook.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/variants.ts';
 import { figuresOf } from '../../../src/analysis/explain/figures.ts';
@@ -346,4 +348,23 @@ test('a Fix offers no alternative that was not replayed', () => {
   const { text } = diagnose(['crash @master'], 'min-replicas-to-write=2').advice().defectFix();
   expect(text).toContain('min-replicas-to-write 1');
   expect(text).not.toMatch(/add 1 replica/i);
+});
+
+test('a client with a fixed address gets no failover as its Now, which would help only by chance', () => {
+  const scenario = {
+    deployment: resolve('examples/basic'),
+    clients: [{ name: 'app', write: '100ms', connect: 'redis-1' }],
+    timeline: [{ at: '0s', crash: 'redis-1', for: '15s' }],
+  };
+  const file = join(writeFiles({ 'a.yaml': JSON.stringify(scenario) }), 'a.yaml');
+  const texts = [...outageFixes(diagnosisOf([file]).original())].map(({ text }) => text);
+  expect(texts.join()).not.toContain('SENTINEL FAILOVER');
+});
+
+test('an outage at the end is not called lasting if a longer one has ended', () => {
+  const { prepared, document } = diagnose(['crash @replicas']).original();
+  const outlookWith = (...gaps) =>
+    outlookAfterDuration(prepared, { ...document, clients: [{ ...document.clients[0], gaps }] });
+  expect(outlookWith([0, 30_000], [60_000, 65_000])).toContain('repeatedly');
+  expect(outlookWith([0, 3000], [6000, 65_000])).toBeNull();
 });

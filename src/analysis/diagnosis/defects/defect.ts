@@ -27,7 +27,7 @@ export interface Defect {
   readonly isFixGeneral?: boolean;
   /** What `check` adds to the fix, such as an alternative. No replay has tried it. */
   readonly remark?: string | undefined;
-  readonly hasAlternative?: true | undefined;
+  readonly hasAlternative?: boolean | undefined;
   /** Whether `fix` itself was simulated. Default: true if the evidence comes from replays. */
   readonly isFixTried?: boolean;
   /** The instruction that was replayed, if `fix` is more general. */

@@ -249,7 +249,8 @@ export function* outageFixes(run: Replay): Generator<Fix> {
   if (['too-few-replicas', 'resync'].includes(condition))
     yield writeWithoutReplicasFix(document, deployment, atMs);
   // A promotion does not help if replicas are lacking: the new master would have no more of them.
-  if (!['too-few-replicas', 'replica-connecting'].includes(condition))
+  // It helps a client with a fixed address only if that server happens to be selected.
+  if (!['too-few-replicas', 'replica-connecting', 'fixed-address'].includes(condition))
     yield* promotionFixes(document, deployment, atMs);
 }
 
