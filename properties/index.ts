@@ -44,6 +44,7 @@ export {
 } from './runner/checkRun.ts';
 export { around, between, type ClusterSettings } from './runner/clusterSettings.ts';
 export {
+  type ConfiguredDraws,
   type DrawnCase,
   type DrawnClusters,
   drawnClusters,

@@ -53,8 +53,14 @@ export { type SimulationEvent, World, type WorldEvents } from './engine/world.ts
 export type { Program, WorldPlan } from './engine/worldPlan.ts';
 export type { ClusterTarget } from './input/load/clusterTarget.ts';
 export type { ClusterEvent } from './library/clusterEvents.ts';
-export type { ClusterRun, WaitForOptions } from './library/clusterRun.ts';
-export { type ClusterDefinition, type DefinedCluster, defineCluster } from './library/defineCluster.ts';
+export type { ClusterRun, ConfiguredClusterRun, WaitForOptions } from './library/clusterRun.ts';
+export type { SentinelSettings, ServerSettings, SharedSettings } from './library/configuredSettings.ts';
+export {
+  type ClusterDefinition,
+  type ConfiguredCluster,
+  type DefinedCluster,
+  defineCluster,
+} from './library/defineCluster.ts';
 export { loadDeployment, loadScenario, type PrepareOptions, parseScenario, prepare } from './library/load.ts';
 export type { RunEntry } from './library/runEntry.ts';
 export type { ClusterRunSummary, RunSummary } from './library/runSummary.ts';

@@ -12,7 +12,11 @@ export {
 } from './addons/applications/testing/forAllFaults.ts';
 export type { ApplicationConnection } from './addons/applications/testing/runtime/connectionLog.ts';
 export { SimulationError } from './addons/applications/testing/runtime/simulationError.ts';
-export type { TestCluster, TestClusterRun } from './addons/applications/testing/testCluster.ts';
+export type {
+  ConfiguredTestCluster,
+  TestCluster,
+  TestClusterRun,
+} from './addons/applications/testing/testCluster.ts';
 export type { ApplicationWrites, TestResult } from './addons/applications/testing/testResult.ts';
 export type { WaitOptions } from './addons/applications/testing/waitForEvent.ts';
 export { type ClusterOptions, withCluster } from './addons/applications/testing/withCluster.ts';

@@ -288,7 +288,7 @@ function assertOnDrawnRuns(
     if ('property' in checked) return fails(checked.property);
     const failed = checked.judgements.find(({ verdict }) => verdict.violation !== null);
     if (failed !== undefined) return fails(failed.property);
-    warnOfKnownFailures(checked.knownFailures ?? []);
+    warnOfKnownFailures(checked.knownFailures);
     for (const [index, { verdict }] of checked.judgements.entries())
       exercised[index]! += Number(verdict.witnessed);
     for (const name of situationsOf(checked.document)) reached[name]++;

@@ -129,7 +129,11 @@ export class CheckerSet {
 }
 
 /** Runs the scenario as `simulate` does, and checks each property against the run. */
-export function checkRun(target: ClusterTarget, seed: number, properties: readonly Property[]): CheckedRun {
+export function checkRun(
+  target: ClusterTarget,
+  seed: number,
+  properties: readonly Property[],
+): CheckedRun & Required<EvaluatedRun> {
   const experiment = new Experiment(loadTarget(target, 'checkRun'), seed);
   const simulation = experiment.simulation;
   const evaluated = evaluateExperiment(experiment, properties);
@@ -157,12 +161,12 @@ export function evaluateRun(
   target: ClusterTarget,
   seed: number,
   properties: readonly Property[],
-): EvaluatedRun {
+): Required<EvaluatedRun> {
   return evaluateExperiment(new Experiment(loadTarget(target, 'evaluateRun'), seed), properties);
 }
 
 /** Runs an experiment that has not advanced yet to its end. */
-function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
+function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): Required<EvaluatedRun> {
   listOf(aProperty)(properties, 'properties');
   const checkerSet = new CheckerSet(experiment.simulation, properties);
   const simulation = experiment.run();

@@ -6,11 +6,11 @@ import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
-import type { ClusterRun } from '../../src/library/clusterRun.ts';
+import type { ClusterRun, ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
 import { endSetUp } from '../../src/library/clusterRun.ts';
 import {
   type ClusterDefinition,
-  type DefinedCluster,
+  type ConfiguredCluster,
   defineCluster,
 } from '../../src/library/defineCluster.ts';
 import type { Arbitrary, FastCheckArbitrary } from '../../src/library/fastCheckTypes.ts';
@@ -80,13 +80,21 @@ export interface DrawnClusters {
   randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: Workload): Arbitrary<ArbitraryRun>;
 }
 
+type ConfiguredCase = Omit<StartedCase, 'run'> & { readonly run: ConfiguredClusterRun };
+
+/** What `drawnClusters` returns. `Own` is `TargetSettings` if it has a target. */
+export interface ConfiguredDraws<Own extends TargetSettings | undefined> extends DrawnClusters {
+  readonly own: Own;
+  start(drawn: DrawnCase, workload?: Workload): ConfiguredCase;
+}
+
 function remoteSentinelsOf(deployment: Deployment, server: string): string[] {
   return masterGroupOf(deployment)!.sentinels.filter(
     (name) => machineOf(name, deployment.wiring) !== machineOf(server, deployment.wiring),
   );
 }
 
-function startCase(cluster: DefinedCluster, drawn: DrawnCase): StartedCase {
+function startCase(cluster: ConfiguredCluster, drawn: DrawnCase): ConfiguredCase {
   const { deployment } = cluster.prepared.scenario;
   const group = masterGroupOf(deployment)!;
   const eventually = { within: drawn.downAfterMs + 20 * (2 * drawn.failoverTimeoutMs + 2000) };
@@ -131,7 +139,7 @@ function warnOfUnequalSettings(deployment: Deployment): void {
  * Defines the target's cluster for each workload. A scenario's clients are left out, since the formulas count
  * the writes of the built-in ones.
  */
-function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => DefinedCluster {
+function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => ConfiguredCluster {
   const prepared = loadTarget(target, 'drawnClusters');
   warnOfUnequalSettings(prepared.scenario.deployment);
   // A saved run refers to the files only if `defineCluster` gets their path.
@@ -153,11 +161,13 @@ function asVersion4Arbitrary(arbitrary: FastCheckArbitrary<unknown>): fc.Arbitra
 }
 
 /** Draws settings, seeds and faults. With a target, it keeps the target's settings. */
-export function drawnClusters(target?: ClusterTarget): DrawnClusters {
+export function drawnClusters(target: ClusterTarget): ConfiguredDraws<TargetSettings>;
+export function drawnClusters(target?: ClusterTarget): ConfiguredDraws<TargetSettings | undefined>;
+export function drawnClusters(target?: ClusterTarget): ConfiguredDraws<TargetSettings | undefined> {
   const ownCluster = target === undefined ? undefined : clustersOfTarget(target);
   const own = ownCluster && settingsOf(ownCluster());
   const settings: Arbitrary<ClusterSettings> = own ? fc.constant(own) : anySettings();
-  const clusterOf = (drawn: ClusterSettings, workload?: Workload): DefinedCluster =>
+  const clusterOf = (drawn: ClusterSettings, workload?: Workload): ConfiguredCluster =>
     ownCluster?.(workload) ?? defineCluster({ ...definitionOf(drawn), ...workload });
   const plainCases = fc
     .tuple(settings, between(0, 3), fc.noShrink(between(0, 1_000_000)))

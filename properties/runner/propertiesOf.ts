@@ -15,17 +15,20 @@ import { protocolPropertiesOf } from './protocolPropertiesOf.ts';
 export function propertiesOf(
   target: Exclude<ClusterTarget, Deployment>,
   thresholds?: readonly string[],
-): DeploymentProperty[];
-export function propertiesOf(target: ClusterTarget, thresholds: readonly string[]): DeploymentProperty[];
+): Required<DeploymentProperty>[];
+export function propertiesOf(
+  target: ClusterTarget,
+  thresholds: readonly string[],
+): Required<DeploymentProperty>[];
 /** @deprecated Use `protocolPropertiesOf`. */
 export function propertiesOf(
   deployment: Deployment | string,
   constraints?: RunConstraints,
-): DeploymentProperty[];
+): Required<DeploymentProperty>[];
 export function propertiesOf(
   target: ClusterTarget,
   options?: readonly string[] | RunConstraints,
-): DeploymentProperty[] {
+): Required<DeploymentProperty>[] {
   const isDeprecatedForm = isDeploymentObject(target)
     ? !Array.isArray(options)
     : typeof target === 'string' && isRecord(options);

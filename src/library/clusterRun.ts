@@ -247,11 +247,7 @@ export class ClusterRun extends RunView {
     });
   }
 
-  /**
-   * Crashes the master in a copy of the run, once its timeline is over and the cluster has settled. This run stays as it is.
-   * It is always there, and optional only because the type was released without it.
-   * @param masterName Default: the worst of the masters that the run has touched.
-   */
+  /** It is optional only because the type was released without it. `ConfiguredClusterRun` requires it. */
   nextCrash?(masterName?: string): NextCrash {
     const { prepared, nowUs, seed } = this.#simulation;
     const { scenario } = prepared;
@@ -323,6 +319,16 @@ export class ClusterRun extends RunView {
       this.#isInHandler = false;
     }
   }
+}
+
+/** What `cluster.start` returns: a run in which the members that later releases have added are required. */
+export interface ConfiguredClusterRun extends ClusterRun {
+  summary(): Required<ClusterRunSummary>;
+  /**
+   * Crashes the master in a copy of the run, once its timeline is over and the cluster has settled. This run stays as it is.
+   * @param masterName Default: the worst of the masters that the run has touched.
+   */
+  nextCrash(masterName?: string): NextCrash;
 }
 
 // These are functions, because a released type gains no required member.

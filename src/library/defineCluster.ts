@@ -40,7 +40,15 @@ import {
   warnOnce,
 } from '../util/parsing/options.ts';
 import { basicCluster } from './basicCluster.ts';
-import { ClusterRun } from './clusterRun.ts';
+import { ClusterRun, type ConfiguredClusterRun } from './clusterRun.ts';
+import {
+  type SentinelSettings,
+  type ServerSettings,
+  type SharedSettings,
+  sentinelSettingsOf,
+  serverSettingsOf,
+  sharedSettingsOf,
+} from './configuredSettings.ts';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 
@@ -91,6 +99,16 @@ export interface DefinedCluster {
   readonly prepared: PreparedRun;
   /** A settled cluster at time zero, with the clients of `sentinelsim test`, no fault and no end. Default seed: 1. */
   start(options?: { readonly seed?: number }): ClusterRun;
+}
+
+/** What `defineCluster` returns. Its settings are those at the start: a command in a run does not change them. */
+export interface ConfiguredCluster extends DefinedCluster {
+  /** The settings of all nodes. Reading one in which they differ throws an error that names them. */
+  readonly settings: SharedSettings;
+  serverSettings(node: string): ServerSettings;
+  /** Default: for the first master in its config file. */
+  sentinelSettings(node: string, masterName?: string): SentinelSettings;
+  start(options?: { readonly seed?: number }): ConfiguredClusterRun;
 }
 
 const SETTING_BY_OPTION = new Map(
@@ -198,7 +216,7 @@ function warnOfUnreachableQuorum({ sentinels }: Deployment): void {
 }
 
 /** @throws TypeError for an invalid option, and InputError for a setting that cannot be applied. */
-export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
+export function defineCluster(options: ClusterDefinition = {}): ConfiguredCluster {
   checkOptions('defineCluster', options, OPTIONS);
   const changes = changesOf(options);
   const uniform =
@@ -212,7 +230,8 @@ export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   const master = firstMaster(deployment);
   const roots = replicationRootsOf(deployment);
   const knownFailures = lazy(() => gatherEvidence('simulate', { prepared }));
-  const cluster: DefinedCluster = {
+  const settings = lazy(() => sharedSettingsOf(deployment));
+  const cluster: ConfiguredCluster = {
     master,
     replicas: deployment.redis.flatMap(({ name }) =>
       name !== master && roots.get(name) === roots.get(master) ? name : [],
@@ -222,11 +241,19 @@ export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
       return knownFailures();
     },
     prepared,
+    get settings() {
+      return settings();
+    },
+    serverSettings: (node) => serverSettingsOf(deployment, node),
+    sentinelSettings: (node, masterName) => sentinelSettingsOf(deployment, node, masterName),
     start(startOptions = {}) {
       checkOptions('cluster.start', startOptions, { seed: aWholeNumber() });
-      return new ClusterRun(prepared, startOptions.seed ?? 1);
+      return new ClusterRun(prepared, startOptions.seed ?? 1) as ConfiguredClusterRun;
     },
   };
-  // A printed cluster would otherwise show the whole configuration, with its passwords.
-  return Object.defineProperty(cluster, 'prepared', { enumerable: false });
+  // A printed cluster would otherwise show the whole configuration, with its passwords, or throw for a setting.
+  return Object.defineProperties(cluster, {
+    prepared: { enumerable: false },
+    settings: { enumerable: false },
+  });
 }

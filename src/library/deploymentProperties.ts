@@ -161,7 +161,7 @@ export function deploymentPropertiesOf(
   target: PreparedRun,
   required: readonly string[],
   protocol: ProtocolChecks,
-): DeploymentProperty[] {
+): Required<DeploymentProperty>[] {
   const { timeline } = target.scenario;
   const thresholds = required.filter((text) => !isRestartRequirement(text));
   const restarts = [...required, ...projectThresholdsOf(target)].find(isRestartRequirement);
@@ -216,6 +216,8 @@ export function deploymentPropertiesOf(
     });
   return properties.map((each) => ({
     ...each,
+    // These properties fail if no run exercises them.
+    notApplicable: null,
     get knownFailures() {
       return knownFailures();
     },

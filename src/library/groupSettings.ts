@@ -22,10 +22,20 @@ const NAMES = [
 
 export type GroupSettingName = (typeof NAMES)[number];
 
-interface NodeValue {
+export interface NodeValue {
   readonly node: string;
   readonly value: number;
   readonly at: Position | undefined;
+}
+
+export function nodeValueOf(
+  deployment: Deployment,
+  node: string,
+  setting: string,
+  masterName = '',
+): NodeValue {
+  const { value, at } = sourcedSettingOf(deployment, nodeIn(deployment, node)!, setting, { masterName });
+  return { node, value: Number(value), at };
 }
 
 /** That of the first master comes first. */
@@ -33,12 +43,7 @@ export function nodeValuesOf(deployment: Deployment, setting: GroupSettingName):
   const group = masterGroupOf(deployment);
   if (group === undefined) return [];
   const nodes = masterFieldOf(setting) ? group.sentinels : [...new Set([group.master, ...group.servers])];
-  return nodes.map((node) => {
-    const { value, at } = sourcedSettingOf(deployment, nodeIn(deployment, node)!, setting, {
-      masterName: group.name,
-    });
-    return { node, value: Number(value), at };
-  });
+  return nodes.map((node) => nodeValueOf(deployment, node, setting, group.name));
 }
 
 export function unequalSettingsOf(deployment: Deployment): GroupSettingName[] {
@@ -46,11 +51,15 @@ export function unequalSettingsOf(deployment: Deployment): GroupSettingName[] {
 }
 
 /** Such as "quorum is 2 on s1 and s2 (s1.conf:3), but 1 on s3 (s3.conf:3)". */
-export function unequalSettingText(deployment: Deployment, setting: GroupSettingName): string {
-  const groups = groupBy(nodeValuesOf(deployment, setting), ({ value }) => String(value));
+export function differenceText(setting: string, values: readonly NodeValue[]): string {
+  const groups = groupBy(values, ({ value }) => String(value));
   const [first, ...others] = [...groups.values()].map((nodes) => {
     const { value, at } = nodes[0]!;
     return `${value} on ${formatList(nodes.map(({ node }) => node))}${at ? ` (${lineText(at)})` : ''}`;
   });
   return `${setting} is ${first}, but ${others.join(', and ')}`;
+}
+
+export function unequalSettingText(deployment: Deployment, setting: GroupSettingName): string {
+  return differenceText(setting, nodeValuesOf(deployment, setting));
 }

@@ -31,7 +31,7 @@ export function simulate(
   seed: number,
   mode?: SimulationMode,
   watch?: Parameters<typeof simulatePrepared>[3],
-): RunResult {
+): Required<RunResult> {
   const prepared = readArguments('simulate', target, seed);
   const run = simulatePrepared(prepared, seed, mode, watch);
   // Most callers read only the document, and the evidence takes further runs.

@@ -154,7 +154,7 @@ test(
       run.advance(`${Math.max(...drawn.faults.map(({ forMs }) => forMs)) + 30_000}ms`);
       run.inject({ start: nodes });
 
-      const { trial, survives, isSpoilt } = run.nextCrash?.() ?? {};
+      const { trial, survives, isSpoilt } = run.nextCrash();
       expect(trial).toBeTruthy();
       expect(isSpoilt).toBe(false);
       // Without the old master, min-replicas-to-write may need more replicas than are left.

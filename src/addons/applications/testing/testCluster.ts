@@ -18,7 +18,7 @@ import { isOutside, runInContext, type SimulatedContext, simulatedContext } from
 import { processWide } from './runtime/processWide.ts';
 import { SimulationError } from './runtime/simulationError.ts';
 import type { TestRun } from './runtime/testRun.ts';
-import { type TestResult, testResultOf } from './testResult.ts';
+import { type CompleteTestResult, type TestResult, testResultOf } from './testResult.ts';
 import { testSummaryOf } from './testSummary.ts';
 import { subscribe, type WaitOptions, waitForEvent } from './waitForEvent.ts';
 
@@ -58,7 +58,7 @@ type AssignableTo<Target, Event> = RunEvent extends Target
     ? NoInfer<Event>
     : Target;
 
-/** What a body receives: a `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */
+/** A `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */
 export interface TestClusterRun
   extends TestCluster,
     Pick<ClusterRun, 'summary' | 'server' | 'sentinel' | 'on'> {
@@ -68,6 +68,11 @@ export interface TestClusterRun
     options?: WaitOptions & Pick<WaitForOptions<Name>, 'where'>,
   ): Promise<AssignableTo<Target, RunEvent & ClusterEvent<Name>>>;
   waitFor(...args: Parameters<TestCluster['waitFor']>): Promise<RunEvent>;
+}
+
+/** What a body receives: a `TestClusterRun` in which the members that later releases have added are required. */
+export interface ConfiguredTestCluster extends TestClusterRun {
+  result(): CompleteTestResult;
 }
 
 export const SPARE_HOSTS = 16;
@@ -113,7 +118,7 @@ async function load<Module>(run: TestRun, importer: () => Module): Promise<Await
   return module;
 }
 
-export function createTestCluster(run: TestRun, home: SimulatedContext): TestClusterRun {
+export function createTestCluster(run: TestRun, home: SimulatedContext): ConfiguredTestCluster {
   const { simulation } = run;
   const { cluster } = simulation;
   const view = new RunView(cluster, simulation.zeroUs);

@@ -34,7 +34,9 @@ export function lostWritesByHost(
   return new Map([...writes.acknowledged].map(([name, acked]) => [name, writes.lostAmong(acked, document)]));
 }
 
-export function testResultOf(run: RunningTest & { readonly isPartOfSearch?: boolean }): TestResult {
+export type CompleteTestResult = TestResult & Required<Pick<TestResult, 'knownFailures'>>;
+
+export function testResultOf(run: RunningTest & { readonly isPartOfSearch?: boolean }): CompleteTestResult {
   const document = run.simulation.document();
   const apps = [...lostWritesByHost(run, document)].map(([name, lost]) => ({
     name,

@@ -19,7 +19,13 @@ import { simulatedContext } from './runtime/context.ts';
 import { failOnModelGaps } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
 import { type BodyOutcome, TestRun } from './runtime/testRun.ts';
-import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestClusterRun } from './testCluster.ts';
+import {
+  type ConfiguredTestCluster,
+  contextOn,
+  createTestCluster,
+  inject,
+  SPARE_HOSTS,
+} from './testCluster.ts';
 
 export interface ClusterOptions {
   /** The same seed gives the same run. Default: 1. */
@@ -34,7 +40,7 @@ export interface ClusterOptions {
   readonly allowUnsimulated?: readonly string[];
 }
 
-export type Body<Value> = (cluster: TestClusterRun) => Value;
+export type Body<Value> = (cluster: ConfiguredTestCluster) => Value;
 
 /** The host of the body. */
 export const HOME_HOST = 'app';
