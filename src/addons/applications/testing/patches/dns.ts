@@ -1,8 +1,8 @@
 /** Resolves names inside the simulation, and keeps the names of its nodes from the real DNS. */
 import dns from 'node:dns';
+import { processWide } from '../../../../util/processWide.ts';
 import { outsideOf, type SimulatedContext, simulatedContext } from '../runtime/context.ts';
 import { isThisMachine } from '../runtime/nodeAddresses.ts';
-import { processWide } from '../runtime/processWide.ts';
 import { real } from '../runtime/realTimers.ts';
 import { outsideAccessError, realWorkError } from '../runtime/simulationError.ts';
 import { lookupError } from '../runtime/socketErrors.ts';

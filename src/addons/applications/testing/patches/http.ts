@@ -1,7 +1,7 @@
 /** Keeps what `node:http` shares in a process, its idle connections and its date, out of simulations. */
 import { Agent, ServerResponse } from 'node:http';
+import { processWide } from '../../../../util/processWide.ts';
 import { type SimulatedContext, simulatedContext } from '../runtime/context.ts';
-import { processWide } from '../runtime/processWide.ts';
 import { intercept } from './patch.ts';
 
 const POOL = Symbol.for('sentinelsim pool');

@@ -1,8 +1,8 @@
 /** Patches Node for simulated code. Outside a simulation every patched function behaves as before. */
 import { AsyncResource } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
+import { realProcess } from '../../../../util/processWide.ts';
 import { runInContext, simulatedContext } from '../runtime/context.ts';
-import { realProcess } from '../runtime/processWide.ts';
 import { patchClientOwnership } from './clientOwnership.ts';
 import { patchClocks } from './clocks.ts';
 import { patchDns } from './dns.ts';

@@ -1,9 +1,9 @@
 /** Connects simulated code to the simulated network, and keeps it off the real one. */
 import { Socket } from 'node:net';
 import tls, { TLSSocket } from 'node:tls';
+import { processWide } from '../../../../util/processWide.ts';
 import { outsideOf, type RunningTest, type SimulatedContext, simulatedContext } from '../runtime/context.ts';
 import { isThisMachine } from '../runtime/nodeAddresses.ts';
-import { processWide } from '../runtime/processWide.ts';
 import { real } from '../runtime/realTimers.ts';
 import { type ConnectOptions, SimulatedSocket } from '../runtime/simulatedSocket.ts';
 import {

@@ -1,6 +1,6 @@
 /** Replaces a function for simulated code only. All other callers reach the function that was there. */
+import { processWide } from '../../../../util/processWide.ts';
 import { type SimulatedContext, simulatedContext } from '../runtime/context.ts';
-import { processWide } from '../runtime/processWide.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the patched functions have signatures of every kind
 export type AnyFunction = (...args: any[]) => any;

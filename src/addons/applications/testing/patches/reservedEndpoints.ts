@@ -1,6 +1,6 @@
 /** Decides which real connections are refused because a simulated node has the same host and port. */
+import { processWide } from '../../../../util/processWide.ts';
 import { outsideOf, type RunningTest } from '../runtime/context.ts';
-import { processWide } from '../runtime/processWide.ts';
 
 const reserved = processWide('reserved endpoints', () => ({
   runs: new Set<RunningTest>(),

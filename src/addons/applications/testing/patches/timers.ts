@@ -2,9 +2,9 @@
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
+import { processWide } from '../../../../util/processWide.ts';
 import { createApplicationTimer } from '../runtime/adoptTimeout.ts';
 import { simulatedContext } from '../runtime/context.ts';
-import { processWide } from '../runtime/processWide.ts';
 import { real } from '../runtime/realTimers.ts';
 import { findVirtualTimeout, VirtualTimeout } from '../runtime/virtualTimeout.ts';
 import { type AnyFunction, intercept, patch } from './patch.ts';

@@ -3,7 +3,7 @@
  * Node's internal ones, as in `timers/promises`, and those of a function that a module saved before any patch.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { processWide } from './processWide.ts';
+import { processWide } from '../../../../util/processWide.ts';
 import { real, runInScope } from './realTimers.ts';
 import type { VirtualLoop } from './virtualLoop.ts';
 import { MAX_DELAY_MS } from './virtualTimeout.ts';

@@ -3,12 +3,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Server, Socket } from 'node:net';
 import type { World } from '../../../../engine/world.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
+import { processWide } from '../../../../util/processWide.ts';
 import type { ExternalHost } from '../../external/externalHost.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
 import type { ExternalWrites } from '../../external/externalWrites.ts';
 import type { ConnectionLog } from './connectionLog.ts';
 import type { NodeAddresses } from './nodeAddresses.ts';
-import { processWide } from './processWide.ts';
 import type { VirtualLoop } from './virtualLoop.ts';
 
 /** A port, or the path of a Unix socket. */

@@ -2,7 +2,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
-import { processWide, realProcess } from './processWide.ts';
+import { processWide, realProcess } from '../../../../util/processWide.ts';
 
 export const real = processWide('timers', () => ({
   setTimeout: timers.setTimeout,

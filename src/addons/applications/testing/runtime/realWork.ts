@@ -3,9 +3,9 @@
  * crypto and zlib. Any other asynchronous work would end at an arbitrary virtual instant, so it is reported.
  */
 import { AsyncResource, createHook } from 'node:async_hooks';
+import { processWide } from '../../../../util/processWide.ts';
 import { adoptTimeout, isRunnerTimer, type NodeTimeout } from './adoptTimeout.ts';
 import { type RunningTest, simulatedContext } from './context.ts';
-import { processWide } from './processWide.ts';
 import { real } from './realTimers.ts';
 import { realWorkError, wokenError } from './simulationError.ts';
 import { orderCryptoJob, orderZlibJobs } from './threadPool.ts';

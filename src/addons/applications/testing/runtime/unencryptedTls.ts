@@ -1,7 +1,7 @@
 /** TLS is not simulated. A socket that asks for it is a plain one with the fields of a `TLSSocket`. */
 import type { Socket } from 'node:net';
+import { processWide } from '../../../../util/processWide.ts';
 import { runOutside, type SimulatedContext } from './context.ts';
-import { processWide } from './processWide.ts';
 
 const warning = processWide('TLS warning', () => ({ isGiven: false }));
 

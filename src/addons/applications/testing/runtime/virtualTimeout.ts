@@ -1,6 +1,6 @@
 /** The handle that `setTimeout` and `setInterval` return to simulated code. It behaves like Node's `Timeout`. */
 import { AsyncResource } from 'node:async_hooks';
-import { processWide } from './processWide.ts';
+import { processWide } from '../../../../util/processWide.ts';
 import { runInScope } from './realTimers.ts';
 import type { VirtualLoop } from './virtualLoop.ts';
 

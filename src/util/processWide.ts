@@ -1,6 +1,6 @@
 /** State that belongs to the process rather than to one copy of this package. */
 import { runInThisContext } from 'node:vm';
-import { VERSION } from '../../../../util/version.ts';
+import { VERSION } from './version.ts';
 
 /** Jest gives each test file a copy of `process`. This is the original. */
 export const realProcess: NodeJS.Process = runInThisContext('process');
