@@ -34,7 +34,9 @@ export {
   phasedRunOf,
   runOf,
 } from './runner/arbitraries.ts';
-export { type AssertOptions, assertProperty, type Evidence } from './runner/assertProperty.ts';
+export { assertAsyncProperty } from './runner/assertAsyncProperty.ts';
+export type { AssertOptions, Evidence } from './runner/assertOptions.ts';
+export { assertProperty } from './runner/assertProperty.ts';
 export {
   type CheckedRun,
   checkRun,

@@ -1,7 +1,7 @@
 /** `sentinelsim/testing`: runs unmodified Redis clients and application code against a simulated cluster. */
 import { installPatches } from './addons/applications/testing/patches/installPatches.ts';
 
-export type { Duration } from './addons/applications/testing/arguments.ts';
+export type { ClusterOptions, Duration } from './addons/applications/testing/arguments.ts';
 export type { Endpoint, MasterSettings } from './addons/applications/testing/connectionSettings.ts';
 export type { ApplicationFaultKind } from './addons/applications/testing/faults/applicationFaults.ts';
 export { CounterexampleError } from './addons/applications/testing/faults/counterexample.ts';
@@ -19,7 +19,7 @@ export type {
 } from './addons/applications/testing/testCluster.ts';
 export type { ApplicationWrites, TestResult } from './addons/applications/testing/testResult.ts';
 export type { WaitOptions } from './addons/applications/testing/waitForEvent.ts';
-export { type ClusterOptions, withCluster } from './addons/applications/testing/withCluster.ts';
+export { withCluster } from './addons/applications/testing/withCluster.ts';
 export type { InjectedEntry } from './domain/scenario/injectedEntry.ts';
 export type { ClusterTarget as Target } from './input/load/clusterTarget.ts';
 

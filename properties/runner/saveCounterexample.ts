@@ -7,6 +7,7 @@ import {
   printableRun,
   scenarioText,
 } from '../../src/experiment/arbitraries/printableRun.ts';
+import { PendingVerdict } from '../../src/experiment/shrinking/asyncJudge.ts';
 import {
   cachedJudge,
   type Failure,
@@ -86,6 +87,7 @@ export function shrinkAndSave(
     try {
       return judge(run);
     } catch (error) {
+      if (error instanceof PendingVerdict) throw error;
       errors.add(String(Object(error).message ?? error));
       return null;
     }

@@ -2,7 +2,7 @@
 
 import type { EventName } from '../../models/events.ts';
 import { explainRun } from '../analysis/explain/explain.ts';
-import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
+import { situationsOf } from '../domain/metrics/situations.ts';
 import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
@@ -12,12 +12,7 @@ import { actionDurationUs } from '../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
 import { asDerived, defaultDurationUs, extendedRunLength } from '../domain/scenario/timeSpans.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import {
-  type ArbitraryRun,
-  clusterOriginOf,
-  printableRun,
-  scenarioText,
-} from '../experiment/arbitraries/printableRun.ts';
+import { clusterOriginOf, printableRun, scenarioText } from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
 import { breakdownOf } from '../simulation/conditions/breakdown.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
@@ -39,11 +34,13 @@ import {
 import { formatMs } from '../util/text/format.ts';
 import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
+import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
 import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
 import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
+import { startedRuns } from './startedRuns.ts';
 import { checkWait, defaultWaitUs, matchesWait } from './waiting.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 import { whyNoEvent } from './whyNoEvent.ts';
@@ -70,29 +67,6 @@ const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
   return { ...target, scenario, isDeployment: false };
 });
 
-/** A run that a test has started. `replay` gives it up to now. */
-export interface StartedRun {
-  readonly run: ClusterRun;
-  /** The calls of `coverBoth`. */
-  readonly covered: readonly (readonly [label: string, isTrue: boolean])[];
-  replay(): ArbitraryRun;
-  setUp(): SetUp | null;
-  reached(): Situation[];
-}
-
-let startedRuns: StartedRun[] | null = null;
-
-/** Calls `body`, and also returns the runs that it starts. */
-export function collectRuns<Result>(body: () => Result): [Result, StartedRun[]] {
-  const outer = startedRuns;
-  startedRuns = [];
-  try {
-    return [body(), startedRuns];
-  } finally {
-    startedRuns = outer;
-  }
-}
-
 export class ClusterRun extends RunView {
   readonly #target: PreparedRun;
   #simulation: Simulation;
@@ -104,14 +78,19 @@ export class ClusterRun extends RunView {
   #isInHandler = false;
   #setUp: SetUp | null = null;
   readonly #covered: [string, boolean][] = [];
+  /** True in a predicate of `assertProperty`, which prints the runs of a failure itself. */
+  readonly #isCollected: boolean;
 
   constructor(target: PreparedRun, seed: number) {
     const simulation = new Simulation(openEndedRunOf(target), seed);
     super(simulation.cluster, simulation.zeroUs);
     this.#target = target;
     this.#simulation = simulation;
-    startedRuns?.push({
-      run: this,
+    const started = startedRuns();
+    this.#isCollected = started !== undefined;
+    started?.ofClusters.push({
+      toScenario: () => this.toScenario(),
+      isOfMoment: () => hasReadOnlyState(this),
       covered: this.#covered,
       setUp: () => this.#setUp,
       reached: () => situationsOf(documentAfter(this.#setUp, this.#simulation), this.#setUp?.endMs),
@@ -223,10 +202,9 @@ export class ClusterRun extends RunView {
       () => explainRun(this.#endingAt(endUs), this.seed).findings,
     );
     const text = `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledMs)} and ${formatMs(this.nowMs)}.${why === null ? '' : `\n${why}`}`;
-    // `assertProperty` prints the runs that it collects.
-    const isCollected = startedRuns?.some(({ run }) => run === this);
+    noteStateRead(this);
     throw new Error(
-      maskKnownPasswords(text) + (isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`),
+      maskKnownPasswords(text) + (this.#isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`),
     );
   }
 
@@ -235,6 +213,7 @@ export class ClusterRun extends RunView {
     if (timeline.entries.some(({ atUs }) => atUs === nowUs + 1))
       warnOnce('run.summary: the injected entry has not happened yet. Call run.advance first.');
     warnOfKnownFailures(this.knownFailures);
+    noteFiguresRead(this);
     const [prepared, setUp] = [this.#endingAt(nowUs), this.#setUp];
     const summary = summaryOf(documentAfter(setUp, this.#simulation), setUp?.endMs);
     return Object.defineProperty(summary, 'breakdown', {

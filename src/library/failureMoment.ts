@@ -1,25 +1,22 @@
 /** Whether a predicate has failed for the state at one moment, or for the figures of its whole run. */
 
-interface Reads {
-  stateAtMs?: number;
-  figuresAtMs?: number;
+interface Clock {
+  readonly nowMs: number;
 }
 
-let reads: Reads = {};
+const stateReadAtMs = new WeakMap<Clock, number>();
+const figuresReadAtMs = new WeakMap<Clock, number>();
 
 /** The predicate has read the state of a node, or has waited in vain for an event. */
-export function noteStateRead(atMs: number): void {
-  reads.stateAtMs = atMs;
+export function noteStateRead(run: Clock): void {
+  stateReadAtMs.set(run, run.nowMs);
 }
 
-export function noteFiguresRead(atMs: number): void {
-  reads.figuresAtMs = atMs;
+export function noteFiguresRead(run: Clock): void {
+  figuresReadAtMs.set(run, run.nowMs);
 }
 
-/** Calls `predicate`, and also returns the last time at which it read the state but no figures. */
-export function withMomentOf<Result>(predicate: () => Result): [Result, momentMs: number | undefined] {
-  reads = {};
-  const result = predicate();
-  const { stateAtMs, figuresAtMs } = reads;
-  return [result, stateAtMs === figuresAtMs ? undefined : stateAtMs];
+/** True if the predicate has read the present state of the run, but not its present figures. */
+export function hasReadOnlyState(run: Clock): boolean {
+  return stateReadAtMs.get(run) === run.nowMs && figuresReadAtMs.get(run) !== run.nowMs;
 }

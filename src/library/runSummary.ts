@@ -7,7 +7,6 @@ import { splitBrainMs } from '../domain/metrics/splitBrain.ts';
 import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { DowntimeBreakdown } from '../simulation/conditions/breakdown.ts';
-import { noteFiguresRead } from './failureMoment.ts';
 
 export interface RunSummary {
   /** The number of promotions. `result().failovers` also lists the attempts that failed. */
@@ -39,7 +38,6 @@ export type ClusterRunSummary = Required<RunSummary> & {
 
 /** Events before `fromMs` do not count. */
 export function summaryOf(run: RunDocument, fromMs = 0): Required<RunSummary> {
-  noteFiguresRead(run.durationMs);
   const downtime = writeDowntimeOf(run);
   const writesResumed = downtime !== null && !downtime.isOpen;
   return {

@@ -132,7 +132,7 @@ export class RunView {
   /** The node that most Sentinels report as the master now. Default: of the first master name. */
   currentMaster(masterName?: string): string | null {
     this.#checkMasterName(masterName, 'run.currentMaster');
-    noteStateRead(this.nowMs);
+    noteStateRead(this);
     return currentMaster(this.#cluster, masterName);
   }
 
@@ -141,7 +141,7 @@ export class RunView {
     checkOptions('run.look', { node }, { node: oneOf('node', [...this.servers, ...this.sentinels]) }, [
       'node',
     ]);
-    noteStateRead(this.nowMs);
+    noteStateRead(this);
     return detailedViewsOf(this.#cluster, node);
   }
 
@@ -151,7 +151,7 @@ export class RunView {
   }
 
   #processOf<State>(node: string): { status: NodeView['status']; state: State | null } {
-    noteStateRead(this.nowMs);
+    noteStateRead(this);
     const { status, state } = processOf(this.#cluster, node);
     if (status === 'down' || status === 'booting') return { status: 'down', state: null };
     return { status: status === 'stopped' ? 'paused' : status, state: state as State };

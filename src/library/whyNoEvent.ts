@@ -3,7 +3,6 @@
 import type { Finding } from '../analysis/explain/explanation.ts';
 import type { RunDocument, RunEvent } from '../domain/runResult/runDocument.ts';
 import { formatMs, pluralize } from '../util/text/format.ts';
-import { noteStateRead } from './failureMoment.ts';
 
 interface FailedWait {
   readonly names: readonly string[];
@@ -20,10 +19,9 @@ const RESYNC_RESULT = /^(?:partial-resync|full-resync-done)$/;
 /** `explain` is called only for the events that it has reasons for. Null if the run shows no reason. */
 export function whyNoEvent(
   { names, node, message, calledMs }: FailedWait,
-  { events, actions, durationMs }: Pick<RunDocument, 'events' | 'actions' | 'durationMs'>,
+  { events, actions }: Pick<RunDocument, 'events' | 'actions'>,
   explain: () => readonly Finding[],
 ): string | null {
-  noteStateRead(durationMs);
   const named = events.filter(({ t, event }) => t >= 0 && names.includes(event));
   const others = named.filter(({ t }) => t > calledMs);
   if (others.length > 0)

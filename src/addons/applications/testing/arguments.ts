@@ -1,4 +1,5 @@
 /** Reads the arguments of `withCluster` and `forAllFaults`. */
+import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import { type PreparedRun, prepareScenario } from '../../../domain/scenario/preparedRun.ts';
 import { type ClusterTarget, isTarget, loadTarget } from '../../../input/load/clusterTarget.ts';
 import { parseScenario } from '../../../input/load/loadScenario.ts';
@@ -33,6 +34,19 @@ topology:
 `;
 
 const defaultCluster = lazy(() => prepareScenario(parseScenario(DEFAULT_CLUSTER, 'default cluster')));
+
+export interface ClusterOptions {
+  /** The same seed gives the same run. Default: 1. */
+  readonly seed?: number;
+  /** Hosts that exist from the start, so that entries can target them before `cluster.app` has named them. */
+  readonly apps?: readonly string[];
+  /** Entries that are injected before the body starts. */
+  readonly timeline?: readonly InjectedEntry[];
+  /** The test fails at this virtual time. Default: 20 minutes after the last timeline entry or long sleep. */
+  readonly timeLimit?: Duration;
+  /** Commands that the model lacks, and that only get an error reply. Any other such command fails the test. */
+  readonly allowUnsimulated?: readonly string[];
+}
 
 export const SHARED_OPTIONS = {
   seed: aWholeNumber(),

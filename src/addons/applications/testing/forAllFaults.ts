@@ -21,7 +21,7 @@ import {
   type OptionChecks,
   oneOf,
 } from '../../../util/parsing/options.ts';
-import type { Duration } from './arguments.ts';
+import type { ClusterOptions, Duration } from './arguments.ts';
 import { readCall, SHARED_OPTIONS } from './arguments.ts';
 import {
   ALL_KINDS,
@@ -33,7 +33,7 @@ import { counterexampleError, type FailedRun, type Replay } from './faults/count
 import { shrinkFailedRun } from './faults/shrinkFailedRun.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
 import { testSummaryOf } from './testSummary.ts';
-import { type Body, type ClusterOptions, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
+import { type Body, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
 
 export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' | 'allowUnsimulated'> {
   /** Decides the faults and seeds of all runs. Default: 1. */

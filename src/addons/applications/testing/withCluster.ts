@@ -1,16 +1,16 @@
 /** Runs a test's body against a simulated cluster, in virtual time. */
 
-import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ClusterTarget } from '../../../input/load/clusterTarget.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
+import { startedRuns } from '../../../library/startedRuns.ts';
 import { warnOfKnownFailures } from '../../../library/warnOfKnownFailures.ts';
 import { warnOfRejectedCommands } from '../../../simulation/run/injectEntry.ts';
 import { anObject, durationUs, listOf } from '../../../util/parsing/options.ts';
 import { ExternalSimulation } from '../external/externalSimulation.ts';
-import type { Duration } from './arguments.ts';
-import { readCall, SHARED_OPTIONS } from './arguments.ts';
+import { type ClusterOptions, readCall, SHARED_OPTIONS } from './arguments.ts';
 import { inventedEndpoints } from './connectionSettings.ts';
+import { applicationRunOf } from './faults/counterexample.ts';
 import { patchDateConstructor } from './patches/clocks.ts';
 import { patchFetch } from './patches/fetch.ts';
 import { installPatches } from './patches/installPatches.ts';
@@ -27,19 +27,6 @@ import {
   SPARE_HOSTS,
 } from './testCluster.ts';
 
-export interface ClusterOptions {
-  /** The same seed gives the same run. Default: 1. */
-  readonly seed?: number;
-  /** Hosts that exist from the start, so that entries can target them before `cluster.app` has named them. */
-  readonly apps?: readonly string[];
-  /** Entries that are injected before the body starts. */
-  readonly timeline?: readonly InjectedEntry[];
-  /** The test fails at this virtual time. Default: 20 minutes after the last timeline entry or long sleep. */
-  readonly timeLimit?: Duration;
-  /** Commands that the model lacks, and that only get an error reply. Any other such command fails the test. */
-  readonly allowUnsimulated?: readonly string[];
-}
-
 export type Body<Value> = (cluster: ConfiguredTestCluster) => Value;
 
 /** The host of the body. */
@@ -48,16 +35,10 @@ export const HOME_HOST = 'app';
 /** A failure of the body is part of the outcome. Only invalid options are thrown. */
 export async function runTest<Value>(
   prepared: PreparedRun,
-  {
-    seed = 1,
-    apps,
-    timeline,
-    timeLimit,
-    allowUnsimulated,
-    isPartOfSearch = false,
-  }: ClusterOptions & { readonly isPartOfSearch?: boolean },
+  { isPartOfSearch = false, ...options }: ClusterOptions & { readonly isPartOfSearch?: boolean },
   body: Body<Value>,
 ): Promise<{ readonly run: TestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
+  const { seed = 1, apps, timeline = [], timeLimit, allowUnsimulated } = options;
   checkNodeInternals();
   const external = new ExternalSimulation(prepared, seed, {
     hosts: [HOME_HOST, ...(apps ?? [])],
@@ -66,12 +47,14 @@ export async function runTest<Value>(
   const run = new TestRun(external, timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'));
   run.isPartOfSearch = isPartOfSearch;
   failOnModelGaps(run, allowUnsimulated ?? []);
-  for (const entry of timeline ?? []) inject(run, entry, 'timeline');
+  for (const entry of timeline) inject(run, entry, 'timeline');
   const home = contextOn(run, HOME_HOST);
   const invented = inventedEndpoints(run.simulation.cluster, home.host);
   installPatches();
   patchFetch();
   const undo = [reserveEndpoints(run, invented), patchDateConstructor()];
+  if (!isPartOfSearch)
+    startedRuns()?.ofApplications.push(applicationRunOf(run, { ...options, seed, timeline }));
   const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
   for (const each of undo) each();
   warnOfKnownFailures(notCheckedIn(run.simulation, run.isPartOfSearch));

@@ -1,4 +1,4 @@
-/** Reports and saves the smallest failing run of `forAllFaults`. */
+/** Reports and saves a failed run: the smallest of `forAllFaults`, or one of a property. */
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -6,16 +6,19 @@ import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts
 import { secretsOf, withoutSecrets, withSecretsOf } from '../../../../domain/secrets/withoutSecrets.ts';
 import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
+import type { ApplicationRun } from '../../../../library/startedRuns.ts';
 import { EnvironmentError } from '../../../../util/environmentError.ts';
 import { writeFile } from '../../../../util/files/writeFiles.ts';
 import { LIMITS } from '../../../../util/limits.ts';
+import { lazy } from '../../../../util/memoize.ts';
 import { readText } from '../../../../util/parsing/readFiles.ts';
 import { formatMs, pluralize } from '../../../../util/text/format.ts';
 import { maskJson, maskKnownPasswords, rememberPasswords } from '../../../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
+import type { ClusterOptions } from '../arguments.ts';
 import type { RunningTest } from '../runtime/context.ts';
 import { type TestResult, testResultOf } from '../testResult.ts';
-import type { ClusterOptions } from '../withCluster.ts';
+import { testSummaryOf } from '../testSummary.ts';
 import { literal } from './literal.ts';
 import { runAccountLines } from './runAccount.ts';
 
@@ -63,7 +66,7 @@ function errorLines(error: unknown): string[] {
 }
 
 /** The file has no scenario to simulate again, because the run cannot be repeated without the code under test. */
-function save(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
+function write(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
   const json = maskJson(JSON.stringify(withoutSecrets({ ...result, replay })));
   const stem = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}`);
   const isEdited = (path: string) => {
@@ -83,10 +86,35 @@ function save(result: TestResult, replay: Replay, folder: string): { file: strin
   }
 }
 
+/** The report that names the file is masked with the passwords that this remembers. */
+function save(
+  { simulation: { prepared } }: RunningTest,
+  result: TestResult,
+  replay: Replay,
+  folder: string,
+): ReturnType<typeof write> {
+  rememberPasswords(secretsOf(prepared));
+  return withSecretsOf(prepared, () => write(result, replay, folder));
+}
+
+/** The run as `assertAsyncProperty` counts, reports and saves it. */
+export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationRun {
+  const result = lazy(() => testResultOf(run));
+  return {
+    isOver: () => run.isOver,
+    reached: () => testSummaryOf(run).reached,
+    accountLines: () => [
+      `The run with seed ${replay.seed} ends at ${formatMs(result().durationMs)}.`,
+      ...runAccountLines(run, result()),
+      '',
+    ],
+    save: (folder) => save(run, result(), replay, folder).lines.join('\n'),
+  };
+}
+
 export function counterexampleError({ run, error, replay }: FailedRun, search: Search): CounterexampleError {
-  rememberPasswords(secretsOf(run.simulation.prepared));
   const result = testResultOf(run);
-  const saved = withSecretsOf(run.simulation.prepared, () => save(result, replay, search.folder));
+  const saved = save(run, result, replay, search.folder);
   const verdict =
     search.failedRun === 0
       ? [`The test fails without any fault (seed ${replay.seed}).`]

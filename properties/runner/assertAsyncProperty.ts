@@ -1,0 +1,71 @@
+/** `assertProperty` for a predicate that returns a promise. */
+
+import fc from 'fast-check';
+import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
+import { withAsyncJudge } from '../../src/experiment/shrinking/asyncJudge.ts';
+import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
+import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
+import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
+import { collectRuns } from '../../src/library/startedRuns.ts';
+import { checkOptions, expecting } from '../../src/util/parsing/options.ts';
+import { ASSERT_OPTIONS, type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
+import type { DrawnFailure, Outcome } from './drawnFailure.ts';
+import { PredicateCheck } from './predicateCheck.ts';
+import { asyncPropertyOf, isFastCheckProperty } from './userProperty.ts';
+
+/** Checks `numRuns` runs, and further ones while evidence is missing. */
+async function check(
+  property: fc.IAsyncProperty<unknown>,
+  options: AssertOptions,
+  predicateCheck: PredicateCheck,
+): Promise<fc.RunDetails<unknown>> {
+  const parameters = parametersOf(options);
+  let details = await fc.check(property, parameters);
+  while (predicateCheck.missingEvidence().length > 0) {
+    const next = nextRunOf(details, options.maxRuns);
+    if (next === null) break;
+    details = withNextRun(details, await fc.check(property, { ...parameters, ...next }));
+  }
+  return details;
+}
+
+function reportOn(drawn: DrawnFailure, property: fc.IAsyncProperty<unknown>): Promise<string[]> {
+  const judge = async (run: ArbitraryRun): Promise<Failure | null> => {
+    await property.runBeforeEach();
+    const outcome = await property.run(drawn.valuesWith(run));
+    await property.runAfterEach();
+    return drawn.failureOf(outcome);
+  };
+  return withAsyncJudge(judge, drawn.report);
+}
+
+/**
+ * Checks an asynchronous property of fast-check 4 or 5, and saves the runs of `cluster.start` and `withCluster` of its
+ * shrunk failure. Await the result: a test that ends earlier passes without it.
+ * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
+ */
+export async function assertAsyncProperty<Values>(
+  property: FastCheckProperty<Values>,
+  options: AssertOptions = {},
+): Promise<Evidence> {
+  expecting('a result of fc.asyncProperty', isFastCheckProperty)(
+    property,
+    'assertAsyncProperty: the property',
+  );
+  checkOptions('assertAsyncProperty', options, ASSERT_OPTIONS);
+  const own = asyncPropertyOf(property);
+  const predicateCheck = new PredicateCheck(options);
+  const run = async (values: unknown): Promise<Outcome> => {
+    const [promise, started] = collectRuns(() => own.run(values));
+    const outcome = await promise;
+    if (outcome === null && started.ofApplications.some(({ isOver }) => !isOver()))
+      throw new TypeError(
+        'assertAsyncProperty: the predicate has ended before its simulation.\nFix: await or return withCluster(…).',
+      );
+    return predicateCheck.record(outcome, started);
+  };
+  const details = await check({ ...own, run }, options, predicateCheck);
+  if (!details.failed) return predicateCheck.evidenceOf(details);
+  const drawn = predicateCheck.drawnFailureOf(own, details);
+  throw predicateCheck.errorOf(details, drawn && (await reportOn(drawn, own)));
+}
