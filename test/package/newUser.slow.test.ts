@@ -51,7 +51,7 @@ test("the README's property passes, and fails if it is made false", () => {
 });
 
 test('the programs of the manual compile in strict mode', () => {
-  run(`npm install --save-dev ${pinned('typescript')} @types/node`);
+  run(`npm install --save-dev ${pinned('typescript')} @types/node ioredis`);
   for (const [index, code] of [readme, ...guides, ...programsOf(CI), interop].entries())
     for (const extension of ['ts', 'mts']) write(`typed-${index}.${extension}`, code);
   run('npx --no-install tsc --strict --noEmit --skipLibCheck --module nodenext --types node typed-*');
