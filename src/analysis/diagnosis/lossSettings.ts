@@ -16,8 +16,10 @@ import { maxOutageMsAfter, type Replay, replay, shortReplay } from './replay.ts'
 
 type Candidate = readonly [setting: SourcedSetting, otherValue: string | number];
 
-/** A replay must keep at least this share of the part's writes. */
+/** A replay must lose fewer writes in all, by this share of the part. */
 const MIN_KEPT_SHARE = 0.5;
+/** It may lose at most this share of the part itself, or a small part would be charged to what cures a large one. */
+const MAX_OWN_SHARE = 0.8;
 
 /** The settings that can keep such writes, each with a value that would, the mildest first. */
 function candidatesOf({ prepared, document }: Replay, { way, server, lastMs }: LossPart): Candidate[] {
@@ -62,14 +64,10 @@ function keepsWrites(run: Replay, part: LossPart, [setting, otherValue]: Candida
     setting.value === `${otherValue}` ? null : withValue(run.prepared, setting.name, `${otherValue}`);
   if (changed === null) return false;
   const isOfPart = ({ t }: LostWrite): boolean => t >= part.firstMs && t <= part.lastMs;
-  // The total alone would charge a small part to what cures a large one.
-  const keptCountsOf = (other: Replay): number[] => [
-    run.lostWrites().length - other.lostWrites().length,
-    part.count - other.lostWrites().filter(isOfPart).length,
-  ];
-  const losesFewer = (other: Replay): boolean =>
-    other.document.clients.some(({ lost }) => lost !== null) &&
-    keptCountsOf(other).every((count) => count >= MIN_KEPT_SHARE * part.count);
+  const losesFewer = ({ document, lostWrites }: Replay): boolean =>
+    document.clients.some(({ lost }) => lost !== null) &&
+    lostWrites().length <= run.lostWrites().length - MIN_KEPT_SHARE * part.count &&
+    lostWrites().filter(isOfPart).length <= MAX_OWN_SHARE * part.count;
   const { seed } = run.document;
   return losesFewer(shortReplay(changed, seed, maxOutageMsAfter(run))) && losesFewer(replay(changed, seed));
 }

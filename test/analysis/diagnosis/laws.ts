@@ -261,8 +261,8 @@ function promisedRunsOf({ args, advice, screen }) {
   else if (fix && !fix.client && rowOf(screen, 'Fix').includes(effectsText(fix.effects)))
     runs.push(promised('Fix', preparedWith(fix, args), fix.effects));
   if (now && rowOf(screen, 'Now') !== '') {
-    const [, seconds] = / at ([\d.]+) s/.exec(now.text);
-    runs.push(promised('Now', preparedWith(now, args), now.effects, 1000 * seconds));
+    const [, amount, unit] = / at ([\d.]+) (s|min)\b/.exec(now.text);
+    runs.push(promised('Now', preparedWith(now, args), now.effects, amount * (unit === 's' ? 1000 : 60_000)));
   }
   return runs;
 }
