@@ -22,7 +22,7 @@ import type { Assumptions } from '../../../experiment/assumptions.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
-import { joinSentences, pluralize } from '../../../util/text/format.ts';
+import { formatList, joinSentences, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
@@ -187,22 +187,44 @@ export function unchangedText(result: string, isMarkdown: boolean, paint: Paint)
   return [...lines, ...noteLines(rest)].join('\n');
 }
 
+/** For a WARN whose result names no finding: the first one. */
+function warningReasonOf({ verdict, result, differences }: BaselineResult): string[] {
+  const findings = differences.filter(({ text }) => text !== '');
+  if (verdict !== 'WARN' || findings.some(({ text }) => result.includes(text))) return [];
+  return findings.slice(0, 1).map(sentenceOf);
+}
+
+const markdownList = (texts: readonly string[]): string =>
+  texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
+
+const titledList = (title: string, texts: readonly string[]): string[] =>
+  texts.length === 0 ? [] : [title, markdownList(texts)];
+
+/** The verdict, the changed lines and the table. The rest is folded. */
 export function baselineMarkdown(comparison: BaselineResult): string {
   const { verdict, result, changedLines, unusedSettings, rollout, assumptions, method, next, acceptance } =
     comparison;
   const advice = adviceOf(comparison, true);
-  const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
+  const changed = changedLines.map(changedText);
+  const foldedChanges = changed.slice(MAX_CHANGED_LINES);
+  const more = foldedChanges.length === 0 ? [] : [`${foldedChanges.length} more in the details`];
   const [head, ...rows] = tableOf(comparison).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
+  const topics = [advice.length > 0 ? 'advice' : [], 'assumptions', acceptance ? 'how to accept' : []].flat();
   return [
-    `**${verdict}: ${escapeMarkdown(result)}**`,
-    ...advice.flatMap(causeAndFixRows).map(({ label, text }) => `${label}: ${escapeMarkdown(text)}`),
-    listOf([...detailsOf(comparison, advice), ...unusedSettings]),
-    ...(changedLines.length === 0 ? [] : ['Changed:', listOf(changedLines.map(changedText))]),
-    ...(rollout.length === 0 ? [] : ['Deploy:', listOf(rollout)]),
+    [`**${verdict}: ${escapeMarkdown(result)}**`, ...warningReasonOf(comparison).map(escapeMarkdown)].join(
+      ' ',
+    ),
+    ...titledList('Changed:', [...changed.slice(0, MAX_CHANGED_LINES), ...more]),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+    `<details>\n<summary>Details: ${formatList(topics)}</summary>`,
+    ...advice.flatMap(causeAndFixRows).map(({ label, text }) => `${label}: ${escapeMarkdown(text)}`),
+    markdownList([...detailsOf(comparison, advice), ...unusedSettings]),
+    ...titledList('Also changed:', foldedChanges),
+    ...titledList('Deploy:', rollout),
     acceptance ? `${escapeMarkdown(howToAccept(acceptance))} ${markdownCode(acceptComment(acceptance))}` : '',
     `Assumes: ${escapeMarkdown([...assumptionItems(assumptions), method].join(' · '))}`,
     `Next: ${markdownCode(next)}`,
+    '</details>',
   ]
     .filter((text) => text !== '')
     .join('\n\n');
