@@ -58,7 +58,7 @@ export function knownFailureTexts(
   ];
 }
 
-interface HeadlineParts {
+export interface HeadlineParts {
   readonly verdict: Verdict | null;
   /** The most important first. The first clause is always shown, and as many more as fit. */
   readonly result: string | readonly Sentence[];
@@ -131,8 +131,10 @@ function orderOf({
   const paragraphs = [further.join(' '), ...details];
   const decidingStatus = verdict === 'FAIL' ? 'failed' : 'unexercised';
   // A failed operation changes places with the result.
-  if (first?.code === SURVIVES_RESTARTS && (verdict === 'WARN' || first.required === decidingStatus))
-    return { lead: [first.text], second: verdict === 'INCONCLUSIVE' ? [] : own, paragraphs };
+  if (first?.code === SURVIVES_RESTARTS && (verdict === 'WARN' || first.required === decidingStatus)) {
+    const omitsResult = verdict === 'INCONCLUSIVE' || paragraphOf(own) === first.text;
+    return { lead: [first.text], second: omitsResult ? [] : own, paragraphs };
+  }
   return { lead: own, second: warning === '' ? [] : (first!.sentences ?? [warning]), paragraphs };
 }
 

@@ -4,7 +4,7 @@ import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVer
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
-import { type CheckStatus, decideVerdict } from '../../../domain/verdict/verdict.ts';
+import { type CheckStatus, decideVerdict, isAccepted } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { lazy } from '../../../util/memoize.ts';
@@ -198,9 +198,9 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const canStart = judged.every(
     ({ trial }) => startFailuresOf(trial.prepared.scenario.deployment).length === 0,
   );
-  const isWarning =
+  const warnsOfRuns =
     variants.every(({ requirements }) => requirements.length === 0) &&
-    (verdict === 'PASS' ? regressions.length > 0 : study.isImplied && end === 'firm' && canStart);
+    (isAccepted(verdict) ? regressions.length > 0 : study.isImplied && end === 'firm' && canStart);
   const conclude = () => [
     ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
@@ -217,7 +217,8 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     question: questionOf(study),
     deployment: typical.scenario.deployment.name,
     sentences: end === 'firm' ? conclude() : [unfinished],
-    verdict: isWarning ? 'WARN' : verdict,
+    verdict: warnsOfRuns ? 'WARN' : verdict,
+    ...(warnsOfRuns && { warnsOfRuns }),
     knownFailures,
     ...(end === 'firm' ? rangesOf(study, intervals, slower) : { ranges: [] }),
     searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },

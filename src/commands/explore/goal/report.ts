@@ -2,13 +2,13 @@
 
 import { assumptionItems, footerLines } from '../../../cli/footer.ts';
 import { linesText } from '../../../cli/positionText.ts';
-import { clampLines, headlineOf, knownFailureTexts, labelledText, noteLines } from '../../../cli/screen.ts';
+import { clampLines, labelledText, noteLines } from '../../../cli/screen.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { GoalAnswer, GoalEdit } from '../shared/goalAnswer.ts';
-import { failuresOfQuestion, fileWarningTexts } from '../shared/studyFailures.ts';
+import { qualificationsOf, remarkLines, remarkTexts, studyHeadlineOf } from '../shared/remarks.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
   at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;
@@ -36,13 +36,10 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
     costs,
     sentences: [result = '', reason, ...notes],
   } = answer;
-  const { lines, rest } = headlineOf(
-    { verdict, result, knownFailures: failuresOfQuestion(answer), reason, notes },
-    paint,
-  );
+  const { lines, rest } = studyHeadlineOf(answer, { verdict, result, reason, notes }, paint);
   const [head, ...rows] = alignColumns(tableOf(answer), 3);
   const ending = [
-    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
+    ...remarkLines(answer, maxLines === Infinity),
     ...lackTexts(answer).flatMap((text) => labelledText('First', text)),
   ];
   const footer = footerLines({
@@ -63,16 +60,16 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
 
 export function goalMarkdown(answer: GoalAnswer): string {
   const { verdict, sentences, edits, costs } = answer;
-  const [first, ...others] = [...sentences, ...knownFailureTexts(failuresOfQuestion(answer))].map(
-    escapeMarkdown,
-  );
+  const [first, ...others] = sentences
+    .toSpliced(1, 0, ...qualificationsOf(answer, verdict))
+    .map(escapeMarkdown);
   const [head, ...rows] = tableOf(answer).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
   return [
     [`**${verdict}: ${first}**`, ...others].join(' '),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     edits.map((edit) => `- ${editLabelOf(answer)}: ${escapeMarkdown(editText(edit))}`).join('\n'),
     escapeMarkdown(costs.join(' ')),
-    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
+    ...remarkTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown(assumptionItems(answer.setup).join(' · '))}`,
     ...lackTexts(answer).map(escapeMarkdown),
     `Test it: ${markdownCode(answer.command)}`,

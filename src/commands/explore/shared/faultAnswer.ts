@@ -112,6 +112,8 @@ export interface FaultAnswer {
   readonly sentences: readonly string[];
   /** Whether any value or variant meets the thresholds. */
   readonly verdict: Verdict;
+  /** Set for a WARN whose reason is in `sentences`: a target is worse, or a timeline is not survived. */
+  readonly warnsOfRuns?: true;
   /** What else fails, or is not checked, with the values or variants that pass. */
   readonly knownFailures: readonly StudyFailure[];
   /** Ascending. Empty without a range, and unless `end` is `firm`. */

@@ -5,8 +5,8 @@ import { isFollowUpFailure } from '../../../analysis/verdict/followUpFailures.ts
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { divisionsOf, paragraphOf } from '../../../util/text/clauses.ts';
-import { decapitalizeWord, pluralize } from '../../../util/text/format.ts';
+import { paragraphOf } from '../../../util/text/clauses.ts';
+import { decapitalizeWord } from '../../../util/text/format.ts';
 
 export interface StudyFailure extends KnownFailure {
   /** Set if the current files have it too, and it does not bear on the question. */
@@ -33,25 +33,6 @@ export function codesInFilesOf(prepared: PreparedRun): string[] {
 }
 
 export const failureOfFiles = (failure: KnownFailure): StudyFailure => ({ ...failure, isOfFiles: true });
-
-interface Study {
-  readonly knownFailures?: readonly StudyFailure[] | undefined;
-}
-
-/** Those that a report tells with its answer. */
-export const failuresOfQuestion = ({ knownFailures = [] }: Study): StudyFailure[] =>
-  knownFailures.filter(({ isOfFiles }) => !isOfFiles);
-
-/** What a report says at its end about the files. Empty if there is nothing. */
-export function fileWarningTexts({ knownFailures = [] }: Study): string[] {
-  const [first, ...others] = knownFailures.filter(({ isOfFiles }) => isOfFiles);
-  if (first === undefined) return [];
-  if (first.cause !== undefined) return [`The files fail sentinelsim test. ${first.cause}`];
-  const [[brief] = []] = divisionsOf(first.sentences ?? [first.text]);
-  const count = others.length === 0 ? '' : ` and ${pluralize(others.length, 'more problem')}`;
-  if (![first, ...others].every(isInFiles)) return [`${brief} sentinelsim test explains this${count}.`];
-  return [others.length === 0 ? brief! : `${brief} sentinelsim check explains this${count}.`];
-}
 
 /** For a failure that only some variants have. */
 export function failureWith(names: string, failure: KnownFailure): KnownFailure {

@@ -9,6 +9,7 @@ import type {
   VariantFigure,
   WorstFigure,
 } from '../../shared/faultAnswer.ts';
+import { hasOnlyRemarks } from '../../shared/remarks.ts';
 import { hasTypicalRuns } from '../comparison.ts';
 import { figureText } from '../sentences.ts';
 
@@ -48,10 +49,12 @@ export function titleOf({ name, configuration, value, isCurrent }: FaultVariant)
 
 export const typicalText = (figure: VariantFigure): string => figureText({ ...figure, ...figure.median });
 
-/** Null for a PASS without thresholds, which says less than the comparison does. */
-export function shownVerdictOf({ verdict, variants }: FaultAnswer): FaultAnswer['verdict'] | null {
+/** Null for a comparison without thresholds in which the variants give no reason to warn. */
+export function shownVerdictOf(answer: FaultAnswer): FaultAnswer['verdict'] | null {
+  const { verdict, variants, warnsOfRuns } = answer;
   const hasThresholds = variants.some(({ requirements }) => requirements.length > 0);
-  return verdict === 'PASS' && !hasThresholds && hasTypicalRuns(variants) ? null : verdict;
+  if (hasThresholds || warnsOfRuns || !hasTypicalRuns(variants)) return verdict;
+  return verdict === 'PASS' || (verdict === 'WARN' && hasOnlyRemarks(answer)) ? null : verdict;
 }
 
 type TextColumn = readonly [head: string, textOf: (variant: FaultVariant) => string];

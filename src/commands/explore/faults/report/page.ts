@@ -17,12 +17,19 @@ import { renderTable } from '../../../../util/html/table.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { pluralize } from '../../../../util/text/format.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
-import { fileWarningTexts } from '../../shared/studyFailures.ts';
+import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
 import { bordersLimit } from '../failedExample.ts';
 import { figureText } from '../sentences.ts';
-import { extentItems, type FigureColumn, figureColumnsOf, legendOf, tableOf } from './columns.ts';
+import {
+  extentItems,
+  type FigureColumn,
+  figureColumnsOf,
+  legendOf,
+  shownVerdictOf,
+  tableOf,
+} from './columns.ts';
 import { comparisonSections } from './comparisonSections.ts';
-import { causeAndFixOfStudy, sentencesOf, withVerdict } from './text.ts';
+import { causeAndFixOfStudy } from './text.ts';
 
 const CELL_VERDICTS = { PASS: 'met', FAIL: 'missed', INCONCLUSIVE: 'open' } as const;
 /** Keeps the markers at both ends inside the plot. */
@@ -122,7 +129,10 @@ function chartSections(answer: FaultAnswer): Markup[] {
 
 export function faultStudyPage(answer: FaultAnswer): string {
   const { deployment, runs, question, variants, source, command } = answer;
-  const [first, second, ...others] = sentencesOf(answer);
+  const verdict = shownVerdictOf(answer);
+  const [first, second, ...others] = answer.sentences;
+  const [reason, ...qualifications] = qualificationsOf(answer, verdict);
+  const lead = [second, reason].filter((text) => text !== undefined);
   const [heads, ...rows] = tableOf(answer);
   const title = answer.searched === null ? 'Variants' : 'Values tried';
   const table = renderTable({
@@ -139,14 +149,17 @@ export function faultStudyPage(answer: FaultAnswer): string {
   return renderReportPage({
     about: `${deployment} · ${pluralize(runs, 'run')}`,
     question,
-    answer: [withVerdict(answer, first!)],
-    condition: second === undefined ? null : prose(second),
+    answer: [withVerdict(verdict, first!)],
+    condition: lead.length === 0 ? null : prose(lead.join(' ')),
     sections: [
       ...comparisonSections(variants),
       ...chartSections(answer),
       renderSection({ title, about: legendOf(answer) }, table),
-      renderNotes('Notes', [...causeAndFixTexts(causeAndFixOfStudy(answer)), ...others].map(prose)),
-      renderNotes('Warning about the files', fileWarningTexts(answer).map(prose)),
+      renderNotes(
+        'Notes',
+        [...causeAndFixTexts(causeAndFixOfStudy(answer)), ...qualifications, ...others].map(prose),
+      ),
+      renderNotes('Warnings', remarkTexts(answer).map(prose)),
     ],
     foot: html`Assumes: ${[...assumptionItems(answer.setup), ...extentItems(answer)].join(' · ')}<br>Simulated by ${source}. To reproduce:<br><code>${command}</code>`,
   });

@@ -8,20 +8,21 @@ import {
   rowLines,
 } from '../../../../cli/causeAndFix.ts';
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
-import {
-  type Headline,
-  headlineOf,
-  knownFailureTexts,
-  labelledText,
-  noteLines,
-} from '../../../../cli/screen.ts';
+import { type Headline, noteLines } from '../../../../cli/screen.ts';
 import { afterOptions, afterText } from '../../../../domain/runResult/followUpText.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
-import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
+import {
+  failuresOfQuestion,
+  qualificationsOf,
+  remarkLines,
+  remarkTexts,
+  studyHeadlineOf,
+  withVerdict,
+} from '../../shared/remarks.ts';
 import { hasTypicalRuns } from '../comparison.ts';
 import { bordersLimit, failedExampleOf } from '../failedExample.ts';
 import { fullNameOf } from '../sentences.ts';
@@ -110,12 +111,6 @@ function chartLines(
   return [paint.dim(`  ${head}`), ...variants.map((each, index) => rowOf(each, rows[index]!))];
 }
 
-/** The answer, what qualifies it, then the details. */
-export function sentencesOf(answer: FaultAnswer): string[] {
-  const [first, ...others] = answer.sentences;
-  return [first!, ...knownFailureTexts(failuresOfQuestion(answer)), ...others];
-}
-
 const variantText = (variant: FaultVariant): string =>
   variant.isCurrent ? 'the current configuration' : fullNameOf(variant);
 
@@ -138,10 +133,10 @@ export function causeAndFixOfStudy(answer: FaultAnswer): CauseAndFix {
 function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
   const { variants } = answer;
   const [result = '', ...notes] = answer.sentences;
-  const parts = { verdict: shownVerdictOf(answer), result, knownFailures: failuresOfQuestion(answer) };
+  const parts = { verdict: shownVerdictOf(answer), result };
   if (hasTypicalRuns(variants) && variants.every(({ failure }) => failure === null))
-    return headlineOf({ ...parts, notes }, paint);
-  return headlineOf({ ...parts, reason: notes[0], notes: notes.slice(1) }, paint);
+    return studyHeadlineOf(answer, { ...parts, notes }, paint);
+  return studyHeadlineOf(answer, { ...parts, reason: notes[0], notes: notes.slice(1) }, paint);
 }
 
 function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
@@ -156,7 +151,7 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   const { variants, searched } = answer;
   const { lines: head, rest } = headlineOfStudy(answer, paint);
   const footer = [
-    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
+    ...remarkLines(answer, maxLines === Infinity),
     ...footerLines({
       assumptions: answer.setup,
       alsoAssumes: extentItems(answer),
@@ -186,13 +181,11 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   ].join('\n');
 }
 
-export function withVerdict(answer: FaultAnswer, sentence: string): string {
-  const verdict = shownVerdictOf(answer);
-  return verdict === null ? sentence : `${verdict}: ${sentence}`;
-}
-
 export function faultStudyMarkdown(answer: FaultAnswer): string {
-  const [first, ...others] = sentencesOf(answer).map(escapeMarkdown);
+  const verdict = shownVerdictOf(answer);
+  const [first, ...others] = answer.sentences
+    .toSpliced(1, 0, ...qualificationsOf(answer, verdict))
+    .map(escapeMarkdown);
   const [heads, ...rows] = tableOf(answer).map((row) => row.map(escapeMarkdown));
   const table = [
     ['', ...heads!],
@@ -200,11 +193,11 @@ export function faultStudyMarkdown(answer: FaultAnswer): string {
     ...rows.map((row, index) => [MARKS[answer.variants[index]!.verdict], ...row]),
   ];
   return [
-    [`**${withVerdict(answer, first!)}**`, ...others].join(' '),
+    [`**${withVerdict(verdict, first!)}**`, ...others].join(' '),
     table.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     legendOf(answer),
     ...causeAndFixTexts(causeAndFixOfStudy(answer)).map(escapeMarkdown),
-    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
+    ...remarkTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown([...assumptionItems(answer.setup), ...extentItems(answer)].join(' · '))}`,
     `Reproduce: ${markdownCode(answer.command)}`,
   ].join('\n\n');

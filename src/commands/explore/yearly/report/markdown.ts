@@ -1,11 +1,13 @@
 /** Formats the result of a study as Markdown, for a pull request comment. */
 
+import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import { capitalize, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyValue } from '../../../../util/text/formatEstimates.ts';
-import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
+import { failuresOfQuestion, qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
 import type { Answer, VariantAnswer, YearFigureDescription } from '../../shared/studyResult.ts';
 import { estimateText, observedText, orderedFigures, VERDICT_MARKS } from './figureTexts.ts';
+import { shownYearVerdictOf } from './shownVerdict.ts';
 import { singleFaultColumns, singleFaultLegend } from './singleFaultColumns.ts';
 import { assumptionsLine, GOAL_LEAD, goalOption } from './studyFooter.ts';
 import { excludedFaultsText } from './textDetails.ts';
@@ -57,18 +59,19 @@ function tableLines(answer: Answer): string[] {
 
 export function studyMarkdown(answer: Answer): string {
   const { sentences, variants, reference, goal, turns, caveats, runs, command } = answer;
-  const [first = '', ...others] = sentences.map(escapeMarkdown);
+  const verdict = shownYearVerdictOf(answer);
+  const [reason = ''] = qualificationsOf(answer, verdict);
+  const [first = '', ...others] = sentences.toSpliced(1, 0, reason).filter(Boolean).map(escapeMarkdown);
   const { title } = variants.find(({ name }) => name === reference)!;
   const differences =
     variants.length === 1 ? '' : ` Parentheses show significant differences from “${escapeMarkdown(title)}”.`;
   return [
-    ...failuresOfQuestion(answer).map(
-      ({ text, cause }) =>
-        `**${answer.verdict === 'FAIL' ? 'FAIL' : 'WARN'}:** ${escapeMarkdown(cause ? `${text} Cause: ${cause}` : text)}`,
-    ),
-    `**${first}** ${others.join(' ')}`.trim(),
+    `**${withVerdict(verdict, first)}** ${others.join(' ')}`.trim(),
     tableLines(answer).join('\n'),
     `${pluralize(runs, 'run')}. Margins (±) are 95 % confidence intervals.${differences}`,
+    ...failuresOfQuestion(answer).map(({ text, cause }) =>
+      escapeMarkdown([text === reason ? '' : text, ...causeAndFixTexts({ cause })].join(' ')),
+    ),
     ...(goal === null ? [] : [`${GOAL_LEAD} ${markdownCode(goalOption(goal))}`]),
     [
       ...worseVariantTexts(answer),
@@ -79,7 +82,7 @@ export function studyMarkdown(answer: Answer): string {
     ]
       .map(escapeMarkdown)
       .join(' '),
-    ...fileWarningTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
+    ...remarkTexts(answer).map((text) => `Warning: ${escapeMarkdown(text)}`),
     `Assumes: ${escapeMarkdown(assumptionsLine(answer))}`,
     `Reproduce: ${markdownCode(command)}`,
   ]

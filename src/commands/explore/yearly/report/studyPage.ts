@@ -1,15 +1,15 @@
 /** Renders the result of a study as one HTML page. */
 
-import { knownFailureTexts } from '../../../../cli/screen.ts';
 import { html, type Markup, prose } from '../../../../util/html/markup.ts';
 import { renderNotes, renderReportPage } from '../../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyCount } from '../../../../util/text/formatEstimates.ts';
-import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
+import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
 import type { Answer } from '../../shared/studyResult.ts';
 import { ASSUMPTIONS_ANCHOR, assumptionsSection } from './assumptionsSection.ts';
 import { requirementsSection, singleFaultsSection, yearlyCostsSection } from './costTables.ts';
 import { outageSection } from './outageChart.ts';
+import { shownYearVerdictOf } from './shownVerdict.ts';
 import { assumptionsLine, decidesText, GOAL_LEAD, goalOption } from './studyFooter.ts';
 import { downtimeByFault } from './textDetails.ts';
 import { tradeOffSection } from './tradeOffChart.ts';
@@ -55,18 +55,17 @@ export function studyPage(
   links: ReadonlyMap<string, string> = new Map(),
   lab: Markup | null = null,
 ): string {
-  const { deployment, runs, end, question, sentences, source, command, knownFailures = [] } = answer;
+  const { deployment, runs, end, question, sentences, source, command } = answer;
   const [first = '', ...findings] = sentences;
-  const [failure, ...furtherFailures] = knownFailureTexts(failuresOfQuestion(answer));
-  const verdict = answer.verdict === 'FAIL' ? 'FAIL' : 'WARN';
-  const lead = knownFailures.length === 0 ? first : `${verdict}: ${first}`;
+  const verdict = shownYearVerdictOf(answer);
+  const [failure, ...furtherFailures] = qualificationsOf(answer.timelines ?? answer, verdict);
   const [firstChart = null, ...otherCharts] = [tradeOffSection(answer), outageSection(answer)].filter(
     (each) => each !== null,
   );
   return renderReportPage({
     about: `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`,
     question,
-    answer: [lead],
+    answer: [withVerdict(verdict, first)],
     condition: failure === undefined ? null : prose(failure),
     sections: [
       firstChart,
@@ -77,7 +76,7 @@ export function studyPage(
       ...otherCharts,
       worstRunsSection(answer, links),
       assumptionsSection(answer),
-      renderNotes('Warning about the files', fileWarningTexts(answer).map(prose)),
+      renderNotes('Warnings', remarkTexts(answer).map(prose)),
     ],
     foot: html`Assumes: ${assumptionsLine(answer)}<br>Simulated by ${source}. To reproduce:<br><code>${command}</code>`,
     lab,

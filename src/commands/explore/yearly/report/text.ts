@@ -1,16 +1,17 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
 
 import { footerLines } from '../../../../cli/footer.ts';
-import { type Headline, headlineOf, labelledText, SCREEN_LINES } from '../../../../cli/screen.ts';
+import { type Headline, SCREEN_LINES } from '../../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { capitalize, formatList, pluralize } from '../../../../util/text/format.ts';
 import { shellQuote } from '../../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
-import { failuresOfQuestion, fileWarningTexts } from '../../shared/studyFailures.ts';
+import { failuresOfQuestion, remarkLines, studyHeadlineOf } from '../../shared/remarks.ts';
 import type { Answer, VariantAnswer } from '../../shared/studyResult.ts';
 import { changesText, scopeOf } from '../changeTexts.ts';
 import { VERDICT_MARKS } from './figureTexts.ts';
+import { shownYearVerdictOf } from './shownVerdict.ts';
 import { singleFaultLegend } from './singleFaultColumns.ts';
 import { GOAL_LEAD, goalOption, studyAssumptions } from './studyFooter.ts';
 import { studyTableLines } from './terminalTable.ts';
@@ -36,21 +37,12 @@ const paragraphs = (texts: readonly string[]) => texts.flatMap((text) => wrap(te
 const spaced = (lines: readonly string[]) => (lines.length === 0 ? [] : [...lines, '']);
 
 function studyHeadline(answer: Answer, paint: Paint, isVerbose: boolean): Headline {
-  const { sentences, recommended, verdict = null } = answer;
+  const { sentences, recommended } = answer;
   // The last sentence repeats the row of the recommended variant.
   const isRepeated = !isVerbose && recommended !== null && sentences.length > 1;
   const [result = '', ...notes] = isRepeated ? sentences.slice(0, -1) : sentences;
   if (!isVerbose && answer.decision !== 'trade-off') notes.push(...turningRateText(answer));
-  // The sentence of an inconclusive study says so itself.
-  return headlineOf(
-    {
-      verdict: verdict === 'INCONCLUSIVE' ? null : verdict,
-      result,
-      knownFailures: failuresOfQuestion(answer),
-      notes,
-    },
-    paint,
-  );
+  return studyHeadlineOf(answer, { verdict: shownYearVerdictOf(answer), result, notes }, paint);
 }
 
 const MARK_MEANINGS = { met: 'met', missed: 'missed', open: 'undecided (too few runs)' } as const;
@@ -128,7 +120,7 @@ function reportLines(
       ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`]),
     ]),
     ...(isVerbose ? detailLines(answer, paint) : []),
-    ...fileWarningTexts(answer).flatMap((text) => labelledText('Warning', text)),
+    ...remarkLines(answer, isVerbose),
     ...footerLines({
       assumptions: answer.setup,
       alsoAssumes: studyAssumptions(answer),
