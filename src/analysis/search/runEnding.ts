@@ -3,11 +3,12 @@
 import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { type BadOutcome, OUTCOME_TEXTS, outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
 
 interface EndedRun {
@@ -26,6 +27,8 @@ export interface RunEnding {
   readonly lostWrites: number | null;
   readonly lostMs: number;
   readonly failovers: number;
+  /** For each master that had a failover: the replica that was promoted first. */
+  readonly promoted: readonly Pick<RunFailover, 'master' | 'to'>[];
 }
 
 /** The time in which the lost writes were written, by which a loss compares with a downtime. */
@@ -41,6 +44,7 @@ export function endingOf(run: EndedRun): RunEnding {
   const { document } = run;
   const { scenario } = run.prepared;
   const downtime = writeDowntimeOf(document);
+  const promotions = promotionsOf(document);
   return {
     seed: document.seed,
     outcome: worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario))?.outcome,
@@ -48,7 +52,8 @@ export function endingOf(run: EndedRun): RunEnding {
     isOpen: downtime?.isOpen ?? false,
     lostWrites: lostWritesOf(document.clients),
     lostMs: lostMsOf(run),
-    failovers: promotionsOf(document).length,
+    failovers: promotions.length,
+    promoted: firstOfEach(promotions, ({ master }) => master).map(({ master, to }) => ({ master, to })),
   };
 }
 
@@ -64,8 +69,10 @@ export function endStateOf(run: Pick<RunDocument, 'final' | 'failovers'>): strin
 }
 
 /** The timers of Sentinel and Redis alone move a figure by a few seconds. */
-const differsClearly = (aMs: number, bMs: number, marginMs: number): boolean =>
-  Math.abs(aMs - bMs) > Math.max(marginMs, Math.min(aMs, bMs) / 2);
+export const DOWNTIME_MARGIN_MS = 4000;
+
+export const differsClearly = (a: number, b: number, margin: number): boolean =>
+  Math.abs(a - b) > Math.max(margin, Math.min(a, b) / 2);
 
 /** How `other` ends, the gravest difference first. Empty if it ends much like `run`. */
 export function endingDifferencesOf(run: RunEnding, other: RunEnding): string[] {
@@ -74,7 +81,7 @@ export function endingDifferencesOf(run: RunEnding, other: RunEnding): string[] 
   if (outcome !== run.outcome)
     return [outcome === undefined ? `recovery after ${downtime}` : OUTCOME_TEXTS[outcome]];
   const texts: string[] = [];
-  if (outcome !== 'writes-stop' && differsClearly(run.downtimeMs, other.downtimeMs, 4000))
+  if (outcome !== 'writes-stop' && differsClearly(run.downtimeMs, other.downtimeMs, DOWNTIME_MARGIN_MS))
     texts.push(downtime);
   if (lostWrites !== null && differsClearly(run.lostMs, other.lostMs, 1500))
     texts.push(pluralize(lostWrites, 'lost write'));

@@ -109,8 +109,17 @@ function failoverSentences(variants: readonly FaultVariant[]): string[] {
   ];
 }
 
-export const differTypically = (variants: readonly FaultVariant[]): boolean =>
-  (['ms', 'count'] as const).some((unit) => contrastOf(entriesOf(variants, unit, 'median'), unit));
+/** The worst variant of the first of `comparisonSentences`. Undefined if the typical figures do not differ. */
+export function typicallyWorstOf(
+  variants: readonly FaultVariant[],
+): { readonly variant: FaultVariant; readonly unit: Unit } | undefined {
+  if (!hasTypicalRuns(variants)) return undefined;
+  for (const unit of ['ms', 'count'] as const) {
+    const contrast = contrastOf(entriesOf(variants, unit, 'median'), unit);
+    if (contrast) return { variant: contrast.high.variant, unit };
+  }
+  return undefined;
+}
 
 /** What differs comes first, then what all variants share. */
 export function comparisonSentences(variants: readonly FaultVariant[]): string[] {

@@ -16,12 +16,13 @@ import { type Configuration, prepareConfiguration } from '../shared/configuratio
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { codesInFilesOf } from '../shared/studyFailures.ts';
+import type { ValueRange } from '../shared/valueRange.ts';
 import {
   comparisonSentences,
-  differTypically,
   lossNotes,
   otherEndingSentences,
   rejectionSentences,
+  typicallyWorstOf,
 } from './comparison.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
@@ -29,6 +30,7 @@ import { withExplainedFailure } from './explainFailure.ts';
 import { withValue } from './faultStudy.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { movedPartSentences } from './movedParts.ts';
+import { promotionSentences } from './promotedReplicas.ts';
 import { regressionSentences } from './regressions.ts';
 import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
@@ -43,6 +45,7 @@ import {
 import { failureSentences, knownFailuresIn } from './sharedFailures.ts';
 import { ineffectiveActionsOf, runTrial, type TrialHost } from './trial.ts';
 import { withTypicalRuns } from './typicalRuns.ts';
+import { unequalPassesOf, unequalPassSentence } from './unequalPasses.ts';
 
 /** The configuration with its own value of the range's setting, if it can run the faults that way. */
 export function typicalRunOf({ range, fault }: FaultStudy, configuration: Configuration): PreparedRun {
@@ -61,15 +64,38 @@ function listSentences(study: FaultStudy, listed: readonly Judged[], scope: Scop
   const variants = listed.map(({ variant }) => variant);
   const passing = passingSentence(study, variants, scope);
   const failures = [...failureSentences(listed), ...rejectionSentences(variants)];
-  const [change, ...changes] = comparisonSentences(variants);
-  if (change === undefined) return [passing, ...failures];
+  const typicallyWorst = typicallyWorstOf(variants);
+  const unequal = unequalPassesOf(variants)
+    .filter(({ worst }) => worst.variant !== typicallyWorst?.variant || worst.unit !== typicallyWorst.unit)
+    .map(unequalPassSentence);
+  const [change, ...changes] = comparisonSentences(variants).toSpliced(
+    typicallyWorst ? 1 : 0,
+    0,
+    ...promotionSentences(listed),
+  );
+  if (change === undefined) return [passing, ...unequal, ...failures];
   const details = [...changes, ...lossNotes(variants), ...otherEndingSentences(variants)];
   const hasThresholds = variants.some(({ requirements }) => requirements.length > 0);
   const nonePasses = variants.every(({ verdict }) => verdict !== 'PASS');
-  if (nonePasses && (hasThresholds || !differTypically(variants)))
-    return [passing, ...failures, change, ...details];
-  if (hasThresholds) return [passing, change, ...failures, ...details];
-  return [change, ...failures, ...details];
+  if (nonePasses && (hasThresholds || !typicallyWorst)) return [passing, ...failures, change, ...details];
+  if (hasThresholds) return [passing, ...unequal, change, ...failures, ...details];
+  // If all pass, the comparison has told the same.
+  const allPass = variants.every(({ verdict }) => verdict === 'PASS');
+  return [change, ...failures, ...(allPass ? [] : unequal), ...details];
+}
+
+function rangeAnswerSentences(
+  study: FaultStudy,
+  range: ValueRange,
+  searches: readonly RangeSearch['points'][],
+  scope: Scope,
+): string[] {
+  const differences = [
+    ...unequalPassesOf(searches.flat().map(({ variant }) => variant)).map(unequalPassSentence),
+    ...searches.flatMap(promotionSentences),
+  ];
+  // The first sentences are one result for each search.
+  return rangeSentences(study, range, searches, scope).toSpliced(searches.length, 0, ...differences);
 }
 
 /** Leaves out the hosts and the workload if they are varied. */
@@ -204,7 +230,9 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const conclude = () => [
     ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
-    ...(range === null ? listSentences(study, listed, scope) : rangeSentences(study, range, searches, scope)),
+    ...(range === null
+      ? listSentences(study, listed, scope)
+      : rangeAnswerSentences(study, range, searches, scope)),
     ...movedPartSentences(listed),
     ...(accepted.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
     ...confirmationSentences(intervals, !hasTimeline(typical)),

@@ -15,9 +15,11 @@ import { causeOfSeed } from './explainRuns.ts';
 import type { Judged } from './searchRange.ts';
 import type { Trial } from './trial.ts';
 
+type Measured = Omit<RunFigure, 'seed'>;
+
 /** An outage that has not ended, and an unknown loss, rank above every other. */
-export function compareRuns(a: RunFigure, b: RunFigure): number {
-  const rankOf = ({ value, isLowerBound }: RunFigure): number => Number(value === null || isLowerBound);
+export function compareRuns(a: Measured, b: Measured): number {
+  const rankOf = ({ value, isLowerBound }: Measured): number => Number(value === null || isLowerBound);
   return rankOf(a) - rankOf(b) || (a.value ?? 0) - (b.value ?? 0);
 }
 
