@@ -10,6 +10,7 @@ import {
   projectThresholdsOf,
 } from '../../../experiment/requirements/requirements.ts';
 import { combinations } from '../../../util/combinations.ts';
+import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
 import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
@@ -17,6 +18,7 @@ import type { DeploymentSource } from '../shared/configuration.ts';
 import { type Configuration, prepareConfiguration, withClientSetting } from '../shared/configuration.ts';
 import { isCountSetting, type RequestedSetting, settingOf, standardName } from '../shared/dimensions.ts';
 import { deploymentNames } from '../shared/planVariants.ts';
+import { studyClientOf } from '../shared/studyClient.ts';
 import type { FaultStudy, FaultStudyExtent } from '../shared/studyDefinition.ts';
 import type { StudyRequest } from '../shared/studyFile.ts';
 import { needsTest } from '../shared/studyRequirements.ts';
@@ -107,6 +109,10 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
   const request = range === null ? withSuggestions(numbered).request : numbered;
   const { sources, dimensions, namedVariants, question } = request;
   assertStudySize(request, { runs: extent.runs ?? 1, timeMs: extent.timeMs });
+  const clientOf = memoize((source: DeploymentSource): StudyRequest['application'] => {
+    const target = unlessInputError(() => prepareConfiguration({ source, settings: [] }, []));
+    return target === null ? request.application : studyClientOf(target.scenario, request);
+  });
   const configurationOf = (
     name: string,
     source: DeploymentSource,
@@ -114,7 +120,7 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
   ) => ({
     name,
     source,
-    settings: withClientSetting(settings, request.application?.text),
+    settings: withClientSetting(settings, clientOf(source)?.text),
     isCurrent: false,
   });
   const labels = deploymentNames(sources);

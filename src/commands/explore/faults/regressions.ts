@@ -2,6 +2,7 @@
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { CLIENT } from '../shared/dimensions.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
 import { figureText } from './sentences.ts';
 
@@ -24,7 +25,10 @@ export function regressionSentences(
   [first = [], ...later]: readonly (readonly FaultVariant[])[],
   scope: string,
 ): string[] {
-  const keyOf = ({ settings }: FaultVariant) => JSON.stringify(settings);
+  const clients = new Set(first.map(({ settings }) => settings.find(({ name }) => name === CLIENT)?.value));
+  // Unless the client is varied, each target can have its own.
+  const keyOf = ({ settings }: FaultVariant): string =>
+    JSON.stringify(settings.filter(({ name }) => name !== CLIENT || clients.size > 1));
   const found = later.flat().flatMap((variant) => {
     const before = first.find((each) => keyOf(each) === keyOf(variant));
     if (before === undefined) return [];

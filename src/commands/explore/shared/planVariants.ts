@@ -2,9 +2,7 @@
 
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SITE_LATENCY } from '../../../domain/deployment/changes/placementChanges.ts';
-import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import { withNodeNames } from '../../../domain/scenario/networkConditions.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { withAssumedData } from '../../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { workloadSettingNamed } from '../../../domain/scenario/workloadSettings.ts';
@@ -23,6 +21,7 @@ import type { Problems } from '../../../util/parsing/problems.ts';
 import type { DeploymentSource } from './configuration.ts';
 import { withClientSetting } from './configuration.ts';
 import { CLIENT, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
+import { studyClientOf } from './studyClient.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
 import { buildVariant, type VariantBase, variantNameOf } from './variants.ts';
@@ -32,26 +31,18 @@ export function ownApplicationOf({ deployment }: Scenario): Application | undefi
   return selectApplications([], deployment).find(({ isOwn }) => isOwn);
 }
 
-/**
- * The requested client library. Without one, the client is generic as in the other commands, unless the study
- * varies an option of the deployment's own library.
- */
-function libraryOf({ scenario }: PreparedRun, { application, dimensions, namedVariants }: StudyRequest) {
-  if (application !== null)
-    return parseApplication(application.text, application.isStored ? 'file' : originIn(scenario.deployment))
-      .library;
-  const own = scenario.deployment.conditions?.library ?? ownApplicationOf(scenario)?.library;
-  const settings = [...dimensions.flat(), ...namedVariants.flatMap((each) => each.settings)];
-  return own !== undefined && settings.some(({ name }) => isLibraryOption(own, name)) ? own : undefined;
-}
-
 const DEFAULT_DATA_BYTES = 1_000_000_000;
 
 /** The base scenario of a deployment's variants: no faults, and one writing client. */
 function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
   const prepared = source.prepared ?? prepare(source.path, source.reading);
   const { scenario } = prepared;
-  const library = libraryOf(prepared, request);
+  const application = studyClientOf(scenario, request);
+  const library =
+    application === null
+      ? undefined
+      : parseApplication(application.text, application.isStored ? 'file' : originIn(scenario.deployment))
+          .library;
   const client = {
     ...(scenario.clients.find(({ writeUs, measuresLossOnly }) => writeUs !== null && !measuresLossOnly) ??
       failoverTestScenario(scenario.deployment).clients[0]!),
@@ -67,7 +58,7 @@ function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
   };
   return {
     prepared,
-    originOf: (settings) => ({ source, settings: withClientSetting(settings, request.application?.text) }),
+    originOf: (settings) => ({ source, settings: withClientSetting(settings, application?.text) }),
     scenario: withAssumedData(faultFree, DEFAULT_DATA_BYTES),
   };
 }

@@ -2,20 +2,31 @@
 
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
+import { hasDefaultOptions } from '../../../domain/clients/libraryChoice.ts';
 import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { SERVER } from '../../../domain/deployment/changes/serverChange.ts';
-import type { Scenario } from '../../../domain/scenario/scenario.ts';
+import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
+import type { LibraryPlan, Scenario } from '../../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
 import { MASTER_SETTING_NAMES, settingValuesOf } from '../../../simulation/run/settingValues.ts';
 import { formatNumber } from '../../../util/text/format.ts';
-import { DATA, HOSTS, isCountSetting, settingOf, standardName } from './dimensions.ts';
+import { CLIENT, DATA, HOSTS, isCountSetting, settingOf, standardName } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { Advice } from './studyResult.ts';
+
+/** Empty unless the option is stated as a number or a boolean. A text could hold a password. */
+function optionValuesOf({ options }: LibraryPlan, name: string): string[] {
+  const value = name.split('.').reduce<unknown>((group, key) => Object(group)[key], options);
+  return typeof value === 'number' || typeof value === 'boolean' ? [String(value)] : [];
+}
 
 /** The distinct values of a setting over all nodes. Empty if no node has the setting, or it cannot be read. */
 export function valuesOf(scenario: Scenario, name: string): string[] {
   // Reports are shared, so they never show these values from the user's files.
   if (isSecretName(name)) return [];
+  const library = scenario.clients[0]?.library;
+  if (library && name === CLIENT && !hasDefaultOptions(library)) return [`${library.like} with your options`];
+  if (library && isLibraryOption(library, name)) return optionValuesOf(library, name);
   return [...new Set(settingValuesOf(scenario, standardName(name)).map(String))];
 }
 
