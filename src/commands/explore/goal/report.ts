@@ -38,10 +38,7 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
   } = answer;
   const { lines, rest } = studyHeadlineOf(answer, { verdict, result, reason, notes }, paint);
   const [head, ...rows] = alignColumns(tableOf(answer), 3);
-  const ending = [
-    ...remarkLines(answer, maxLines === Infinity),
-    ...lackTexts(answer).flatMap((text) => labelledText('First', text)),
-  ];
+  const lacks = lackTexts(answer).flatMap((text) => labelledText('First', text));
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: [`${pluralize(answer.runs, 'run')} in all`],
@@ -55,6 +52,7 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
     ...(costs.length === 0 ? [] : labelledText('Worse', costs.join(' '))),
     ...noteLines(rest),
   ];
+  const ending = [...remarkLines(answer, maxLines - body.length - lacks.length - footer.length), ...lacks];
   return [...clampLines(body, maxLines - ending.length - footer.length, 0), ...ending, ...footer].join('\n');
 }
 

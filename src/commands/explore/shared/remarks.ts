@@ -1,4 +1,4 @@
-/** A remark is a known failure of the files or of a client library. Every report tells it below its table. */
+/** A remark is a known failure that a study was not asked about. Every report tells it below its table. */
 
 import { causeAndFixTexts } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
@@ -15,60 +15,78 @@ import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList, pluralize, withoutFullStop } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { isInFiles, type StudyFailure } from './studyFailures.ts';
+import { isBesideQuestion, isInFiles, type StudyFailure } from './studyFailures.ts';
 
 interface Study {
   readonly knownFailures?: readonly StudyFailure[] | undefined;
   readonly warnsOfRuns?: true;
 }
 
-const isOfLibrary = ({ source }: StudyFailure): boolean => source === 'library';
+/** In the order of a report. */
+const SUBJECTS = ['variant', 'library', 'files'] as const;
 
-const isRemark = (failure: StudyFailure): boolean => failure.isOfFiles === true || isOfLibrary(failure);
+/** Undefined for a failure of the question. */
+function subjectOf(failure: StudyFailure): (typeof SUBJECTS)[number] | undefined {
+  if (failure.source === 'library') return 'library';
+  if (failure.isOfFiles) return 'files';
+  return isBesideQuestion(failure) ? 'variant' : undefined;
+}
 
-const remarksOf = ({ knownFailures = [] }: Study): StudyFailure[] => knownFailures.filter(isRemark);
+const remarksOf = ({ knownFailures = [] }: Study): StudyFailure[] =>
+  SUBJECTS.flatMap((subject) => knownFailures.filter((each) => subjectOf(each) === subject));
 
 /** Those that a report tells with its answer. */
 export const failuresOfQuestion = ({ knownFailures = [] }: Study): StudyFailure[] =>
-  knownFailures.filter((each) => !isRemark(each));
+  knownFailures.filter((each) => subjectOf(each) === undefined);
 
-export const hasOnlyRemarks = (study: Study): boolean =>
-  remarksOf(study).length > 0 && failuresOfQuestion(study).length === 0;
+/** False if all known failures are of the files or of a library. */
+export const warnsOfVariants = ({ knownFailures = [] }: Study): boolean =>
+  knownFailures.map(subjectOf).some((subject) => subject === undefined || subject === 'variant');
 
 function remarkText(remark: StudyFailure): string {
-  const { code, text, at, application } = remark;
+  const { code, text, at, application, allow, isOfFiles } = remark;
   return [
     ...(code === 'test-fails' ? ['The files fail sentinelsim test.'] : []),
     application && at ? `${withoutFullStop(text)} (${linesText([at])}).` : text,
     ...causeAndFixTexts(causeAndFixOfFailure(remark)),
+    ...(allow && !(isOfFiles && isInFiles(remark)) ? [`To accept this, pass --set allow=${allow}.`] : []),
   ].join(' ');
 }
 
 /** Each remark with its advice. */
 export const remarkTexts = (study: Study): string[] => remarksOf(study).map(remarkText);
 
-/** The rows `Warning`. Unless verbose: one for a library, one for the files, and the number of the others. */
-export function remarkLines(study: Study, isVerbose: boolean): string[] {
-  const remarks = remarksOf(study);
-  const shown = isVerbose ? remarks : firstOfEach(remarks, isOfLibrary);
-  const others = remarks.filter((each) => !shown.includes(each));
+function warningRowsOf(shown: readonly StudyFailure[], all: readonly StudyFailure[]): string[] {
+  const others = all.filter((each) => !shown.includes(each));
   const texts = shown.map(remarkText);
   if (others.length > 0) {
-    const where = others.every(isInFiles) ? 'sentinelsim check' : '--verbose';
+    const isChecked = others.every((each) => each.isOfFiles && isInFiles(each));
+    const where = isChecked ? 'sentinelsim check' : '--verbose';
     texts.push(`${texts.pop()} ${where} shows ${pluralize(others.length, 'more problem')}.`);
   }
   return texts.flatMap((text) => labelledText('Warning', text));
 }
 
+/** The rows `Warning`: all without a limit, or else the first of each subject, as far as they fit. One is always shown. */
+export function remarkLines(study: Study, maxLines: number): string[] {
+  const all = remarksOf(study);
+  const shown = maxLines === Infinity ? all : firstOfEach(all, subjectOf);
+  while (shown.length > 1 && warningRowsOf(shown, all).length > maxLines) shown.pop();
+  return warningRowsOf(shown, all);
+}
+
+function subjectText(remark: StudyFailure): string {
+  if (subjectOf(remark) === 'library') return `the client ${remark.code}`;
+  return remark.isOfFiles ? 'the files' : (remark.variantNames ?? 'the change');
+}
+
 /** Stands beside a WARN, unless the answer has a reason of its own. `verdict` is the one that the report prints. */
 function remarkReasonTexts(study: Study, verdict: Verdict | null): string[] {
-  if (verdict !== 'WARN' || study.warnsOfRuns || !hasOnlyRemarks(study)) return [];
   const remarks = remarksOf(study);
-  const libraries = new Set(remarks.filter(isOfLibrary).map(({ code }) => `the client ${code}`));
-  const count = remarks.filter((each) => !isOfLibrary(each)).length;
-  const subjects =
-    count === 0 ? [...libraries] : [...libraries, `${pluralize(count, 'problem')} of the files`];
-  return [`The WARN is for ${formatList(subjects)} (see below).`];
+  const hasOwnReason = study.warnsOfRuns || failuresOfQuestion(study).length > 0;
+  if (verdict !== 'WARN' || hasOwnReason || remarks.length === 0) return [];
+  const subjects = formatList([...new Set(remarks.map(subjectText))]);
+  return [`The WARN is for ${remarks.length === 1 ? 'a problem' : 'problems'} with ${subjects} (see below).`];
 }
 
 /** What follows the first sentence in Markdown and on a page, without a repeat of that sentence. */

@@ -11,6 +11,8 @@ import { decapitalizeWord } from '../../../util/text/format.ts';
 export interface StudyFailure extends KnownFailure {
   /** Set if the current files have it too, and it does not bear on the question. */
   readonly isOfFiles?: true;
+  /** Set if only some variants have it: their names, as in `text`. */
+  readonly variantNames?: string;
 }
 
 /** True if the files show it without a run. */
@@ -35,12 +37,13 @@ export function codesInFilesOf(prepared: PreparedRun): string[] {
 export const failureOfFiles = (failure: KnownFailure): StudyFailure => ({ ...failure, isOfFiles: true });
 
 /** For a failure that only some variants have. */
-export function failureWith(names: string, failure: KnownFailure): KnownFailure {
+export function failureWith(names: string, failure: KnownFailure): StudyFailure {
   const [first, ...others] = failure.sentences ?? [failure.text];
   const withNames = (text: string): string => `With ${names}, ${decapitalizeWord(text)}`;
   const lead = typeof first === 'string' ? withNames(first) : { ...first, main: withNames(first!.main) };
   return {
     ...failure,
+    variantNames: names,
     text: paragraphOf([lead, ...others]),
     sentences: failure.sentences && [lead, ...others],
   };

@@ -9,7 +9,7 @@ import type {
   VariantFigure,
   WorstFigure,
 } from '../../shared/faultAnswer.ts';
-import { hasOnlyRemarks } from '../../shared/remarks.ts';
+import { warnsOfVariants } from '../../shared/remarks.ts';
 import { hasTypicalRuns } from '../comparison.ts';
 import { figureText } from '../sentences.ts';
 
@@ -54,7 +54,7 @@ export function shownVerdictOf(answer: FaultAnswer): FaultAnswer['verdict'] | nu
   const { verdict, variants, warnsOfRuns } = answer;
   const hasThresholds = variants.some(({ requirements }) => requirements.length > 0);
   if (hasThresholds || warnsOfRuns || !hasTypicalRuns(variants)) return verdict;
-  return verdict === 'PASS' || (verdict === 'WARN' && hasOnlyRemarks(answer)) ? null : verdict;
+  return verdict === 'PASS' || (verdict === 'WARN' && !warnsOfVariants(answer)) ? null : verdict;
 }
 
 type TextColumn = readonly [head: string, textOf: (variant: FaultVariant) => string];

@@ -26,6 +26,7 @@ import {
 import { hasTypicalRuns } from '../comparison.ts';
 import { bordersLimit, failedExampleOf } from '../failedExample.ts';
 import { fullNameOf } from '../sentences.ts';
+import { unequalPassesOf } from '../unequalPasses.ts';
 import { extentItems, figureColumnsOf, legendOf, MARKS, shownVerdictOf, tableOf } from './columns.ts';
 
 const BAR_WIDTH = 20;
@@ -34,13 +35,14 @@ const MIN_ROWS = 4;
 const MIN_LIST_NOTE_LINES = 4;
 const COLOURS = { PASS: 'green', FAIL: 'red', INCONCLUSIVE: 'yellow' } as const;
 
-/** Keeps all of a list. Of a range it keeps the limits, the current value and the ends, and thins out the values that are closest together. */
+/** Keeps all of a list. Of a range it keeps the limits, the current value, those that the answer names and the ends, and thins out the values that are closest together. */
 function mainVariants({ variants, searched }: FaultAnswer, count: number): FaultVariant[] {
   const shown = [...variants];
   if (searched === null) return shown;
+  const named = unequalPassesOf(variants).flatMap(({ worst, best }) => [worst.variant, best.variant]);
   const weightOf = (variant: FaultVariant, index: number): number => {
     if (bordersLimit(variant, variants)) return 3;
-    if (variant.isCurrent) return 2;
+    if (variant.isCurrent || named.includes(variant)) return 2;
     const [low, high] = [shown[index - 1]?.value ?? 0, shown[index + 1]?.value ?? 0];
     return low < high ? 1 - low / high : 1;
   };
@@ -150,21 +152,21 @@ function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
 export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: number, hasPage = false): string {
   const { variants, searched } = answer;
   const { lines: head, rest } = headlineOfStudy(answer, paint);
-  const footer = [
-    ...remarkLines(answer, maxLines === Infinity),
-    ...footerLines({
-      assumptions: answer.setup,
-      alsoAssumes: extentItems(answer),
-      next: nextStepsOf(answer, hasPage),
-    }),
-  ];
-  // Two blank lines, the heads, and a legend of up to two lines.
-  const freeLines = maxLines - head.length - footer.length - 5;
+  const footer = footerLines({
+    assumptions: answer.setup,
+    alsoAssumes: extentItems(answer),
+    next: nextStepsOf(answer, hasPage),
+  });
   const advice = [...afterRowOf(answer), ...causeAndFixLines(causeAndFixOfStudy(answer))];
-  const noteRoom = freeLines - advice.length - (searched === null ? variants.length : MIN_ROWS);
+  // Two blank lines, the heads, and a legend of up to two lines.
+  const freeLines = maxLines - head.length - advice.length - footer.length - 5;
+  const minRows = searched === null ? variants.length : MIN_ROWS;
+  const minNoteLines = Math.min(noteLines(rest).length, MIN_LIST_NOTE_LINES);
+  const remarks = remarkLines(answer, freeLines - minRows - minNoteLines);
+  const noteRoom = freeLines - remarks.length - minRows;
   const note = [
-    ...advice,
     ...noteLines(rest, Math.max(searched === null ? MIN_LIST_NOTE_LINES : 1, noteRoom)),
+    ...remarks,
   ];
   const shown = mainVariants(answer, freeLines - note.length);
   const hidden =
@@ -176,6 +178,7 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
     ...(shown.length === 0
       ? []
       : [...chartLines(answer, shown, paint, maxLines === Infinity), ...legend, '']),
+    ...advice,
     ...note,
     ...footer,
   ].join('\n');

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../../../domain/verdict/verdict.ts';
 import { shownVerdictOf } from '../../faults/report/columns.ts';
-import { hasOnlyRemarks } from '../../shared/remarks.ts';
+import { warnsOfVariants } from '../../shared/remarks.ts';
 import type { Answer } from '../../shared/studyResult.ts';
 
 /** The verdict that the reports of a year print. Null if the answer needs none. */
@@ -10,5 +10,5 @@ export function shownYearVerdictOf(answer: Answer): Verdict | null {
   // The sentence of an inconclusive study says so itself.
   if (verdict === 'INCONCLUSIVE') return null;
   const isPlainComparison = !goalSearch && requirements.length === 0 && recommended !== null;
-  return isPlainComparison && verdict === 'WARN' && hasOnlyRemarks(answer) ? null : verdict;
+  return isPlainComparison && verdict === 'WARN' && !warnsOfVariants(answer) ? null : verdict;
 }

@@ -26,6 +26,7 @@ import {
 } from './variantRows.ts';
 
 const MAX_ROWS = 10;
+const MAX_REMARK_LINES = 10;
 
 interface StudyTextOptions {
   readonly isVerbose?: boolean;
@@ -95,8 +96,9 @@ function reportLines(
   paint: Paint,
   rowCount: number,
   notes: readonly string[],
-  isVerbose: boolean,
+  remarkRoom: number,
 ) {
+  const isVerbose = remarkRoom === Infinity;
   const { variants, goal } = answer;
   const shown = byImportance(answer).slice(0, rowCount);
   const rows = inTableOrder(answer).filter((variant) => shown.includes(variant));
@@ -120,7 +122,7 @@ function reportLines(
       ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`]),
     ]),
     ...(isVerbose ? detailLines(answer, paint) : []),
-    ...remarkLines(answer, isVerbose),
+    ...remarkLines(answer, remarkRoom),
     ...footerLines({
       assumptions: answer.setup,
       alsoAssumes: studyAssumptions(answer),
@@ -136,15 +138,17 @@ export function studyText(
 ): string {
   const { variants, caveats } = answer;
   const explanations = [...tradeOffTexts(answer), ...requirementTexts(answer)];
-  if (isVerbose) return reportLines(answer, paint, variants.length, explanations, true).join('\n');
-  // To fit the screen, drop the less important rows, then the notes from the last, then the best trade-offs.
+  if (isVerbose) return reportLines(answer, paint, variants.length, explanations, Infinity).join('\n');
+  // To fit the screen, drop the less important rows, then the notes from the last, then the best trade-offs and the later remarks.
   let notes = [...explanations, ...caveats, ...excludedFaultsText(answer)];
   // The user has written each value of a single list, so only a grid loses rows.
   const minRows = variants.every(({ values }) => values.length === 1) ? variants.length : 2;
   let rowCount = Math.min(variants.length, Math.max(minRows, MAX_ROWS));
   for (;;) {
-    const lines = reportLines(answer, paint, rowCount, notes, false);
-    if (lines.length <= maxLines || (notes.length === 0 && rowCount <= minRows)) return lines.join('\n');
+    const lines = reportLines(answer, paint, rowCount, notes, MAX_REMARK_LINES);
+    if (lines.length <= maxLines) return lines.join('\n');
+    if (notes.length === 0 && rowCount <= minRows)
+      return reportLines(answer, paint, rowCount, [], 0).join('\n');
     if (rowCount > Math.max(essentialCount(answer), minRows, 3) || notes.length === 0) rowCount--;
     else notes = notes.slice(0, -1);
   }
