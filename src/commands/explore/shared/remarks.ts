@@ -23,12 +23,12 @@ interface Study {
 }
 
 /** In the order of a report. */
-const SUBJECTS = ['variant', 'library', 'files'] as const;
+const SUBJECTS = ['failed-test', 'variant', 'library', 'files'] as const;
 
 /** Undefined for a failure of the question. */
 function subjectOf(failure: StudyFailure): (typeof SUBJECTS)[number] | undefined {
   if (failure.source === 'library') return 'library';
-  if (failure.isOfFiles) return 'files';
+  if (failure.isOfFiles) return failure.code === 'test-fails' ? 'failed-test' : 'files';
   return isBesideQuestion(failure) ? 'variant' : undefined;
 }
 
@@ -44,9 +44,9 @@ export const warnsOfVariants = ({ knownFailures = [] }: Study): boolean =>
   knownFailures.map(subjectOf).some((subject) => subject === undefined || subject === 'variant');
 
 function remarkText(remark: StudyFailure): string {
-  const { code, text, at, application, allow, isOfFiles } = remark;
+  const { text, at, application, allow, isOfFiles } = remark;
   return [
-    ...(code === 'test-fails' ? ['The files fail sentinelsim test.'] : []),
+    ...(subjectOf(remark) === 'failed-test' ? ['The files fail sentinelsim test.'] : []),
     application && at ? `${withoutFullStop(text)} (${linesText([at])}).` : text,
     ...causeAndFixTexts(causeAndFixOfFailure(remark)),
     ...(allow && !(isOfFiles && isInFiles(remark)) ? [`To accept this, pass --set allow=${allow}.`] : []),
