@@ -15,17 +15,17 @@ const compared = async (line) => JSON.parse(await outOf(`explore ${line} --worke
 const screenOf = (answer) => faultStudyText(answer, createPaint(false), 30);
 const explainedRunOf = ({ variants }) => variants.find((each) => each.explainedRun).explainedRun;
 
-test('a warning about the files has no Fix, and follows the answer in every format', async () => {
+test('a warning about the files has no row Fix, and follows the answer in every format', async () => {
   const answer = await compared('example:redis-ha --vary replicas=1,2 --fault "crash @master" --runs 1');
   const warning = 'cannot persist its role';
-  const screen = screenOf(answer);
+  const screen = faultStudyText(answer, createPaint(false), Infinity);
   expect(answer).toMatchObject({
     verdict: 'WARN',
     knownFailures: expect.arrayContaining([
       expect.objectContaining({ code: 'roles-not-kept', isOfFiles: true }),
     ]),
   });
-  expect([rowOf(screen, 'Fix'), rowOf(screen, 'Warning')]).toEqual(['', expect.stringContaining(warning)]);
+  expect(rowOf(screen, 'Fix')).toBe('');
   for (const text of [screen, faultStudyMarkdown(answer), faultStudyPage(answer)].map(unwrapped))
     expect(text.indexOf(warning)).toBeGreaterThan(text.lastIndexOf('Downtime and lost writes are typical'));
 });
@@ -57,7 +57,7 @@ test('the defect of a second target is not charged to the first', async () => {
   const year = onlyFaultsArgs('crash').join(' ');
   const screen = await outOf(`explore ${withoutCandidates()} ${quorum3} ${year} --runs 12 --workers 1`);
   expect(rowOf(screen, 'Cause')).toMatch(/^Quorum 3/);
-  expect(rowOf(screen, 'Warning')).toMatch(/replica-priority 0/);
+  expect(unwrapped(screen)).toMatch(/Warning The files fail .*replica-priority 0/);
 });
 
 test('a failed built-in check keeps its cause and its fix in the JSON', async () => {

@@ -103,7 +103,14 @@ test('a failure that both have is shown, and passes even with --fail-on warning'
     'warning',
   );
   expect(status).toBe(0);
-  expect(out).toMatch(/^\*\*WARN: Nothing is worse.*In both: No failover/s);
+  const [shown, folded] = out.split('<details>');
+  expect(shown!.trim().split('\n\n')).toEqual([
+    expect.stringMatching(/^\*\*WARN: Nothing is worse.*In both: No failover/),
+    'Changed:',
+    expect.stringContaining('failover-timeout'),
+    expect.stringMatching(/^\| Worst run/),
+  ]);
+  expect(folded).toMatch(/\nAssumes: .*<\/details>\s*$/s);
 });
 
 const testWithQuorum3 = (...edits) => judgeTest(prepare(basicWith(QUORUM_3, ...edits)), { runs: 12 });
