@@ -78,5 +78,5 @@ export function unequalPassSentence(pass: UnequalPass): string {
   const { otherCount } = pass;
   const others =
     otherCount === 0 ? '' : ` ${otherCount} more ${otherCount === 1 ? 'is' : 'are'} clearly worse too.`;
-  return `But among those that pass, the worst run ${contrastClause(pass)}.${others}`;
+  return `Among those that pass, the worst run ${contrastClause(pass)}.${others}`;
 }

@@ -83,11 +83,11 @@ function drawChart(
     places.map(({ left, top }) => ({ left: left - 5, right: left + 5, top: top - 5, bottom: top + 5 })),
   );
   const note = (text: string, lefts: readonly number[], top: number) => {
+    // The title of the axis stands above the plot.
+    const tops = [top - 10, top + 20, top - 24].filter((each) => each > frame.y(1));
     const at = place(
       text,
-      [top - 10, top + 20, top - 24].flatMap((each) =>
-        lefts.map((left) => ({ x: left, y: each, anchor: 'middle' })),
-      ),
+      tops.flatMap((each) => lefts.map((left) => ({ x: left, y: each, anchor: 'middle' }))),
     );
     return at && svgText(at.x, at.y, text, at.anchor, 'name');
   };
@@ -132,7 +132,7 @@ export function faultStudyPage(answer: FaultAnswer): string {
   const verdict = shownVerdictOf(answer);
   const [first, second, ...others] = answer.sentences;
   const [reason, ...qualifications] = qualificationsOf(answer, verdict);
-  const lead = [second, reason].filter((text) => text !== undefined);
+  const lead = [reason, second].filter((text) => text !== undefined);
   const [heads, ...rows] = tableOf(answer);
   const title = answer.searched === null ? 'Variants' : 'Values tried';
   const table = renderTable({
