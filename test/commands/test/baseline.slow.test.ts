@@ -105,12 +105,12 @@ test('a failure that both have is shown, and passes even with --fail-on warning'
   expect(status).toBe(0);
   const [shown, folded] = out.split('<details>');
   expect(shown!.trim().split('\n\n')).toEqual([
-    expect.stringMatching(/^\*\*WARN: Nothing is worse.*In both: No failover/),
+    expect.stringMatching(/^\*\*WARN: Nothing is worse.*In both: .*quorum-needs-all/),
     'Changed:',
     expect.stringContaining('failover-timeout'),
     expect.stringMatching(/^\| Worst run/),
   ]);
-  expect(folded).toMatch(/\nAssumes: .*<\/details>\s*$/s);
+  expect(folded).toMatch(/In both: No failover.*\nAssumes: .*<\/details>\s*$/s);
 });
 
 const testWithQuorum3 = (...edits) => judgeTest(prepare(basicWith(QUORUM_3, ...edits)), { runs: 12 });

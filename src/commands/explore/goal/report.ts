@@ -8,7 +8,7 @@ import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { GoalAnswer, GoalEdit } from '../shared/goalAnswer.ts';
-import { qualificationsOf, remarkLines, remarkTexts, studyHeadlineOf } from '../shared/remarks.ts';
+import { qualificationsOf, remarkLines, remarkTexts, studyHeadlineOf } from '../shared/report/remarks.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
   at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;

@@ -9,7 +9,7 @@ import type {
   VariantFigure,
   WorstFigure,
 } from '../../shared/faultAnswer.ts';
-import { warnsOfVariants } from '../../shared/remarks.ts';
+import { warnsOfVariants } from '../../shared/report/remarks.ts';
 import { hasTypicalRuns } from '../comparison.ts';
 import { figureText } from '../sentences.ts';
 

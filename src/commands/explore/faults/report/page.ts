@@ -17,7 +17,7 @@ import { renderTable } from '../../../../util/html/table.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { pluralize } from '../../../../util/text/format.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
-import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
+import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/report/remarks.ts';
 import { bordersLimit } from '../failedExample.ts';
 import { figureText } from '../sentences.ts';
 import {

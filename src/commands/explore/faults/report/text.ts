@@ -22,7 +22,7 @@ import {
   remarkTexts,
   studyHeadlineOf,
   withVerdict,
-} from '../../shared/remarks.ts';
+} from '../../shared/report/remarks.ts';
 import { hasTypicalRuns } from '../comparison.ts';
 import { bordersLimit, failedExampleOf } from '../failedExample.ts';
 import { fullNameOf } from '../sentences.ts';

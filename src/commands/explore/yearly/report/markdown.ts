@@ -4,7 +4,12 @@ import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import { capitalize, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyValue } from '../../../../util/text/formatEstimates.ts';
-import { failuresOfQuestion, qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
+import {
+  failuresOfQuestion,
+  qualificationsOf,
+  remarkTexts,
+  withVerdict,
+} from '../../shared/report/remarks.ts';
 import type { Answer, VariantAnswer, YearFigureDescription } from '../../shared/studyResult.ts';
 import { estimateText, observedText, orderedFigures, VERDICT_MARKS } from './figureTexts.ts';
 import { shownYearVerdictOf } from './shownVerdict.ts';

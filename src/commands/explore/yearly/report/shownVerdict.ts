@@ -1,6 +1,6 @@
 import type { Verdict } from '../../../../domain/verdict/verdict.ts';
 import { shownVerdictOf } from '../../faults/report/columns.ts';
-import { warnsOfVariants } from '../../shared/remarks.ts';
+import { warnsOfVariants } from '../../shared/report/remarks.ts';
 import type { Answer } from '../../shared/studyResult.ts';
 
 /** The verdict that the reports of a year print. Null if the answer needs none. */

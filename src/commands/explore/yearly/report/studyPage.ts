@@ -4,7 +4,7 @@ import { html, type Markup, prose } from '../../../../util/html/markup.ts';
 import { renderNotes, renderReportPage } from '../../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyCount } from '../../../../util/text/formatEstimates.ts';
-import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/remarks.ts';
+import { qualificationsOf, remarkTexts, withVerdict } from '../../shared/report/remarks.ts';
 import type { Answer } from '../../shared/studyResult.ts';
 import { ASSUMPTIONS_ANCHOR, assumptionsSection } from './assumptionsSection.ts';
 import { requirementsSection, singleFaultsSection, yearlyCostsSection } from './costTables.ts';

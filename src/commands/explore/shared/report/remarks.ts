@@ -1,21 +1,21 @@
 /** A remark is a known failure that a study was not asked about. Every report tells it below its table. */
 
-import { causeAndFixTexts } from '../../../cli/causeAndFix.ts';
-import { linesText } from '../../../cli/positionText.ts';
+import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
+import { linesText } from '../../../../cli/positionText.ts';
 import {
   type Headline,
   type HeadlineParts,
   headlineOf,
   knownFailureTexts,
   labelledText,
-} from '../../../cli/screen.ts';
-import { causeAndFixOfFailure } from '../../../cli/testAdvice.ts';
-import type { Verdict } from '../../../domain/verdict/verdict.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
-import { formatList, pluralize, withoutFullStop } from '../../../util/text/format.ts';
-import type { Paint } from '../../../util/text/terminalColours.ts';
-import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { isBesideQuestion, isInFiles, type StudyFailure } from './studyFailures.ts';
+} from '../../../../cli/screen.ts';
+import { causeAndFixOfFailure } from '../../../../cli/testAdvice.ts';
+import type { Verdict } from '../../../../domain/verdict/verdict.ts';
+import { firstOfEach } from '../../../../util/sorted.ts';
+import { formatList, pluralize, withoutFullStop } from '../../../../util/text/format.ts';
+import type { Paint } from '../../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
+import { isBesideQuestion, isInFiles, type StudyFailure } from '../studyFailures.ts';
 
 interface Study {
   readonly knownFailures?: readonly StudyFailure[] | undefined;
