@@ -58,9 +58,10 @@ export async function assertAsyncProperty<Values>(
   const run = async (values: unknown): Promise<Outcome> => {
     const [promise, started] = collectRuns(() => own.run(values));
     const outcome = await promise;
-    if (outcome === null && started.ofApplications.some(({ isOver }) => !isOver()))
+    const isRunning = started.openSearches > 0 || started.ofApplications.some(({ isOver }) => !isOver());
+    if (outcome === null && isRunning)
       throw new TypeError(
-        'assertAsyncProperty: the predicate has ended before its simulation.\nFix: await or return withCluster(…).',
+        'assertAsyncProperty: the predicate has ended before its simulation.\nFix: await or return withCluster(…) or forAllFaults(…).',
       );
     return predicateCheck.record(outcome, started);
   };

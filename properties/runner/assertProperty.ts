@@ -91,7 +91,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   const run = (values: unknown): Outcome => {
     const [outcome, started] = collectRuns(() => property.run(values));
     // The predicate cannot have waited for `withCluster`.
-    if (started.ofApplications.length > 0) throw asynchronousError();
+    if (started.ofApplications.length + started.openSearches > 0) throw asynchronousError();
     return predicateCheck.record(outcome, started);
   };
   const details = check({ ...property, run }, options, () => predicateCheck.missingEvidence());

@@ -33,7 +33,7 @@ export class PredicateCheck {
   readonly #reached = zeroSituationCounts();
   /** The values that each label of `coverBoth` has had. */
   readonly #sides = new Map<string, Set<boolean>>();
-  #failedRuns: StartedRuns = { ofClusters: [], ofApplications: [] };
+  #failedRuns: StartedRuns = { ofClusters: [], ofApplications: [], openSearches: 0 };
   #site: string | undefined;
 
   constructor(options: AssertOptions) {

@@ -31,6 +31,8 @@ export interface ApplicationRun {
 export interface StartedRuns {
   readonly ofClusters: StartedRun[];
   readonly ofApplications: ApplicationRun[];
+  /** The calls of `forAllFaults` that have not ended. They report their own runs. */
+  openSearches: number;
 }
 
 /** `sentinelsim/testing` also has a CommonJS build, with its own copy of this module. */
@@ -41,6 +43,6 @@ export const startedRuns = (): StartedRuns | undefined => storage.getStore();
 
 /** Calls `predicate`. The lists grow for as long as it starts runs, also after an `await`. */
 export function collectRuns<Result>(predicate: () => Result): [Result, StartedRuns] {
-  const started: StartedRuns = { ofClusters: [], ofApplications: [] };
+  const started: StartedRuns = { ofClusters: [], ofApplications: [], openSearches: 0 };
   return [storage.run(started, predicate), started];
 }

@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { assertAsyncProperty, assertProperty, runOf } from '../../properties/index.ts';
 import { defineCluster, simulate } from '../../src/index.ts';
-import { withCluster } from '../../src/testing.ts';
+import { forAllFaults, withCluster } from '../../src/testing.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
@@ -113,5 +113,7 @@ test('no property passes without waiting for its predicate or its simulation', a
   expect(() => assertProperty(fc.property(fc.nat(), forget))).toThrow('assertAsyncProperty');
   await expect(assertAsyncProperty(delayed(fc.nat(), forget))).rejects.toThrow('await or return withCluster');
   await expect(assertAsyncProperty(fc.property(fc.nat(), forget))).rejects.toThrow('fc.asyncProperty');
+  const forgetSearch = () => void simulations.push(forAllFaults(cluster, { numRuns: 1 }, () => true));
+  await expect(assertAsyncProperty(delayed(fc.nat(), forgetSearch))).rejects.toThrow('forAllFaults');
   await Promise.all(simulations);
 });

@@ -71,6 +71,8 @@ const isLastResort = (harmed: Replay, changed: Replay, change: ChangedRun): bool
 
 /** True if the run misses thresholds on this figure, and the changed run meets them all. */
 function meetsMissedThresholds(aim: FigureName, harmed: Replay, changed: Replay): boolean {
+  // A check can also hold merely because it judges another timeline otherwise.
+  if (sizeOf(figuresOf(changed)[aim]) >= sizeOf(figuresOf(harmed)[aim])) return false;
   const holds = ({ document }: Replay, text: string): boolean =>
     document.expectations.some(({ expect, held }) => expect === text && held === true);
   const missed = harmed.prepared.scenario.expect.filter((each) => {

@@ -191,12 +191,19 @@ describe('the current client has the options of the files', () => {
     '--vary commandTimeout=1000,2000',
     '--client ioredis --vary socketTimeout=1000',
     '--client ioredis --client node-redis',
+    '--client ioredis --vary down-after-milliseconds=1s,2s',
   ])('with %s', async (flags) => {
     const { variants } = await explored(`${folder()} ${flags} --fault "pause @master for 30s" --runs 1`);
     const current = variants.filter(({ isCurrent }) => isCurrent);
     expect(current).toMatchObject([{ command: expect.stringContaining(JSON.stringify(stated)) }]);
     // With its default options, ioredis waits until the pause ends.
     expect(current[0].figures[0].value).toBeLessThan(15_000);
+  });
+
+  test('and its bare name in a list is told from it', async () => {
+    const flags = '--client ioredis --client node-redis --fault "pause @master for 30s" --runs 1';
+    const { variants } = await explored(`${folder()} ${flags}`);
+    expect(variants.map(({ name }) => name)).toContain('client ioredis (default options)');
   });
 
   test('in a year', () => {
@@ -208,4 +215,9 @@ describe('the current client has the options of the files', () => {
       [true, stated],
     ]);
   });
+});
+
+test('a replica that only one variant has is no difference in the promotion', async () => {
+  const result = await explored('example:basic --vary replicas=2,5 --fault "crash @master" --runs 12');
+  expect(JSON.stringify(result)).not.toContain('promoted replica differs');
 });

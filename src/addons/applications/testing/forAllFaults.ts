@@ -12,6 +12,7 @@ import { LENGTH_SAMPLE, longestFaultsOf } from '../../../experiment/shrinking/fa
 import type { ClusterTarget } from '../../../input/load/clusterTarget.ts';
 import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../../library/furtherRuns.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
+import { startedRuns } from '../../../library/startedRuns.ts';
 import {
   aDuration,
   aString,
@@ -217,8 +218,11 @@ export function forAllFaults(
   body: Body<unknown>,
 ): Promise<FaultsResult>;
 export function forAllFaults(...args: unknown[]): Promise<FaultsResult> {
-  return outsideSimulations(async () => {
+  const started = startedRuns() ?? { openSearches: 0 };
+  started.openSearches++;
+  const result = outsideSimulations(async () => {
     const { prepared, options, body } = readCall<FaultOptions, Body<unknown>>('forAllFaults', args, OPTIONS);
     return search(prepared, options, body);
   });
+  return result.finally(() => started.openSearches--);
 }

@@ -44,6 +44,8 @@ export interface Suspect {
   readonly edits?: readonly RepairCandidate[];
 }
 
+/** Findings that are not simulated for these reasons cannot explain any run. */
+const HARMLESS_IN_RUNS: readonly string[] = ['harmless', 'needs-attacker'];
 /** The most choices of the user that are reverted, one at a time. Each costs a replay. */
 const MAX_REVERTS = 12;
 
@@ -221,7 +223,9 @@ export class FileSuspects {
     const covered = this.idealParts().flatMap((set) =>
       set.flatMap(({ defect }) => defect.ideal?.rules ?? []),
     );
-    return this.findings().filter((each) => this.ofFinding(each) === null && !covered.includes(each.rule.id));
+    return this.findings()
+      .filter(({ rule }) => !('notSimulated' in rule && HARMLESS_IN_RUNS.includes(rule.notSimulated)))
+      .filter((each) => this.ofFinding(each) === null && !covered.includes(each.rule.id));
   }
 
   /** Sets that each revert one choice of the user: a setting, or the scripts of some nodes. */

@@ -16,7 +16,13 @@ import { addError, type Problems, throwIfErrors } from '../../../util/parsing/pr
 import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
 import type { DeploymentSource } from '../shared/configuration.ts';
 import { type Configuration, prepareConfiguration, withClientSetting } from '../shared/configuration.ts';
-import { isCountSetting, type RequestedSetting, settingOf, standardName } from '../shared/dimensions.ts';
+import {
+  CLIENT,
+  isCountSetting,
+  type RequestedSetting,
+  settingOf,
+  standardName,
+} from '../shared/dimensions.ts';
 import { deploymentNames } from '../shared/planVariants.ts';
 import { studyClientOf } from '../shared/studyClient.ts';
 import type { FaultStudy, FaultStudyExtent } from '../shared/studyDefinition.ts';
@@ -125,13 +131,26 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
   });
   const labels = deploymentNames(sources);
   const lists = dimensions.filter((values) => !values.some(isRange));
+  // A bare name in a list must not be taken for the project's client, which has options.
+  const [, ownLibrary] = /^([^@{]+)[^{]*\{/.exec(clientOf(sources[0]!)?.text ?? '') ?? [];
+  const remarkOn = ({ name, value }: RequestedSetting): string =>
+    name === CLIENT && value === ownLibrary ? ' (default options)' : '';
+  const fullTitleOf = (setting: RequestedSetting): string => titleOf(setting) + remarkOn(setting);
   const variedOf = (settings: readonly RequestedSetting[]): Configuration['varied'] =>
     settings
       .filter((_, index) => lists[index]!.length > 1)
-      .map((each) => ({ title: titleOf(each), name: headOf(each), text: settingOf(each).text }));
+      .map((each) => ({
+        title: fullTitleOf(each),
+        name: headOf(each),
+        text: settingOf(each).text + remarkOn(each),
+      }));
   const grid = sources.flatMap((source, index) =>
     combinations(lists).map((settings) => ({
-      ...configurationOf([labels[index] ?? [], ...settings.map(titleOf)].flat().join(', '), source, settings),
+      ...configurationOf(
+        [labels[index] ?? [], ...settings.map(fullTitleOf)].flat().join(', '),
+        source,
+        settings,
+      ),
       ...(sources.length === 1 && { varied: variedOf(settings) }),
     })),
   );

@@ -11,6 +11,7 @@ import { namesOf } from './variantNames.ts';
 interface Promotions {
   readonly master: string;
   readonly variant: FaultVariant;
+  readonly servers: readonly string[];
   readonly replicaBySeed: ReadonlyMap<number, string>;
 }
 
@@ -23,15 +24,16 @@ function promotionsIn({ trial, variant }: Judged): Promotions[] {
     .map(([master, runs]) => ({
       master,
       variant,
+      servers: trial.prepared.scenario.deployment.redis.map(({ name }) => name),
       replicaBySeed: new Map(runs.map(({ seed, to }) => [seed, to!])),
     }));
 }
 
-/** Sentinel chooses among equal replicas by chance, so only a replica that `one` never promotes counts. */
+/** Sentinel chooses among equal replicas by chance, so only a replica that `one` has and never promotes counts. */
 function excludesChoiceOf(one: Promotions, other: Promotions): boolean {
   const chosen = new Set(one.replicaBySeed.values());
   const shared = [...other.replicaBySeed].filter(([seed]) => one.replicaBySeed.has(seed));
-  const count = shared.filter(([, replica]) => !chosen.has(replica)).length;
+  const count = shared.filter(([, replica]) => one.servers.includes(replica) && !chosen.has(replica)).length;
   return count > 0 && count >= Math.min(DECISIVE_PAIRS, shared.length / 3);
 }
 

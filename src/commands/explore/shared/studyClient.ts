@@ -7,8 +7,8 @@ import { CLIENT } from './dimensions.ts';
 import type { StudyRequest } from './studyFile.ts';
 
 /**
- * The requested library. But if a study varies the client or its options, the current one is the project's own, with the
- * options that its files state. Null leaves the clients of the target as they are.
+ * The requested library. It has the options that the files state if it is the project's own, which is also the current
+ * one if a study varies the client or its options. Null leaves the clients of the target as they are.
  */
 export function studyClientOf(
   { deployment, clients }: Scenario,
@@ -23,7 +23,7 @@ export function studyClientOf(
   const tuned = own.filter(({ library }) => settings.some(({ name }) => isLibraryOption(library, name)));
   let chosen = tuned[0];
   if (application !== null && !listed.includes(application.text))
-    chosen = tuned.find(({ library }) => isNamedBy(library, application.text));
+    chosen = own.find(({ library }) => isNamedBy(library, application.text));
   else if (listed.length > 0)
     chosen =
       own.find(({ library }) => listed.some((text) => isNamedBy(library, text.split('{')[0]!))) ?? own[0];
