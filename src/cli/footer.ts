@@ -145,9 +145,18 @@ function placementItems({ placement }: Assumptions): string[] {
   ];
 }
 
+const dnsItems = ({ needsDns }: Assumptions): string[] => (needsDns ? ['a working DNS'] : []);
+
+function zoneItems({ zones }: Assumptions): string[] {
+  if (zones === undefined) return [];
+  const count = `${pluralize(zones.count, 'zone')} (${zones.isAssumed ? 'assumed' : 'as given'})`;
+  return zones.isPreferred ? [count, 'pods spread as they prefer'] : [count];
+}
+
 function placementRow(assumptions: Assumptions): string[] {
   const hasSites = assumptions.placement?.hosts.some(({ site }) => site !== null);
-  return cappedRow(hasSites ? 'Sites' : 'Hosts', placementItems(assumptions), MAX_PLACEMENT_LINES, 'more');
+  const siteLabel = assumptions.zones ? 'Zones' : 'Sites';
+  return cappedRow(hasSites ? siteLabel : 'Hosts', placementItems(assumptions), MAX_PLACEMENT_LINES, 'more');
 }
 
 /** The assumptions and the placement as short phrases, for Markdown and HTML reports. */
@@ -167,6 +176,8 @@ function setupItems(assumptions: Assumptions, isBrief = false, hasHint = !isBrie
           pluralize(hosts.count, hostNoun(assumptions)) +
             (hosts.isAssumed ? (isBrief ? '' : ' (assumed)') : ' (as given)'),
         ]),
+    ...zoneItems(assumptions),
+    ...dnsItems(assumptions),
     ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),
     ...workloadItems(assumptions, isBrief, hasHint ? NO_WORKLOAD_WITH_HINT : NO_WORKLOAD),
     ...podTimingItems(assumptions, isBrief),
@@ -243,6 +254,8 @@ export function nextRow(next: readonly string[]): string[] {
 export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, next }: Footer): string[] {
   const main = [
     serverText(assumptions),
+    ...dnsItems(assumptions),
+    ...zoneItems(assumptions).slice(0, 1),
     ...clientItems(assumptions.clients, true),
     ...workloadItems(assumptions, true, 'no data'),
   ];

@@ -7,6 +7,7 @@ import { placementOf } from '../domain/deployment/placement.ts';
 import type { KubernetesTiming } from '../domain/deployment/platforms/kubernetes.ts';
 import type { ServerVersion } from '../domain/deployment/versions/serverVersion.ts';
 import { assumedPasswordsOf } from '../domain/scenario/clientCredentials.ts';
+import { cutsOffHosts } from '../domain/scenario/podActionTime.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf } from '../domain/scenario/snapshotCosts.ts';
@@ -44,6 +45,10 @@ export interface Assumptions {
     }[];
     readonly siteLatencyMs: number | null;
   };
+  /** Set if the sites are the zones of Kubernetes pods. */
+  readonly zones?: { readonly count: number; readonly isAssumed: boolean; readonly isPreferred: boolean };
+  /** Set if a Kubernetes node is lost, and the Sentinels resolve hostnames. No run loses a DNS pod with its node. */
+  readonly needsDns?: true;
   /** The data, the load and the speeds, as stated or by default. Absent if they vary. */
   readonly workload?: ReturnType<typeof effectiveWorkloadOf>;
   /** Set if a node has certificates, which are assumed to be accepted. */
@@ -74,11 +79,19 @@ export function podTimingsOf(deployments: readonly Deployment[]): Pick<Assumptio
   return podTimings.length === 0 ? {} : { podTimings };
 }
 
-export function declaredPlacementOf(deployment: Deployment): Pick<Assumptions, 'placement'> {
+export function declaredPlacementOf(deployment: Deployment): Pick<Assumptions, 'placement' | 'zones'> {
   const { boxes, kubernetes, siteLatencyUs } = deployment;
   const { hosts, sites } = placementOf(deployment);
   if (sites.length === 0 && (boxes.size === 0 || kubernetes !== undefined)) return {};
+  const zones = kubernetes?.zones;
   return {
+    ...(zones && {
+      zones: {
+        count: zones.count,
+        isAssumed: zones.isCountAssumed,
+        isPreferred: zones.restsOn === 'preference',
+      },
+    }),
     placement: {
       hosts: hosts.map(({ name, site, nodes }) => ({ name, site, nodes })),
       siteLatencyMs: siteLatencyUs === undefined ? null : siteLatencyUs / 1000,
@@ -104,6 +117,8 @@ export function assumptionsOf(
     ...((deployment.hasChartTls || nodes.some(({ config }) => tlsOf(config))) && {
       usesTls: true,
     }),
+    ...(deployment.kubernetes &&
+      deployment.sentinels.some(({ config }) => config.resolveHostnames) && { needsDns: true }),
     workload: effectiveWorkloadOf(scenario),
     ...podTimingsOf([deployment]),
   };
@@ -111,7 +126,11 @@ export function assumptionsOf(
 
 /** The assumptions of the built-in failover test of a deployment, or of a scenario that runs as written. */
 export function assumptionsOfRun({ scenario, isDeployment }: PreparedRun): Assumptions {
-  const assumptions = assumptionsOf(scenario);
+  const { needsDns, ...others } = assumptionsOf(scenario);
+  const losesHost = scenario.timeline.some(
+    ({ verb }) => verb.do === 'power-off' || cutsOffHosts(verb, scenario.deployment),
+  );
+  const assumptions = { ...others, ...(needsDns && losesHost && { needsDns }) };
   const hasPods = assumptions.podTimings !== undefined;
   return isDeployment || hasPods || !assumptions.hosts?.isAssumed
     ? assumptions

@@ -19,7 +19,7 @@ function isFatal(finding: LintFinding, findings: readonly LintFinding[], context
   const obstaclesWith = (defects: readonly LintFinding[]) => {
     const isBroken = linksBrokenBy(defects);
     return (fault?.group === undefined ? context.groups : [fault.group]).flatMap((group) =>
-      findWriteObstacles(context, group, { isBroken }),
+      findWriteObstacles(context, group, { isBroken }).filter(({ lost }) => lost.condition === undefined),
     );
   };
   if ('explains' in consequence) return obstaclesWith([]).some(consequence.explains);

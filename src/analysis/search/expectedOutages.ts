@@ -5,7 +5,7 @@
 
 import { pathOf } from '../../../models/network/conditions.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { placementOf } from '../../domain/deployment/placement.ts';
+import { certainSitesOf, placementOf } from '../../domain/deployment/placement.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs, runLengthOf } from '../../domain/scenario/timeSpans.ts';
 import { REPAIR_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
@@ -61,8 +61,7 @@ function shouldTolerate(cluster: Cluster, client: string): boolean {
     nodes.flatMap((to) => (pathOf(network, from.machine, to.machine).cuts > 0 ? [from, to] : [])),
   );
   const failed = [...down, ...cut].map(({ name }) => name);
-  const { hosts, sites } = placementOf(deployment);
-  const isOneDomain = [...hosts, ...sites].some((domain) =>
+  const isOneDomain = [...placementOf(deployment).hosts, ...certainSitesOf(deployment)].some((domain) =>
     failed.every((name) => domain.nodes.includes(name)),
   );
   const isOneLink = down.length === 0 && new Set(cut.map(({ machine }) => machine)).size === 2;

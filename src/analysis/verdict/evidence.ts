@@ -29,6 +29,7 @@ import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
+import { assumedZoneFailures } from './zoneFailures.ts';
 
 /**
  * `test` includes `--baseline`, `explore` and `check --fix`. `simulate` includes the `knownFailures` of a defined cluster
@@ -181,6 +182,12 @@ export const EVIDENCE = {
       return ineffectiveActionFailures(ineffectiveActions, deployment);
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
+  },
+  assumedZones: {
+    when: 'The loss of a [zone](pods.md#zones) fails, and that rests on an assumed number of zones or on a preference.',
+    find: assumedZoneFailures,
+    rank: () => 'possible',
+    skippedBy: NO_SEARCH,
   },
   libraries: {
     when: "The project's [client library](#clients) does not follow a failover.",

@@ -49,6 +49,8 @@ export interface KnownFacts {
   /** The clients that the caller has simulated besides those of `prepared`. Default: `namedLibraries`. */
   readonly otherClients?: readonly Pick<ClientPlan, 'library'>[];
   readonly ownLibraries?: readonly OwnLibraryResult[];
+  /** Set if the caller has seen that the loss of an assumed zone is not survived. */
+  readonly hasFatalZone?: boolean;
   readonly singleFaults?: TriedFaults;
   /** Null, as for the next two, if there is nothing to measure. */
   readonly forecasts?: Forecasts | null;

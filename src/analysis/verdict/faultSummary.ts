@@ -1,6 +1,6 @@
 /** Describes the faults of a run in a few words, for the table and the verdict of `sentinelsim test`. */
 
-import { placementOf } from '../../domain/deployment/placement.ts';
+import { placementOf, siteNounOf } from '../../domain/deployment/placement.ts';
 import { isRepair, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
 import {
   partitionedHostText,
@@ -48,8 +48,9 @@ function entryText(entry: TimelineEntry, { deployment }: Scenario): string {
   const state = HOST_STATES[verb.do];
   const forUs = actionDurationUs(verb);
   const duration = forUs === null ? '' : ` for ${formatExactMs(forUs / 1000)}`;
+  const noun = siteNounOf(deployment);
   if (site && state !== undefined)
-    return `${site.name.startsWith('site') ? '' : 'the site '}${site.name} ${state}${duration}`;
+    return `${site.name.startsWith(noun) ? '' : `the ${noun} `}${site.name} ${state}${duration}`;
   const onPods = 'target' in verb ? podActionText(verb.do, verb.target, deployment) : null;
   if (onPods !== null) return onPods;
   if (verb.do === 'isolate' && deployment.kubernetes !== undefined && deployment.boxes.has(verb.target[0]!)) {

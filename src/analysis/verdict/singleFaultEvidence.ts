@@ -6,7 +6,9 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
+import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import {
@@ -22,6 +24,8 @@ import { neededCases } from '../search/neededCases.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
+  /** The run of `failure`, and what it violates. */
+  readonly failedRun?: { readonly run: ArbitraryRun; readonly violation: string };
   readonly ineffectiveActions?: readonly IneffectiveAction[];
   readonly scriptAssumptions?: readonly string[];
 }
@@ -35,16 +39,25 @@ function failureOf(
   return { main: `sentinelsim test fails (${fault}), because ${main}`, detail };
 }
 
-/** The runs of `test` with the same seed, up to the first failure. Without `repeats`, each fault gets only one. */
+interface TrialOptions {
+  /** Without it, each fault gets only one run. */
+  readonly repeats?: boolean;
+  readonly requirements?: readonly Requirement[];
+  /** Leaves out the faults of other scopes. */
+  readonly scope?: SingleFaultCase['scope'];
+}
+
+/** The runs of `test` with the same seed, up to the first failure. */
 export function trySingleFaults(
   prepared: PreparedRun,
   seed: number,
   applications: readonly Application[],
-  { repeats = false } = {},
+  { repeats = false, requirements = [], scope }: TrialOptions = {},
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);
-  const checks = builtInChecksOf(base);
-  const plan = singleFaultCases(base, seed, turnsFor(checks.requirements));
+  const checks = { ...builtInChecksOf(base), requirements };
+  const whole = singleFaultCases(base, seed, turnsFor(requirements));
+  const plan = { ...whole, cases: whole.cases.filter((each) => scope === undefined || each.scope === scope) };
   const outcomes = new Map<number, CaseOutcome>();
   const scriptAssumptions: string[] = [];
   const ineffectiveActions: IneffectiveAction[] = [];
@@ -61,7 +74,9 @@ export function trySingleFaults(
       scriptAssumptions.push(...run.scriptAssumptions);
       ineffectiveActions.push(...(run.document.ineffectiveActions ?? []));
       const failed = run.verdicts.find((each) => each.violation);
-      if (failed) return { failure: failureOf(faultCase, failed), untriedMasters: [], scriptAssumptions };
+      if (failed === undefined) continue;
+      const failedRun = { run: run.run, violation: failed.clauses?.main ?? failed.violation! };
+      return { failure: failureOf(faultCase, failed), failedRun, untriedMasters: [], scriptAssumptions };
     }
     if (!repeats) break;
   }

@@ -106,6 +106,13 @@ export function machineName({ hostGroupNames, deployment }: Topology, nodes: Mac
   return hostGroupNames.get(nodeSetKey(nodes)) ?? `${nodes[0]}’s host`;
 }
 
+function siteName(topology: Topology, nodes: Machine): string {
+  const site = placementOf(topology.deployment).sites.find(
+    (each) => nodeSetKey(each.nodes) === nodeSetKey(nodes),
+  );
+  return topology.deployment.kubernetes && site ? site.name : machineName(topology, nodes);
+}
+
 function podComponentsOf(deployment: Deployment): Component[] {
   const placed = ([node]: Machine) => podOfNode(deployment, node!)!;
   const pods = nodesByPod(deployment);
@@ -126,15 +133,10 @@ function componentsOf(topology: Topology): Component[] {
   const { redis, sentinels } = deployment;
   const machines = machinesOf(deployment);
   const nameOf = (nodes: Machine) => machineName(topology, nodes);
-  const componentOfKind = (kind: ComponentKind) => (nodes: Machine) => ({
-    kind,
-    name: nameOf(nodes),
-    ends: [nodes],
-  });
   return [
     ...[...redis, ...sentinels].map(({ name }): Component => ({ kind: 'process', name, ends: [[name]] })),
     ...podComponentsOf(deployment),
-    ...machines.map(componentOfKind('machine')),
+    ...machines.map((nodes): Component => ({ kind: 'machine', name: nameOf(nodes), ends: [nodes] })),
     ...pairsOf(machines).map(
       (ends): Component => ({
         kind: 'link',
@@ -142,7 +144,7 @@ function componentsOf(topology: Topology): Component[] {
         ends,
       }),
     ),
-    ...sites.map(componentOfKind('site')),
+    ...sites.map((nodes): Component => ({ kind: 'site', name: siteName(topology, nodes), ends: [nodes] })),
   ];
 }
 

@@ -35,6 +35,7 @@ export async function judgeSurvival(
   if (stop.aborted || survivalVerdictOf(stages, []) !== 'PASS')
     return { stages, operations, knownFailures: gatherEvidence('survive', { prepared, seed }, LEADING_ROWS) };
   const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
-  const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries };
+  const hasFatalZone = stages.some(({ fatalAssumedZones }) => fatalAssumedZones);
+  const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries, hasFatalZone };
   return { stages, operations, knownFailures: await interruptibly(() => gatherEvidence('survive', facts)) };
 }

@@ -45,6 +45,8 @@ export interface Score {
 export interface Scores {
   readonly one: Score;
   readonly two: Score;
+  /** The fatal single failures of zones that rest on an assumption. They give only a WARN. */
+  readonly fatalAssumedZones?: number;
 }
 
 export interface SuggestedChange extends Scores {
@@ -73,17 +75,20 @@ export interface Survival extends Scores {
   readonly change: SuggestedChange | null;
 }
 
-function scoresOf(results: readonly FailureResult[]): Scores {
+function scoresOf(results: readonly FailureResult[], { deployment }: Topology): Scores {
   const score = (size: number): Score => {
     const matching = results.filter(({ failure }) => failure.parts.length === size);
     return { survived: matching.filter(({ summary }) => isSurvived(summary)).length, all: matching.length };
   };
-  return { one: score(1), two: score(2) };
+  const scores = { one: score(1), two: score(2) };
+  if (deployment.kubernetes?.zones?.restsOn === undefined) return scores;
+  const zones = results.filter(({ failure }) => isSingle(failure) && failure.parts[0]!.kind === 'site');
+  return { ...scores, fatalAssumedZones: zones.filter(({ summary }) => !isSurvived(summary)).length };
 }
 
 /** The scores of several masters or client libraries together. */
 export function totalScores(all: readonly Scores[]): Scores {
-  const total = (size: keyof Scores): Score => ({
+  const total = (size: 'one' | 'two'): Score => ({
     survived: all.reduce((sum, each) => sum + each[size].survived, 0),
     all: all.reduce((sum, each) => sum + each[size].all, 0),
   });
@@ -110,7 +115,10 @@ async function findBestChange(
     failures: readonly Failure[],
     runsPerFailure: number,
   ) =>
-    scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, stopsAtFatalRun: true }));
+    scoresOf(
+      await runner.run(candidateTopology, failures, { runs: runsPerFailure, stopsAtFatalRun: true }),
+      candidateTopology,
+    );
   const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
   const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
   const runs = survivesAll(await evaluate(topology, enumerateFailures(topology), reducedRuns))
@@ -200,7 +208,9 @@ export function survivalVerdictOf(
   survivals: readonly Scores[],
   knownFailures: readonly KnownFailure[],
 ): Verdict {
-  const checks = survivals.map(({ one }) => ({ status: checkStatusOf(fatalCount(one) === 0) }));
+  const checks = survivals.map(({ one, fatalAssumedZones = 0 }) => ({
+    status: checkStatusOf(fatalCount(one) === fatalAssumedZones),
+  }));
   return decideVerdict(checks, knownFailures);
 }
 
@@ -223,7 +233,7 @@ export async function surviveSingleFailures(
     const runner = new FailureRunner(scenario, options);
     const results = await runner.run(topology, enumerateFailures(topology).filter(isSingle), options);
     stages.push({
-      ...scoresOf(results),
+      ...scoresOf(results, topology),
       scriptAssumptions: [...runner.scriptAssumptions],
       finish: () => survivalOf(topology, scenario, runner, options),
     });
@@ -239,7 +249,7 @@ async function survivalOf(
 ): Promise<Survival> {
   const { seed, runs } = options;
   const results = await runner.run(topology, enumerateFailures(topology), { runs });
-  const scores = scoresOf(results);
+  const scores = scoresOf(results, topology);
   const base = survivalScenarioOf(topology, scenario, options.library);
   return {
     topology,

@@ -129,9 +129,10 @@ export function readPlacement(
   const groups = readGroups(owner, 'boxes', { nodes, declared: new Map(), problems });
   const hosts = readGroups(owner, 'hosts', { nodes, declared: groups, problems });
   const boxes = new Map([...kubernetesHosts(draft, nodes), ...groups, ...hosts]);
-  const sites = readGroups(owner, 'sites', { nodes, declared: boxes, problems });
-  if (sites.size > 0 && problems.length === known)
-    checkSites(sites, child(owner, 'sites')!, { nodes, declared: boxes, problems });
+  const declared = readGroups(owner, 'sites', { nodes, declared: boxes, problems });
+  if (declared.size > 0 && problems.length === known)
+    checkSites(declared, child(owner, 'sites')!, { nodes, declared: boxes, problems });
+  const sites = declared.size > 0 ? declared : kubernetesZones(draft, nodes);
   return {
     boxes,
     ...(sites.size > 0 && { sites }),
@@ -160,16 +161,35 @@ export function placementValue({ boxes, sites, siteLatencyUs }: Deployment): Pla
   };
 }
 
-/** Each Kubernetes node is a host group, with those of `names` that run in its pods. */
-export function kubernetesHosts(
-  { kubernetes, containerSetup }: Pick<Deployment, 'kubernetes' | 'containerSetup'>,
+type Pods = Pick<Deployment, 'kubernetes' | 'containerSetup'>;
+
+/** `podGroups` has the name of a group and of a pod. Each group gets those of `names` that run in its pods. */
+function groupsOfPods(
+  podGroups: readonly (readonly [string, string])[],
+  { containerSetup }: Pods,
   names: readonly string[],
-): Deployment['boxes'] {
+): NodeGroups {
   const groups = new Map<string, readonly string[]>();
-  for (const { name, host } of kubernetes?.workloads.flatMap(({ pods }) => pods) ?? []) {
-    const containers = containerSetup?.containers.filter(({ machine }) => machine === name) ?? [];
+  for (const [group, pod] of podGroups) {
+    const containers = containerSetup?.containers.filter(({ machine }) => machine === pod) ?? [];
     const nodes = containers.flatMap((container) => container.nodes).filter((node) => names.includes(node));
-    if (nodes.length > 0) groups.set(host, [...(groups.get(host) ?? []), ...nodes]);
+    if (nodes.length > 0) groups.set(group, [...(groups.get(group) ?? []), ...nodes]);
   }
   return groups;
+}
+
+/** Each Kubernetes node is a host group. */
+export function kubernetesHosts(deployment: Pods, names: readonly string[]): NodeGroups {
+  const pods = deployment.kubernetes?.workloads.flatMap((workload) => workload.pods) ?? [];
+  return groupsOfPods(
+    pods.map(({ name, host }) => [host, name]),
+    deployment,
+    names,
+  );
+}
+
+function kubernetesZones(deployment: Pods, names: readonly string[]): NodeGroups {
+  const zones = Object.entries(deployment.kubernetes?.zones?.pods ?? {});
+  const pairs = zones.flatMap(([zone, pods]) => pods.map((pod) => [zone, pod] as const));
+  return groupsOfPods(pairs, deployment, names);
 }

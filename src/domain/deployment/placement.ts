@@ -1,5 +1,6 @@
 /** Says on which host and in which site each node runs, for all commands and the lab. */
 
+import { spellCount } from '../../util/text/format.ts';
 import { isOnSharedMachine, machineOf } from './addressResolution.ts';
 import type { Deployment, NodeGroups } from './deployment.ts';
 
@@ -91,6 +92,24 @@ export function placementOf(deployment: Deployment): Placement {
     // No manifest says which Kubernetes node the scheduler picks.
     isAssumed: undeclared.length > shared.size || kubernetes !== undefined,
   };
+}
+
+/** Unless they come from Kubernetes, the sites are called sites. */
+export const siteNounOf = ({ kubernetes }: Pick<Deployment, 'kubernetes'>): 'zone' | 'site' =>
+  kubernetes?.zones === undefined ? 'site' : 'zone';
+
+/** The sites whose loss the deployment must survive. Other zones only give a WARN. */
+export function certainSitesOf(deployment: Deployment): readonly FailureDomain[] {
+  return deployment.kubernetes?.zones?.restsOn === undefined ? placementOf(deployment).sites : [];
+}
+
+/** A clause that can end a sentence about the loss of a zone, with its comma. Empty if that rests on nothing. */
+export function zoneConditionOf({ kubernetes }: Pick<Deployment, 'kubernetes'>): string {
+  const zones = kubernetes?.zones;
+  if (zones?.restsOn === undefined) return '';
+  const count = `the cluster has ${spellCount(zones.count)} zones`;
+  if (zones.restsOn === 'count') return `, assuming that ${count}`;
+  return `, assuming that ${zones.isCountAssumed ? `${count} and ` : ''}the pods are spread as they prefer`;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { spellCount } from '../../util/text/format.ts';
 import type { Deployment } from './deployment.ts';
-import { type Placement, placementOf } from './placement.ts';
+import { type Placement, placementOf, siteNounOf } from './placement.ts';
 
 export const MIN_SENTINELS = 3;
 
@@ -14,15 +14,19 @@ interface Members {
 }
 
 interface Level {
-  readonly kind: 'site' | 'host';
+  readonly kind: 'zone' | 'site' | 'host';
   readonly domains: Placement['sites'];
+  /** With the zones that have no node. */
+  readonly count: number;
 }
 
 /** Sites come first, because spreading over sites also spreads over hosts. */
 function levelsOf(deployment: Deployment): readonly Level[] {
   const { sites, hosts } = placementOf(deployment);
-  const hostLevel: Level = { kind: 'host', domains: hosts };
-  return sites.length === 0 ? [hostLevel] : [{ kind: 'site', domains: sites }, hostLevel];
+  const hostLevel: Level = { kind: 'host', domains: hosts, count: hosts.length };
+  if (sites.length === 0) return [hostLevel];
+  const count = deployment.kubernetes?.zones?.count ?? sites.length;
+  return [{ kind: siteNounOf(deployment), domains: sites, count }, hostLevel];
 }
 
 const countIn = (nodes: readonly string[], names: readonly string[]) =>
@@ -36,7 +40,7 @@ export function sentinelPlacementAdvice(
   const levels = levelsOf(deployment);
   const { length } = sentinels;
   if (length < MIN_SENTINELS)
-    return `Run three Sentinels ${levels[0]!.kind === 'site' ? 'in three sites' : 'on three separate hosts'}, with quorum 2.`;
+    return `Run three Sentinels ${levels[0]!.kind === 'host' ? 'on three separate hosts' : `in three ${levels[0]!.kind}s`}, with quorum 2.`;
   const fewestLeft = ({ domains }: Level) =>
     length - Math.max(...domains.map(({ nodes }) => countIn(nodes, sentinels)));
   const crowded = levels.find((level) => fewestLeft(level) < majority(length));
@@ -44,12 +48,12 @@ export function sentinelPlacementAdvice(
     return levels.some((level) => fewestLeft(level) < quorum)
       ? `Set the quorum to ${majority(length)}.`
       : null;
-  const { kind, domains } = crowded;
+  const { kind, count } = crowded;
   // Of four Sentinels in three places, one place has two, and the other two are no majority.
-  const total = length === 4 && domains.length < 4 ? 5 : length;
+  const total = length === 4 && count < 4 ? 5 : length;
   const most = total - majority(total);
   const additions = [
-    ...(domains.length === 2 ? [`a third ${kind}`] : []),
+    ...(count === 2 ? [`a third ${kind}`] : []),
     ...(total > length ? ['a fifth Sentinel'] : []),
   ];
   const opening = additions.length === 0 ? 'Spread' : `Add ${additions.join(' and ')}, and spread`;

@@ -166,7 +166,8 @@ export const REBOOT_MS = 60_000;
 export function platformWorkMs({ verb }: TimelineEntry, scenario: Scenario): number {
   const { deployment } = scenario;
   if (!isOperation(verb.do)) return podRepairMs({ begin: [verb] }, deployment);
-  if (platformOf(deployment) === 'pods') return podRepairMs({ begin: [{ do: 'rollout' }] }, deployment);
+  if (platformOf(deployment) === 'pods')
+    return podRepairMs({ begin: [{ do: 'rollout', target: [] }] }, deployment);
   const { redis, sentinels } = deployment;
   const rebootsMs = verb.do === 'rolling-reboot' ? placementOf(deployment).hosts.length * REBOOT_MS : 0;
   const resyncsMs =

@@ -1,7 +1,7 @@
 /** Lists the single faults of a deployment: each kind on each node, host or site. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { placementOf } from '../../domain/deployment/placement.ts';
+import { certainSitesOf, placementOf } from '../../domain/deployment/placement.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import * as faults from './catalogue.ts';
@@ -49,7 +49,14 @@ export function listSingleFaults(deployment: Deployment, round: number): SingleF
   const nodes = [...redis, ...sentinels].map(({ name }) => nodeTarget(name));
   const placement = placementOf(deployment);
   const hosts = placement.hosts.map((host): FaultTarget => ({ ...host, scope: 'host' }));
-  const domains = [...placement.sites.map((site): FaultTarget => ({ ...site, scope: 'site' })), ...hosts];
+  // On pods, a site with one Kubernetes node has the faults of that node.
+  const sites = certainSitesOf(deployment)
+    .filter(
+      ({ name }) =>
+        kubernetes === undefined || placement.hosts.filter(({ site }) => site === name).length > 1,
+    )
+    .map((site): FaultTarget => ({ ...site, scope: 'site' }));
+  const domains = [...sites, ...hosts];
   const onAnyPlatform = [
     ...onEach(domains, 'partition', faults.isolate),
     ...onEach(nodes, 'pause', faults.pause),

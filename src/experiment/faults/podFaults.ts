@@ -5,7 +5,7 @@ import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts
 import { podOfNode, podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { probeFailureMs, terminationMs } from '../../domain/deployment/platforms/podTimes.ts';
 import { actionRowOf, isPodAction } from '../../domain/scenario/actionTable.ts';
-import { podActionMs, podRepairMs } from '../../domain/scenario/podActionTime.ts';
+import { cutsOffHosts, podActionMs, podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { hostLossReactionUs } from '../../platforms/kubernetes/hostDisruptions.ts';
@@ -34,11 +34,12 @@ export function rolloutTargetsOf(deployment: Deployment): Target[] {
     .map((node) => [node]);
 }
 
-function reactionMs(action: Action, kubernetes: Kubernetes): number {
+function reactionMs(action: Action, deployment: Deployment, kubernetes: Kubernetes): number {
   const { dnsCacheMs } = kubernetes.timing;
   const { ends } = actionRowOf(action.do);
   if (ends === 'crash') return dnsCacheMs.max;
-  if (ends === 'power-loss') return hostLossReactionUs(kubernetes.workloads) / 1000;
+  if (ends === 'power-loss' || cutsOffHosts(action, deployment))
+    return hostLossReactionUs(kubernetes.workloads) / 1000;
   if (isPodAction(action.do) || ends === 'shutdown') return podActionMs(action, kubernetes);
   // A paused process ignores SIGTERM, so a failed liveness probe ends it only after the grace period.
   const probesMs = probeFailureMs(kubernetes);
@@ -46,8 +47,10 @@ function reactionMs(action: Action, kubernetes: Kubernetes): number {
 }
 
 /** How long after the start of a lasting fault Kubernetes may still react to it. 0 without pods. */
-export function podReactionMs({ begin }: Pick<Fault, 'begin'>, { kubernetes }: Deployment): number {
-  return kubernetes === undefined ? 0 : Math.max(0, ...begin.map((action) => reactionMs(action, kubernetes)));
+export function podReactionMs({ begin }: Pick<Fault, 'begin'>, deployment: Deployment): number {
+  const { kubernetes } = deployment;
+  if (kubernetes === undefined) return 0;
+  return Math.max(0, ...begin.map((action) => reactionMs(action, deployment, kubernetes)));
 }
 
 /** True for a fault that has no duration, because Kubernetes repairs it. */

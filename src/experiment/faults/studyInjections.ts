@@ -170,9 +170,16 @@ const INJECTION_BUILDERS: Readonly<Record<StudyFaultKind, InjectionBuilder>> = {
   ],
 };
 
+/** A partition cuts off a kubelet only if it names the Kubernetes node. */
+const hostsWith = (nodes: Machine, deployment: Deployment): Target =>
+  placementOf(deployment).hosts.flatMap((host) =>
+    host.nodes.some((name) => nodes.includes(name)) ? host.target : [],
+  );
+
 /** The kinds that mean something else on pods. */
 const POD_INJECTION_BUILDERS: Readonly<Partial<Record<StudyFaultKind, InjectionBuilder>>> = {
   crash: atOnce(containerCrash),
+  isolate: (machines, forMs, deployment) => [{ ...isolate(hostsWith(machines.flat(), deployment)), forMs }],
   upgrade: (_machines, _forMs, deployment) => [{ ...rollingUpdateOf(deployment), forMs: 0 }],
 };
 

@@ -2,10 +2,12 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
-import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { Manifests } from '../kubernetes/objects.ts';
+import { PREFERRED, REQUIRED } from '../kubernetes/pinning.ts';
 import { SourceLines } from '../kubernetes/sourceLines.ts';
+import { isAboutZones } from '../kubernetes/zones.ts';
 import { CHART_SCRIPTS } from './chartScripts.ts';
 import {
   type ChartValues,
@@ -136,17 +138,32 @@ function containerOf(values: ChartValues, container: Container, pods: readonly s
   };
 }
 
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const OWN_NODE = { labelSelector: { matchLabels: LABELS }, topologyKey: 'kubernetes.io/hostname' };
 
 /** The user's own rules are taken to select these pods, whose labels depend on the release. */
+function ownZoneTermsOf(terms: readonly (YamlNode | undefined)[]): object[] {
+  return terms
+    .filter((term) => isAboutZones(term) && isSet(child(term, 'labelSelector')))
+    .map((term) => ({
+      ...Object.fromEntries(entriesOf(term).map(([key, { value }]) => [key, value])),
+      labelSelector: OWN_NODE.labelSelector,
+    }));
+}
+
 function antiAffinityOf(values: ChartValues): unknown {
   const has = (path: string) => isOn(values, `replica.${path}`);
+  const termsAt = (key: string) => itemsOf(valueAt(values, `replica.affinity.podAntiAffinity.${key}`));
   const preset = has('affinity') ? '' : textAt(values, 'replica.podAntiAffinityPreset');
-  if (preset === 'hard' || has(`affinity.podAntiAffinity.${REQUIRED}`)) return { [REQUIRED]: [OWN_NODE] };
-  return preset === 'soft' || has('affinity.podAntiAffinity') || has('topologySpreadConstraints')
-    ? { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: OWN_NODE }] }
-    : undefined;
+  const isRequired = preset === 'hard' || has(`affinity.podAntiAffinity.${REQUIRED}`);
+  const isPreferred =
+    preset === 'soft' || has('affinity.podAntiAffinity') || has('topologySpreadConstraints');
+  const avoided = ownZoneTermsOf(termsAt(PREFERRED).map((each) => child(each, 'podAffinityTerm')));
+  return {
+    [REQUIRED]: isRequired ? [OWN_NODE, ...ownZoneTermsOf(termsAt(REQUIRED))] : [],
+    [PREFERRED]: isPreferred
+      ? [OWN_NODE, ...avoided].map((podAffinityTerm) => ({ weight: 1, podAffinityTerm }))
+      : [],
+  };
 }
 
 /** `affinity` replaces all presets. */
@@ -198,6 +215,9 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
       spec: {
         terminationGracePeriodSeconds: valueAt(values, 'sentinel.terminationGracePeriodSeconds'),
         affinity: affinityOf(values),
+        topologySpreadConstraints: ownZoneTermsOf(
+          itemsOf(valueAt(values, 'replica.topologySpreadConstraints')),
+        ),
         nodeSelector: valueAt(values, 'replica.nodeSelector'),
         tolerations: valueAt(values, 'replica.tolerations'),
         containers: [containerOf(values, 'replica', pods), containerOf(values, 'sentinel', pods)],

@@ -4,7 +4,11 @@ import { listensOn } from '../../../models/tls.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ContainerSetup, Volume } from '../../domain/deployment/platforms/containerSetup.ts';
-import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/platforms/kubernetes.ts';
+import {
+  DEFAULT_KUBERNETES_TIMING,
+  type Workload,
+  type Zones,
+} from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Layer } from '../../platforms/containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../platforms/containers/storedFiles.ts';
@@ -15,8 +19,10 @@ import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts'
 import { checkHostnames } from './hostnameChecks.ts';
 import { readBlockedTraffic } from './networkPolicies.ts';
 import type { Manifests } from './objects.ts';
+import { PREFERRED, REQUIRED } from './pinning.ts';
 import { type PlannedPod, runningContainersOf, subdomainOf } from './pods.ts';
 import { readBudgets } from './services.ts';
+import { isAboutZones, keepsZone, placeInZones } from './zones.ts';
 
 const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
 
@@ -27,10 +33,13 @@ function containerNamesOf({ workload, spec }: PlannedPod): string[] {
   return names.toSorted((a, b) => Number(b === preferred) - Number(a === preferred));
 }
 
-function antiAffinityOf({ spec, labels }: PlannedPod): Workload['antiAffinity'] {
+/** A spread over zones or regions separates only the pods of different ones. */
+function antiAffinityOf({ spec, labels }: PlannedPod, hasOwnZones: boolean): Workload['antiAffinity'] {
   const selectsItself = (term: YamlNode | undefined) => matchesSelector(field(term, 'labelSelector'), labels);
+  const separates = (term: YamlNode): boolean =>
+    isAboutZones(term) ? hasOwnZones : !textAt(term, 'topologyKey')?.endsWith('/region');
   const rules = field(spec, 'affinity', 'podAntiAffinity');
-  const spread = listAt(spec, 'topologySpreadConstraints').filter(selectsItself);
+  const spread = listAt(spec, 'topologySpreadConstraints').filter(selectsItself).filter(separates);
   const isStrict = (each: YamlNode) =>
     textAt(each, 'whenUnsatisfiable') !== 'ScheduleAnyway' && textAt(each, 'maxSkew') === '1';
   // Two pods cannot use the same port of one node either.
@@ -39,13 +48,8 @@ function antiAffinityOf({ spec, labels }: PlannedPod): Workload['antiAffinity'] 
       (port) => field(port, 'hostPort') !== undefined || textAt(spec, 'hostNetwork') === 'true',
     ),
   );
-  if (
-    usesHostPort ||
-    listAt(rules, 'requiredDuringSchedulingIgnoredDuringExecution').some(selectsItself) ||
-    spread.some(isStrict)
-  )
-    return 'required';
-  const preferred = listAt(rules, 'preferredDuringSchedulingIgnoredDuringExecution');
+  if (usesHostPort || listAt(rules, REQUIRED).some(selectsItself) || spread.some(isStrict)) return 'required';
+  const preferred = listAt(rules, PREFERRED);
   return spread.length > 0 || preferred.some((each) => selectsItself(field(each, 'podAffinityTerm')))
     ? 'preferred'
     : 'none';
@@ -70,12 +74,15 @@ function unreachableTolerationOf(
   return 1000 * countAt(matching, 'tolerationSeconds', 0, problems);
 }
 
-function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
+function workloadOf(pods: readonly StartedPod[], zones: Zones | undefined, problems: Problems): Workload {
   const { pod: first } = pods[0]!;
   const { kind, name, namespace, root, at } = first.workload;
   const strategy = textAt(root, 'spec', kind === 'StatefulSet' ? 'updateStrategy' : 'strategy', 'type');
   const partition = countAt(field(root, 'spec', 'updateStrategy', 'rollingUpdate'), 'partition', 0, problems);
   const unreachableTolerationMs = unreachableTolerationOf(first, problems);
+  const ownZones = Object.values(zones?.pods ?? {}).filter((names) =>
+    pods.some(({ pod }) => names.includes(pod.name)),
+  );
   return {
     kind: kind === 'StatefulSet' ? kind : 'Deployment',
     name,
@@ -87,7 +94,8 @@ function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
     minReadyMs: 1000 * countAt(field(root, 'spec'), 'minReadySeconds', 0, problems),
     terminationGraceMs: terminationGraceMs(first, problems),
     ...(unreachableTolerationMs !== undefined && { unreachableTolerationMs }),
-    antiAffinity: antiAffinityOf(first),
+    antiAffinity: antiAffinityOf(first, ownZones.length === pods.length),
+    ...(zones && keepsZone(first) && { keepsZone: true }),
     ...(first.pinning && { pinning: first.pinning }),
     pods: pods.map(({ pod, containers }) => ({
       name: pod.name,
@@ -197,12 +205,13 @@ function withoutRepeats(problems: Problems): Problems {
 
 export function assembleDraft(
   file: string,
-  pods: readonly StartedPod[],
+  started: readonly StartedPod[],
   network: PodNetwork,
   manifests: Manifests,
   earlier: Problems,
 ): DeploymentDraft {
-  const problems = [...earlier, ...pods.flatMap((pod) => pod.problems)];
+  const problems = [...earlier, ...started.flatMap((pod) => pod.problems)];
+  const { pods, zones } = placeInZones(started, problems);
   const drafts = pods.flatMap(({ nodes }) => nodes.map(({ draft }) => draft));
   const names = new Set(pods.map(({ pod }) => pod.name));
   const blockedTraffic = readBlockedTraffic(pods, network.services, manifests, problems);
@@ -211,6 +220,7 @@ export function assembleDraft(
     workloads: [...new Set(pods.map(({ pod }) => pod.workload))].map((workload) =>
       workloadOf(
         pods.filter(({ pod }) => pod.workload === workload),
+        zones,
         problems,
       ),
     ),
@@ -224,6 +234,7 @@ export function assembleDraft(
       problems,
     ),
     ...(blockedTraffic.length > 0 && { blockedTraffic }),
+    ...(zones && { zones }),
     timing: DEFAULT_KUBERNETES_TIMING,
   };
   return {

@@ -27,7 +27,6 @@ export const FIELD_COVERAGE = coverageTable({
       loadBalancerClass externalTrafficPolicy healthCheckNodePort allocateLoadBalancerNodePorts nodePort hostIP`,
     'a connection still reaches a ready pod':
       'sessionAffinity sessionAffinityConfig trafficDistribution appProtocol clusterIPs ipFamilyPolicy',
-    'it only lets a drain evict pods that are not ready': 'unhealthyPodEvictionPolicy',
   },
   'not-checked': {
     'the pods may stay Pending': `schedulerName schedulingGates schedulingGroup resourceClaims claims os minDomains

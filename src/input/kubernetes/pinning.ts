@@ -9,6 +9,7 @@ type Pinning = Workload['pinning'];
 
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /** The values of a node label that a pod accepts, and the field that says so. Undefined if it names none. */
 export function acceptedValues(
@@ -36,15 +37,17 @@ export function acceptedValues(
   return { field: 'nodeAffinity', values: [...new Set(values)], node: terms[0]! };
 }
 
+/** Hosts and zones share their names with the other targets of faults. */
+export const isTakenName = (wanted: string, pods: readonly PlannedPod[]): boolean =>
+  /^(?:app|master|replicas?|sentinels?|all)$/.test(wanted) ||
+  pods.some(({ name }) => wanted.startsWith(name));
+
 function byNodeName({ spec }: PlannedPod, pods: readonly PlannedPod[]): Pinning {
   const accepted = acceptedValues(spec, HOSTNAME_LABEL);
   if (accepted === undefined || accepted.values.length === 0) return undefined;
-  // Hosts share their names with the other targets of faults.
-  const isTaken = (host: string) =>
-    /^(?:app|master|replicas?|sentinels?|all)$/.test(host) || pods.some(({ name }) => host.startsWith(name));
   return {
     field: accepted.field,
-    hosts: accepted.values.map((host) => (isTaken(host) ? `node-${host}` : host)),
+    hosts: accepted.values.map((host) => (isTakenName(host, pods) ? `node-${host}` : host)),
     at: accepted.node.at,
   };
 }

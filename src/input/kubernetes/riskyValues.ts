@@ -1,4 +1,5 @@
 /** Decides which values of the fields in `fieldCoverage.ts` are reported. Without an entry here, every value is. */
+
 import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { SHARED_VOLUMES } from './apiFields.ts';
@@ -16,6 +17,7 @@ import { isWorkload, type KubernetesObject, type Manifests } from './objects.ts'
 import { acceptedValues, HOSTNAME_LABEL, REQUIRED } from './pinning.ts';
 import { podSpecOf, templateLabelsOf } from './pods.ts';
 import { parseMilliQuantity } from './resources.ts';
+import { isAboutZones } from './zones.ts';
 
 interface FieldUse {
   readonly value: YamlNode;
@@ -139,11 +141,10 @@ function mayBeUnreadable(use: FieldUse): boolean {
   );
 }
 
-/** A cluster is assumed to have a node and a zone for each pod, unless the pod accepts fewer. */
+/** A cluster is assumed to have a node for each pod, unless the pod accepts fewer. `zones.ts` judges the zones. */
 function lacksDomains(object: KubernetesObject, key = HOSTNAME_LABEL): boolean {
   const count =
-    acceptedValues(podSpecOf(object), key)?.values.length ??
-    (/\/(?:hostname|zone)$/.test(key) ? Infinity : 1);
+    acceptedValues(podSpecOf(object), key)?.values.length ?? (/\/hostname$/.test(key) ? Infinity : 1);
   return count < replicasOf(object);
 }
 
@@ -183,13 +184,15 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
     listAt(value, REQUIRED).some(
       (term) =>
         matchesSelector(field(term, 'labelSelector'), templateLabelsOf(object)) &&
+        !isAboutZones(term) &&
         lacksDomains(object, textAt(term, 'topologyKey')),
     ),
   hostPort: ({ object }) => lacksDomains(object, HOSTNAME_LABEL),
   topologyKey: ({ value, parent }) =>
     textAt(parent, 'whenUnsatisfiable') === 'DoNotSchedule' &&
     !mentions(value, /\/(?:hostname|zone|region)$/),
-  minDomains: ({ value, object }) => Number(textAt(value)) > replicasOf(object),
+  minDomains: ({ value, parent, object }) =>
+    !isAboutZones(parent) && Number(textAt(value)) > replicasOf(object),
   namespaces: ({ value, object }) => scalarsBelow(value).every(({ text }) => text !== object.namespace),
   serviceAccountName: unlessDefined('ServiceAccount', /^default$/),
   serviceAccount: unlessDefined('ServiceAccount', /^default$/),

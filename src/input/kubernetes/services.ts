@@ -98,6 +98,7 @@ export function readBudgets(
       field(spec, 'maxUnavailable') === undefined
         ? amount('minAvailable')
         : Math.max(0, selected.length - amount('maxUnavailable'));
-    return { name, pods: selected, minAvailable, at };
+    const evictsUnready = textAt(spec, 'unhealthyPodEvictionPolicy') === 'AlwaysAllow';
+    return { name, pods: selected, minAvailable, ...(evictsUnready && { evictsUnready }), at };
   });
 }

@@ -5,7 +5,7 @@
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { findNodeName } from '../../domain/deployment/deploymentDraft.ts';
-import { placementOf } from '../../domain/deployment/placement.ts';
+import { placementOf, siteNounOf, zoneConditionOf } from '../../domain/deployment/placement.ts';
 import {
   deploymentOf,
   type LintContext,
@@ -30,9 +30,11 @@ export function sentinelLinksTo(nodes: readonly NodeDraft[]): BrokenLinks {
 }
 
 export interface FailureUnit {
-  readonly kind: 'server' | 'host' | 'site';
+  readonly kind: 'server' | 'host' | 'site' | 'zone';
   readonly name: string;
   readonly nodes: readonly string[];
+  /** Set for a zone whose nodes rest on an assumption: a clause that says so. Its loss is no error. */
+  readonly condition?: string;
 }
 
 export interface WriteObstacle {
@@ -45,10 +47,15 @@ export interface WriteObstacle {
 export function sitesAndHostsOf(context: LintContext): readonly FailureUnit[] {
   const { hosts, sites } = placementOf(deploymentOf(context));
   const names = [...context.draft.redis, ...context.draft.sentinels].map(nameOf);
-  return [
-    ...sites.map(({ name, nodes }): FailureUnit => ({ kind: 'site', name, nodes })),
-    ...hosts.map(({ name, nodes }): FailureUnit => ({ kind: 'host', name, nodes })),
-  ].filter(({ nodes }) => names.some((name) => !nodes.includes(name)));
+  const condition = zoneConditionOf(context.draft);
+  const kind = siteNounOf(context.draft);
+  const siteUnits = sites.map(
+    ({ name, nodes }): FailureUnit => ({ kind, name, nodes, ...(condition && { condition }) }),
+  );
+  const hostUnits = hosts.map(({ name, nodes }): FailureUnit => ({ kind: 'host', name, nodes }));
+  // What is certain comes first.
+  const units = condition === '' ? [...siteUnits, ...hostUnits] : [...hostUnits, ...siteUnits];
+  return units.filter(({ nodes }) => names.some((name) => !nodes.includes(name)));
 }
 
 /** A lag of 0 turns min-replicas-to-write off. */

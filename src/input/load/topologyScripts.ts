@@ -79,6 +79,7 @@ function kubernetesSchema(at: Position): z.ZodType<Kubernetes> {
     partition: count.exactOptional(),
     unreachableTolerationMs: count.nullable().exactOptional(),
     pinning: placed(at, { field: text, hosts: texts }).exactOptional(),
+    keepsZone: z.literal(true).exactOptional(),
     antiAffinity: z.enum(['required', 'preferred', 'none']),
     pods: z.array(
       z.looseObject({ name: text, host: text, initContainers: texts, containers: z.array(container) }),
@@ -99,7 +100,20 @@ function kubernetesSchema(at: Position): z.ZodType<Kubernetes> {
     clusterDomain: text,
     workloads: z.array(workload),
     services: z.array(service),
-    budgets: z.array(placed(at, { name: text, pods: texts, minAvailable: count })),
+    budgets: z.array(
+      placed(at, {
+        name: text,
+        pods: texts,
+        minAvailable: count,
+        evictsUnready: z.literal(true).exactOptional(),
+      }),
+    ),
+    zones: placed(at, {
+      count,
+      isCountAssumed: z.boolean(),
+      restsOn: z.enum(['count', 'preference']).exactOptional(),
+      pods: z.record(text, texts),
+    }).exactOptional(),
     blockedTraffic: z
       .array(placed(at, { from: text.nullable(), to: text.nullable(), port: count, policy: text }))
       .exactOptional(),

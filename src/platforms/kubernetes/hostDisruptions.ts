@@ -1,10 +1,12 @@
-/** What happens to the pods of a Kubernetes node, here called a host, that is lost or drained. */
+/** What happens to the pods of a Kubernetes node, here called a host, that is lost, cut off or drained. */
+
 import type { DisruptionBudget, Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { releaseAddress } from '../../engine/addressTable.ts';
 import { discardContainer } from './containerLifecycle.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { PodPlan } from './kubernetesPlan.ts';
-import { killPod, setUnready, terminatePod } from './podLifecycle.ts';
+import { unreachableSinceUs } from './kubernetesState.ts';
+import { killPod, setUnready, stopPod, terminatePod } from './podLifecycle.ts';
 import { isPlaced, startLater } from './workloadControllers.ts';
 
 /** `node-monitor-grace-period`: until then, Services and DNS still lead to the pods of a lost host. */
@@ -29,16 +31,36 @@ export function podsOnHost(context: KubernetesContext, host: string): PodPlan[] 
   );
 }
 
+function syncAtDeadlines(context: KubernetesContext, host: string): void {
+  context.syncAt(context.nowUs + NOT_READY_AFTER_US);
+  for (const { workload } of podsOnHost(context, host)) {
+    const afterUs = deletedAfterUs(workload);
+    if (afterUs !== null) context.syncAt(context.nowUs + afterUs);
+  }
+}
+
 export function loseHost(context: KubernetesContext, host: string): void {
   const state = context.state.hosts.get(host)!;
   if (state.lostUs !== null) return;
   state.lostUs = context.nowUs;
-  context.syncAt(context.nowUs + NOT_READY_AFTER_US);
+  syncAtDeadlines(context, host);
   for (const pod of podsOnHost(context, host)) {
-    const afterUs = deletedAfterUs(pod.workload);
-    if (afterUs !== null) context.syncAt(context.nowUs + afterUs);
     context.world.powerOff(pod.machine);
     for (const container of pod.containers) discardContainer(context, container);
+  }
+}
+
+/** The node controller cannot tell it from a lost host (node_lifecycle_controller.go), but its pods run on. */
+export function cutOffHost(context: KubernetesContext, host: string): void {
+  context.state.hosts.get(host)!.cutOffUs ??= context.nowUs;
+  syncAtDeadlines(context, host);
+}
+
+export function reconnectHost(context: KubernetesContext, host: string): void {
+  context.state.hosts.get(host)!.cutOffUs = null;
+  for (const pod of podsOnHost(context, host)) {
+    const { unseenDeletion } = context.pod(pod);
+    if (unseenDeletion !== null) stopPod(context, pod, unseenDeletion);
   }
 }
 
@@ -65,7 +87,7 @@ export function drainHost(context: KubernetesContext, host: string): void {
   context.state.hosts.get(host)!.isCordoned = true;
   for (const pod of podsOnHost(context, host)) {
     const state = context.pod(pod);
-    if (state.deletedUs !== null) continue;
+    if (state.deletedUs !== null || state.unseenDeletion !== null) continue;
     state.evictAtUs = context.nowUs;
     // Each drain announces what blocks it.
     if (state.phase === 'started') state.waitsFor = '';
@@ -76,15 +98,17 @@ export function drainHost(context: KubernetesContext, host: string): void {
 export function syncDisruptions(context: KubernetesContext, pod: PodPlan): void {
   const state = context.pod(pod);
   if (state.evictAtUs !== null && state.evictAtUs <= context.nowUs) evict(context, pod);
-  const { lostUs } = context.hostOf(pod);
-  if (lostUs === null || !isPlaced(state.phase) || state.removeAtUs !== null) return;
-  const lostForUs = context.nowUs - lostUs;
-  if (lostForUs >= NOT_READY_AFTER_US) setUnready(context, pod, `its node ${state.host} is lost`);
-  if (lostForUs >= (deletedAfterUs(pod.workload) ?? Infinity))
-    terminatePod(context, pod, 'pod-terminating', 'node lost');
-  if (state.deletedUs === null) return;
-  // A Deployment replaces a pod without waiting for its end, which no kubelet can confirm.
-  if (pod.workload.kind === 'Deployment') killPod(context, pod);
+  const host = context.hostOf(pod);
+  const sinceUs = unreachableSinceUs(host);
+  if (sinceUs === null || !isPlaced(state.phase) || state.removeAtUs !== null) return;
+  const condition = host.lostUs === null ? 'cut off' : 'lost';
+  const forUs = context.nowUs - sinceUs;
+  if (forUs >= NOT_READY_AFTER_US) setUnready(context, pod, `its node ${state.host} is ${condition}`);
+  if (forUs >= (deletedAfterUs(pod.workload) ?? Infinity))
+    terminatePod(context, pod, 'pod-terminating', `node ${condition}`);
+  if (state.deletedUs === null && state.unseenDeletion === null) return;
+  // A Deployment replaces a pod without waiting for its end, which no kubelet can confirm. The model cannot run both.
+  if (pod.workload.kind === 'Deployment' && host.lostUs !== null) killPod(context, pod);
   else context.announceWait(pod, 'pod-waiting', `it stays Terminating until its node ${state.host} returns`);
 }
 
@@ -93,8 +117,9 @@ function blockingBudgetsOf(context: KubernetesContext, pod: PodPlan): Disruption
   if (context.pod(pod).phase !== 'started') return [];
   const budgets = context.plan.budgets.filter(({ pods }) => pods.includes(pod.name));
   if (budgets.length > 1) return budgets;
-  // A pod that is not ready may go as long as the budget is met.
+  // A pod that is not ready may go as long as the budget is met, or always if its policy says so.
   const isReady = (name: string) => (context.state.pods.get(name)?.readySinceUs ?? null) !== null;
+  if (budgets[0]?.evictsUnready && !isReady(pod.name)) return [];
   return budgets.filter(
     ({ pods, minAvailable }) =>
       pods.filter((name) => name !== pod.name && isReady(name)).length < minAvailable,

@@ -18,10 +18,12 @@ import {
   onContainerTimer,
 } from './containerLifecycle.ts';
 import {
+  cutOffHost,
   drainHost,
   isEvictionDue,
   loseHost,
   podsOnHost,
+  reconnectHost,
   restoreHost,
   syncDisruptions,
 } from './hostDisruptions.ts';
@@ -115,6 +117,16 @@ export class Kubelet implements Controller {
   powerOff(hosts: readonly string[]): void {
     for (const host of hosts) loseHost(this.#context, host);
     this.#sync();
+  }
+
+  cutOff(hosts: readonly string[]): void {
+    for (const host of hosts) cutOffHost(this.#context, host);
+  }
+
+  reconnect(hosts: readonly string[]): void {
+    const cutOff = hosts.filter((host) => this.#context.state.hosts.get(host)!.cutOffUs !== null);
+    for (const host of cutOff) reconnectHost(this.#context, host);
+    if (cutOff.length > 0) this.#sync();
   }
 
   isHost(name: string): boolean {

@@ -1,6 +1,8 @@
 /** Connects the Kubernetes objects of a deployment with the machines and processes of a world. */
+
 import { below, bitsOf } from '../../../models/random.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
 import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type {
   Kubernetes,
@@ -35,6 +37,8 @@ export interface PodPlan {
   readonly name: string;
   readonly workload: Workload;
   readonly firstHost: string;
+  /** Set if it can move only to these. */
+  readonly hostsOfZone: readonly string[] | undefined;
   readonly machine: number;
   readonly nodes: readonly string[];
   /** The process on which its events are announced: its server, or else its first node. */
@@ -118,12 +122,19 @@ export function kubernetesPlanOf(
   };
 }
 
+function hostsInSiteOf(host: string, deployment: Deployment): string[] {
+  const { hosts } = placementOf(deployment);
+  const own = hosts.find(({ name }) => name === host)?.site;
+  return hosts.filter(({ site }) => site === own).map(({ name }) => name);
+}
+
 function podPlanOf(
   { pod, workload, nodes, host }: PlacedPod,
-  { containerSetup, redis, sentinels }: Deployment,
+  deployment: Deployment,
   { programs }: WorldPlan,
   { processByName, operators }: NodeProcesses,
 ): PodPlan {
+  const { containerSetup, redis, sentinels } = deployment;
   const process = processByName.get(nodes[0]!)!;
   const { machine } = programs[process]!;
   const definitions = containerSetup!.containers.filter((each) => each.machine === pod.name);
@@ -154,6 +165,7 @@ function podPlanOf(
     name: pod.name,
     workload,
     firstHost: host,
+    hostsOfZone: workload.keepsZone && hostsInSiteOf(host, deployment),
     machine,
     nodes,
     process,

@@ -45,6 +45,8 @@ export interface PodState {
   readySinceUs: number | null;
   /** When its deletion began. Null unless it is terminating, or absent after that. */
   deletedUs: number | null;
+  /** The reason of a deletion of which its kubelet does not know, because the host is cut off. */
+  unseenDeletion: string | null;
   /** When the kubelet next computes its status, and when it did so last. */
   reportAtUs: number | null;
   reportedUs: number;
@@ -69,7 +71,13 @@ export interface PodState {
 export interface HostState {
   isCordoned: boolean;
   lostUs: number | null;
+  /** Since when a partition separates its kubelet from the control plane. */
+  cutOffUs: number | null;
 }
+
+/** Null while the control plane hears from the host's kubelet. */
+export const unreachableSinceUs = ({ lostUs, cutOffUs }: HostState): number | null =>
+  lostUs === null || cutOffUs === null ? (lostUs ?? cutOffUs) : Math.min(lostUs, cutOffUs);
 
 /** A probe or hook that has begun. */
 export interface Check {
@@ -134,6 +142,7 @@ export function createKubernetesState({ pods, containers }: KubernetesPlan): Kub
     startAtUs: 0,
     readySinceUs: Number.NEGATIVE_INFINITY,
     deletedUs: null,
+    unseenDeletion: null,
     reportAtUs: null,
     reportedUs: 0,
     isAddressReported: true,
@@ -149,7 +158,9 @@ export function createKubernetesState({ pods, containers }: KubernetesPlan): Kub
   return {
     pods: new Map(all.map(({ name, firstHost }) => [name, podState(firstHost)])),
     containers: new Map([...containers.keys()].map((name) => [name, newContainerState(0)])),
-    hosts: new Map(all.map(({ firstHost }) => [firstHost, { isCordoned: false, lostUs: null }])),
+    hosts: new Map(
+      all.map(({ firstHost }) => [firstHost, { isCordoned: false, lostUs: null, cutOffUs: null }]),
+    ),
     checks: new Map(),
   };
 }

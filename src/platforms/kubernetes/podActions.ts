@@ -5,6 +5,7 @@ import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
 import { actionRowOf, isKubeletAction, type KubeletActionName } from '../../domain/scenario/actionTable.ts';
+import { cutsOffHosts } from '../../domain/scenario/podActionTime.ts';
 import type { Target } from '../../domain/scenario/targets.ts';
 import type { NodeNames } from '../../simulation/run/actionEffects.ts';
 import type { Kubelet } from './kubelet.ts';
@@ -32,8 +33,10 @@ export function applyPodAction(
   action: Action,
   groups: TargetGroups,
 ): TargetGroups {
-  if (!isKubeletAction(action.do) || !('target' in action)) return groups;
   const [nodes = []] = groups;
+  if (cutsOffHosts(action, deployment)) kubelet.cutOff(kubelet.hostsOf(nodes));
+  if (action.do === 'rejoin') kubelet.reconnect(kubelet.hostsOf(nodes));
+  if (!isKubeletAction(action.do) || !('target' in action)) return groups;
   const hosts = action.target.filter((word) => kubelet.isHost(word));
   POD_EFFECTS[action.do](kubelet, nodes, hosts);
   return [nodes.filter((node) => podOfNode(deployment, node) === undefined)];

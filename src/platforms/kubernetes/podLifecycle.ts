@@ -34,8 +34,15 @@ export function terminatePod(
   reason: string,
 ): void {
   const state = context.pod(pod);
-  if (state.phase === 'absent' || state.deletedUs !== null) return;
+  if (state.phase === 'absent' || state.deletedUs !== null || state.unseenDeletion !== null) return;
   context.announce(pod, event, reason);
+  if (state.phase === 'started' && context.hostOf(pod).cutOffUs !== null)
+    Object.assign(state, { unseenDeletion: reason, readySinceUs: null, evictAtUs: null });
+  else stopPod(context, pod, reason);
+}
+
+/** The kubelet learns that the pod is deleted. */
+export function stopPod(context: KubernetesContext, pod: PodPlan, reason: string): void {
   markDeleted(context, pod);
   for (const container of pod.containers) {
     if (isActive(context, container)) stopContainer(context, container, reason);
@@ -57,6 +64,7 @@ export function killPod(context: KubernetesContext, pod: PodPlan): void {
 function markDeleted(context: KubernetesContext, pod: PodPlan): void {
   const state = context.pod(pod);
   state.deletedUs ??= context.nowUs;
+  state.unseenDeletion = null;
   state.readySinceUs = null;
   state.evictAtUs = null;
   context.syncAt(context.nowUs);
@@ -94,6 +102,8 @@ function syncOnLiveHost(context: KubernetesContext, pod: PodPlan): void {
   if (state.phase !== 'started') return;
   if (state.reportAtUs !== null && state.reportAtUs <= context.nowUs) reportStatus(context, pod);
   startNextContainer(context, pod);
+  // No status of a host that is cut off arrives.
+  if (context.hostOf(pod).cutOffUs !== null) return;
   const unready = pod.containers.find((each) => !each.isInit && !context.container(each).isReady);
   if (unready === undefined) setReady(context, pod);
   else {

@@ -1,7 +1,9 @@
 /** A pod as `kubectl get pods -o wide` shows it. */
+
 import { isActive } from './containerLifecycle.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { PodPlan } from './kubernetesPlan.ts';
+import { unreachableSinceUs } from './kubernetesState.ts';
 
 export interface PodStatus {
   readonly name: string;
@@ -24,8 +26,8 @@ export interface PodStatus {
 export function podStatusOf(context: KubernetesContext, pod: PodPlan): PodStatus {
   const { phase, createdUs, host, readySinceUs, isOutdated, isAddressReported } = context.pod(pod);
   const containers = pod.containers.filter(({ isInit }) => !isInit).map((each) => context.container(each));
-  // The kubelet of a lost host reports nothing, so the last status stays.
-  const isStale = phase === 'started' && context.hostOf(pod).lostUs !== null;
+  // The kubelet of an unreachable host reports nothing, so the last status stays.
+  const isStale = phase === 'started' && unreachableSinceUs(context.hostOf(pod)) !== null;
   return {
     name: pod.name,
     status: statusText(context, pod, isStale),
@@ -42,8 +44,8 @@ export function podStatusOf(context: KubernetesContext, pod: PodPlan): PodStatus
 }
 
 function statusText(context: KubernetesContext, pod: PodPlan, isStale: boolean): string {
-  const { phase, deletedUs } = context.pod(pod);
-  if (deletedUs !== null) return 'Terminating';
+  const { phase, deletedUs, unseenDeletion } = context.pod(pod);
+  if (deletedUs !== null || unseenDeletion !== null) return 'Terminating';
   if (phase === 'pending') return 'Pending';
   if (isStale) return 'Running';
   const inits = pod.containers.filter(({ isInit }) => isInit);

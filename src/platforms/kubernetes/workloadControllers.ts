@@ -1,8 +1,10 @@
 /** The StatefulSet and Deployment controllers, and the scheduler: they replace and update pods. */
+
 import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { drawPodStartMs } from './drawTiming.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { PodPlan } from './kubernetesPlan.ts';
+import { unreachableSinceUs } from './kubernetesState.ts';
 import { terminatePod } from './podLifecycle.ts';
 
 export function syncWorkload(context: KubernetesContext, workload: Workload, pods: readonly PodPlan[]): void {
@@ -59,13 +61,14 @@ function create(context: KubernetesContext, pod: PodPlan): void {
 function schedule(context: KubernetesContext, pod: PodPlan, pods: readonly PodPlan[]): void {
   const state = context.pod(pod);
   const usable = [...context.state.hosts].filter(
-    ([, { isCordoned, lostUs }]) => !isCordoned && lostUs === null,
+    ([, host]) => !host.isCordoned && unreachableSinceUs(host) === null,
   );
   const peersOn = (host: string) =>
     pods.map((each) => context.pod(each)).filter((peer) => peer.host === host && isPlaced(peer.phase)).length;
   const [emptiest] = usable
     .map(([host]) => host)
     .filter((host) => pod.workload.pinning?.hosts.includes(host) ?? true)
+    .filter((host) => pod.hostsOfZone?.includes(host) ?? true)
     .sort((a, b) => peersOn(a) - peersOn(b));
   const canStay = usable.some(([host]) => host === state.host);
   if (

@@ -67,7 +67,8 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     effects.eachProcess(cluster, names, (process) => cluster.world.resume(process)),
   isolate(cluster, [names = []], { target, detach }) {
     effects.isolate(cluster, names, detach);
-    return { end: { as: { do: 'rejoin', target }, act: () => effects.rejoin(cluster, names) } };
+    const rejoin = { do: 'rejoin', target } as const;
+    return { end: { as: rejoin, act: () => applyAction(cluster, [names], rejoin) } };
   },
   rejoin: (cluster, [nodes = []], { names, address }) =>
     effects.rejoin(cluster, nodes, names && { names, address }),

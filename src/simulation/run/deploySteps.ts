@@ -82,7 +82,12 @@ const updatePods: Procedure = (host, nodes, done) => {
     supervisorOf(world)!
       .pods()
       .every(({ isOutdated }) => !isOutdated);
-  waitFor(host, isUpdated, done, 1000 * podRepairMs({ begin: [{ do: 'rollout' }] }, scenario.deployment));
+  waitFor(
+    host,
+    isUpdated,
+    done,
+    1000 * podRepairMs({ begin: [{ do: 'rollout', target: [] }] }, scenario.deployment),
+  );
 };
 
 const UPDATES: Readonly<Record<PlatformName, Procedure>> = {

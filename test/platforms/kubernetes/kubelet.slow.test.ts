@@ -104,7 +104,38 @@ describe('rollout', () => {
   });
 });
 
+describe('a node that is cut off', () => {
+  const workload = { unreachableTolerationMs: 10_000 };
+
+  test('its pod becomes unready, is marked for deletion, runs until the node returns, and is then replaced', () => {
+    const run = runPods([{ partition: 'node-b', for: '70s' }], { workload, durationS: 90 });
+    expect(run.timesOf('pod-unready', 'db-1')).toEqual([50]);
+    expect(run.timesOf('pod-terminating', 'db-1')).toEqual([60]);
+    expect(run.timesOf('exited', 'db-1')).toEqual([between(70, 81)]);
+    expect(run.timesOf('pod-started', 'db-1')).toEqual([between(73, 87)]);
+    expect(run.statuses).toMatchObject(Array(3).fill({ isReady: true }));
+  });
+
+  test('if it returns before the deletion, its pod is ready again', () => {
+    const run = runPods([{ partition: 'node-b', for: '55s' }], { workload, durationS: 70 });
+    expect([run.timesOf('pod-ready', 'db-1'), run.timesOf('pod-terminating')]).toEqual([[55], []]);
+  });
+
+  test('a partition of a pod leaves its node reachable', () => {
+    const run = runPods([{ partition: 'db-1' }], { workload, durationS: 70 });
+    expect([...run.timesOf('pod-unready'), ...run.timesOf('pod-terminating')]).toEqual([]);
+  });
+});
+
 describe('drain', () => {
+  test.each([
+    [{}, []],
+    [{ evictsUnready: true }, [55]],
+  ])('with the budget %j broken, an unready pod is evicted at %j', (budget, times) => {
+    const timeline = [{ down: ['node-b', 'node-c'] }, { at: '55s', drain: 'node-c' }];
+    expect(runPods(timeline, { budget, durationS: 60 }).timesOf('pod-evicted')).toEqual(times);
+  });
+
   test('the budget holds the second eviction back until the first pod is ready on another node', () => {
     const run = runPods([{ drain: ['db-1', 'db-2'] }], { durationS: 25 });
     expect(run.eventsNamed('eviction-blocked')).toMatchObject([{ node: 'db-2', message: 'one-at-a-time' }]);

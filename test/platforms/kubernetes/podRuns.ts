@@ -28,6 +28,7 @@ export interface PodPlan {
   readonly podStartMs?: number;
   /** Replace fields of the StatefulSet, of each server's and Sentinel's container, and of the data volumes. */
   readonly workload?: object;
+  readonly budget?: object;
   readonly redis?: object;
   readonly sentinel?: object;
   readonly data?: object;
@@ -35,7 +36,7 @@ export interface PodPlan {
 
 export function preparePods(
   entries: readonly object[],
-  { durationS = 40, podStartMs = 3000, workload, redis, sentinel, data }: PodPlan = {},
+  { durationS = 40, podStartMs = 3000, workload, budget, redis, sentinel, data }: PodPlan = {},
 ) {
   const base = baseScenario();
   const { kubernetes, containerSetup } = base.deployment;
@@ -55,6 +56,7 @@ export function preparePods(
     kubernetes: {
       ...kubernetes!,
       timing: { ...kubernetes!.timing, podStartMs: { min: podStartMs, max: podStartMs } },
+      budgets: kubernetes!.budgets.map((each) => ({ ...each, ...budget })),
       workloads: [{ ...set!, pods, ...workload }],
     },
     containerSetup: { ...containerSetup!, volumes },

@@ -13,6 +13,7 @@ import { counterexampleSummary, failureText } from '../../../analysis/verdict/fa
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { failedOperationsOf, isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import { isPlacementFailure } from '../../../analysis/verdict/zoneFailures.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
@@ -240,6 +241,27 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
   }));
 }
 
+/** No run can show it: without a required spread, the target has no zone that must be survived. */
+function lostSpreadDifferences(before: JudgedTest, after: JudgedTest): Difference[] {
+  const [old, now] = [before, after].map(({ plan: { space } }) =>
+    'base' in space ? space.base.scenario.deployment.kubernetes?.zones : undefined,
+  );
+  if (old === undefined || before.knownFailures.some(isPlacementFailure)) return [];
+  const isWeaker = now === undefined || (now.restsOn === 'preference' && old.restsOn !== 'preference');
+  if (!isWeaker) return [];
+  const change = now === undefined ? 'are no longer spread' : 'now only prefer to be spread';
+  const text = `The pods ${change} over zones, so the loss of one zone may stop all of them.`;
+  return [
+    {
+      label: 'Spread over zones',
+      status: 'new-warning',
+      before: 'yes',
+      after: now ? 'preferred' : 'no',
+      text,
+    },
+  ];
+}
+
 /** Input that is unknown in only one revision may make the difference. */
 export function unknownInOneOf(...tests: readonly JudgedTest[]): KnownFailure[] {
   const unknown = tests.map(({ knownFailures }) => knownFailures.filter(({ mayRefute }) => mayRefute));
@@ -285,6 +307,7 @@ export function differencesOf(
     ...checks,
     ...ofRollout,
     ...splitVoteDifferences(before, after),
+    ...lostSpreadDifferences(before, after),
     ...known.filter((each) => !isRegression(each)),
     ...repairedFailures(before, after),
   ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status) || (b.addedMs ?? 0) - (a.addedMs ?? 0));

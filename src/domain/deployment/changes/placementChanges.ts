@@ -9,6 +9,13 @@ import { spreadPods } from './podChanges.ts';
 
 export const SITE_LATENCY = 'site-latency';
 
+/** A stated number of sites or hosts replaces the zones of the manifests. */
+function withoutZones(deployment: Deployment): Deployment {
+  if (deployment.kubernetes?.zones === undefined) return deployment;
+  const { zones: _, ...kubernetes } = deployment.kubernetes;
+  return { ...withoutSites(deployment), kubernetes };
+}
+
 function withoutSites(deployment: Deployment): Deployment {
   const { sites: _, ...rest } = deployment;
   const names = placementOf(deployment).sites.map(({ name }) => name);
@@ -28,7 +35,8 @@ function withSites(deployment: Deployment, names: readonly string[]): ChangeResu
   return { deployment: { ...deployment, sites: new Map(names.map((name, site) => [name, nodesIn(site)])) } };
 }
 
-export function spreadOverSites(deployment: Deployment, count: number): ChangeResult {
+export function spreadOverSites(zoned: Deployment, count: number): ChangeResult {
+  const deployment = withoutZones(zoned);
   const flat = withoutSites(deployment);
   // The sites keep their names, because a timeline may refer to them.
   const kept = placementOf(deployment)
@@ -54,7 +62,8 @@ function withHosts(deployment: Deployment, count: number): Deployment {
 }
 
 /** Spreads servers and Sentinels round-robin over the hosts, and these over the deployment's sites. */
-export function spreadOverHosts(deployment: Deployment, count: number): ChangeResult {
+export function spreadOverHosts(zoned: Deployment, count: number): ChangeResult {
+  const deployment = withoutZones(zoned);
   const spread = withHosts(withoutSites(deployment), count);
   return deployment.sites === undefined
     ? { deployment: spread }

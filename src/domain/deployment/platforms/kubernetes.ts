@@ -74,6 +74,8 @@ export interface Workload {
   readonly antiAffinity: 'required' | 'preferred' | 'none';
   /** Set if a field, such as `nodeName`, keeps its pods on certain Kubernetes nodes. */
   readonly pinning?: { readonly field: string; readonly hosts: readonly string[]; readonly at: Position };
+  /** Set if its pods cannot move to a Kubernetes node in another zone. */
+  readonly keepsZone?: true;
   /** By ordinal. */
   readonly pods: readonly Pod[];
   readonly at: Position;
@@ -98,6 +100,8 @@ export interface DisruptionBudget {
   readonly pods: readonly string[];
   /** The number of its pods that an eviction must leave ready. */
   readonly minAvailable: number;
+  /** Set by `unhealthyPodEvictionPolicy: AlwaysAllow`. */
+  readonly evictsUnready?: true;
   readonly at: Position;
 }
 
@@ -137,11 +141,27 @@ export const DEFAULT_KUBERNETES_TIMING: KubernetesTiming = {
   dnsCacheMs: { min: 0, max: 30_000 },
 };
 
+/** The availability zones of pods that are spread over them. Each is a site of the deployment. */
+export interface Zones {
+  /** With those that have no pod. */
+  readonly count: number;
+  readonly isCountAssumed: boolean;
+  /** Set if the placement may not occur with more zones, or follows a preference. A failure of a zone is then a WARN. */
+  readonly restsOn?: 'count' | 'preference';
+  /** By the name of the zone. */
+  readonly pods: Readonly<Record<string, readonly string[]>>;
+  readonly at: Position;
+}
+
+/** The item of `not-checked` for the placement in zones. */
+export const ZONES_ITEM = 'zones';
+
 export interface Kubernetes {
   readonly clusterDomain: string;
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
   readonly blockedTraffic?: readonly BlockedTraffic[];
+  readonly zones?: Zones;
   readonly timing: KubernetesTiming;
 }

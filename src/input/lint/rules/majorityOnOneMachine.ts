@@ -36,7 +36,7 @@ export const majorityOnOneMachine: SimulatedRule = {
       return [
         {
           at: monitors[sentinels.indexOf(inside[0]!)]!.sentinel.node.at,
-          message: `If the ${unit.kind} ${unit.name} goes down with ${formatList(inside)}, ${name} cannot fail over.`,
+          message: `If the ${unit.kind} ${unit.name} goes down with ${formatList(inside)}, ${name} cannot fail over${unit.condition ?? ''}.`,
           detail: `That leaves ${left} of ${length} Sentinels, which is ${shortfall}.`,
           fix: sentinelPlacementAdvice(deploymentOf(context), { sentinels, quorum })!,
           advice: adviseValue('quorum', quorum, Math.min(quorum, majority(length))),

@@ -5,7 +5,7 @@ import type { StaticRule } from '../rule.ts';
 export const noAntiAffinity: StaticRule = {
   id: 'no-anti-affinity',
   severity: 'warning',
-  when: 'No required anti-affinity or topology spread keeps the pods of a workload apart.',
+  when: 'No required anti-affinity or topology spread keeps the pods of a workload on different Kubernetes nodes.',
   costs: 'The loss of one Kubernetes node can stop every copy, or most Sentinels.',
   fix: "Add a required podAntiAffinity on the pods' own labels, with topologyKey: kubernetes.io/hostname.",
   source: 'Kubernetes documentation, "Assigning Pods to Nodes"',

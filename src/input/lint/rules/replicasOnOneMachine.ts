@@ -17,7 +17,7 @@ export const replicasOnOneMachine: SimulatedRule = {
       const obstacles = findWriteObstacles(context, group).filter((each) => !lacksVotes(each));
       // If the loss of one server is enough, the placement is not the cause.
       if (obstacles.length === 0 || obstacles.some(({ lost }) => lost.kind === 'server')) return [];
-      const { cause, lost } = obstacles[0]!;
+      const { cause, lost } = obstacles.find((each) => each.lost.condition === undefined) ?? obstacles[0]!;
       const inside = serversOf(group).filter((server) => lost.nodes.includes(nameOf(server)));
       const effect =
         cause === 'min-replicas'
@@ -27,7 +27,8 @@ export const replicasOnOneMachine: SimulatedRule = {
       return [
         {
           at: inside[0]!.node.at,
-          message: `If the ${lost.kind} ${lost.name} goes down with ${formatList(inside.map(nameOf))}, ${effect}.`,
+          message: `If the ${lost.kind} ${lost.name} goes down with ${formatList(inside.map(nameOf))}, ${effect}${lost.condition ?? ''}.`,
+          ...(lost.condition !== undefined && { severity: 'warning', outcome: 'writes-stop' }),
           ...(fix !== null && { fix }),
           consequence: { explains: (each) => each.cause === cause && each.lost.name === lost.name },
           fault: { outage: 'crash', group, nodes: lost.nodes },

@@ -1,0 +1,167 @@
+/** The zones of manifests and of Bitnami's values become sites. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { placementOf } from '../../../src/domain/deployment/placement.ts';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { shareOf } from '../../support/share.ts';
+import { manifestFile } from './manifests.ts';
+import {
+  ANTI_AFFINITY,
+  inZones,
+  PREFERRED_ANTI_AFFINITY,
+  PREFERRED_SPREAD,
+  spread,
+  zonedFile,
+  zonedManifest,
+} from './zonedManifests.ts';
+
+const podCountsOf = ({ kubernetes }) =>
+  Object.values(kubernetes.zones?.pods ?? {}).map(({ length }) => length);
+const isUnchecked = ({ notes }) => notes.some(({ notChecked }) => notChecked === 'zones');
+
+const withinSkew =
+  (maxSkew, minDomains = 1) =>
+  (counts, zone) =>
+    counts[zone] + 1 - (counts.length < minDomains ? 0 : Math.min(...counts)) <= maxSkew;
+
+/** Each with the scheduler's test of whether the next pod may go to a zone. */
+const CONSTRAINTS = {
+  'maxSkew 1': [spread(), withinSkew(1)],
+  'maxSkew 2': [spread({ maxSkew: 2 }), withinSkew(2)],
+  'minDomains 3': [spread({ minDomains: 3 }), withinSkew(1, 3)],
+  'anti-affinity': [ANTI_AFFINITY, (counts, zone) => counts[zone] === 0],
+  'a preferred spread': [PREFERRED_SPREAD, withinSkew(1)],
+  'preferred anti-affinity': [PREFERRED_ANTI_AFFINITY, withinSkew(1)],
+};
+
+/** What scheduling one pod after another can end in: the counts of the zones in use, the highest first. */
+function placementsOf(pods, zones, mayGo) {
+  let all = [Array(zones).fill(0)];
+  for (let pod = 0; pod < pods; pod++)
+    all = all.flatMap((counts) =>
+      counts.flatMap((count, zone) => (mayGo(counts, zone) ? [counts.with(zone, count + 1)] : [])),
+    );
+  return all.map((counts) => counts.filter(Boolean).sort((a, b) => b - a));
+}
+
+const CASES = Object.keys(CONSTRAINTS).flatMap((kind) =>
+  [2, 3, 4, 5, 6, 7].flatMap((pods) => [1, 2, 3, 4].map((zones) => ({ kind, pods, zones }))),
+);
+
+function runOf(prepared, deployment, site) {
+  const timeline = [{ atUs: 0, verb: { do: 'power-off', target: [site], forUs: 10e6 } }];
+  const scenario = { ...prepared.scenario, deployment, timeline, durationUs: 30e6 };
+  const { events, clients, failovers } = simulate(prepareScenario(scenario), 1).document;
+  return { events, clients, failovers };
+}
+
+test.each(shareOf(CASES, 7))('$pods pods with $kind in $zones zones', ({ kind, pods, zones }) => {
+  const [fields, mayGo] = CONSTRAINTS[kind];
+  const prepared = prepare(zonedFile(pods, inZones(zones, fields)));
+  const { deployment } = prepared.scenario;
+  const placements = placementsOf(pods, zones, mayGo);
+  expect(isUnchecked(deployment)).toBe(placements.length === 0);
+  const spreadOut = placements.filter(({ length }) => length > 1);
+  const counts = podCountsOf(deployment).sort((a, b) => b - a);
+  if (spreadOut.length === 0) return expect(deployment.sites).toBeUndefined();
+  expect(spreadOut).toContainEqual(counts);
+  expect(counts[0]).toBe(Math.max(...spreadOut.map(([most]) => most)));
+
+  const plain = prepare(zonedFile(pods, {})).scenario.deployment;
+  const sites = new Map(
+    Object.entries(deployment.kubernetes.zones.pods).map(([zone, names]) => [
+      zone,
+      names.flatMap((name) => [name, `${name}-sentinel`]),
+    ]),
+  );
+  for (const site of sites.keys())
+    expect(runOf(prepared, deployment, site)).toEqual(runOf(prepared, { ...plain, sites }, site));
+});
+
+describe('zones that the files do not name', () => {
+  test.each([
+    [3, spread(), [1, 1, 1], undefined],
+    [4, spread(), [2, 1, 1], 'count'],
+    [3, spread({ maxSkew: 2 }), [2, 1], undefined],
+    [4, spread({ minDomains: 4 }), [1, 1, 1, 1], undefined],
+    [5, ANTI_AFFINITY, [1, 1, 1, 1, 1], undefined],
+    [3, PREFERRED_SPREAD, [1, 1, 1], 'preference'],
+  ])('%i pods with %j lie %j, which rests on %s', (pods, fields, counts, restsOn) => {
+    const deployment = loadDeployment(zonedFile(pods, fields));
+    expect([podCountsOf(deployment), deployment.kubernetes.zones.restsOn]).toEqual([counts, restsOn]);
+  });
+});
+
+test.each([
+  ['nothing', {}],
+  ['only the accepted zones', inZones(3)],
+  ['a spread of other pods', spread({}, 'web')],
+])('files that state %s have no zones', (_, fields) => {
+  expect(loadDeployment(zonedFile(3, fields)).sites).toBeUndefined();
+});
+
+test('a spread keeps only the pods of different zones on different nodes', () => {
+  const antiAffinityOf = (pods) =>
+    loadDeployment(zonedFile(pods, spread())).kubernetes.workloads[0].antiAffinity;
+  expect([3, 4].map(antiAffinityOf)).toEqual(['required', 'none']);
+});
+
+test('a stated number of sites or hosts replaces the zones', () => {
+  const file = zonedFile(4, spread());
+  const placementWith = (name, value) => {
+    const { deployment } = prepare(file, { change: [{ name, value }] }).scenario;
+    expect(deployment.kubernetes.zones).toBeUndefined();
+    return placementOf(deployment).sites.map((site) => site.name);
+  };
+  expect(placementWith('sites', '2')).toEqual(['site-1', 'site-2']);
+  expect(placementWith('hosts', '2')).toEqual([]);
+});
+
+test('Sentinels without a rule share the worst zone, and each Kubernetes node lies in one', () => {
+  const watchers = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'watch' },
+    spec: {
+      replicas: 2,
+      selector: { matchLabels: { app: 'watch' } },
+      template: {
+        metadata: { labels: { app: 'watch' } },
+        spec: {
+          containers: [
+            {
+              name: 'sentinel',
+              image: 'redis:7.0.15',
+              command: [
+                'sh',
+                '-c',
+                "printf 'sentinel resolve-hostnames yes\\nsentinel monitor shop db-0.peers 6379 2\\n' >/tmp/s; exec redis-sentinel /tmp/s",
+              ],
+            },
+          ],
+        },
+      },
+    },
+  };
+  const deployment = loadDeployment(
+    manifestFile(`${zonedManifest(3, spread())}\n---\n${JSON.stringify(watchers)}`),
+  );
+  expect(deployment.kubernetes.zones.pods['zone-1']).toEqual(['db-0', 'watch-a', 'watch-b']);
+  for (const { nodes, site } of placementOf(deployment).hosts)
+    expect(deployment.sites.get(site)).toEqual(expect.arrayContaining(nodes));
+});
+
+test.each([
+  [spread({}, 'of-the-release'), [2, 1, 1]],
+  [ANTI_AFFINITY, [1, 1, 1, 1]],
+  [inZones(2, PREFERRED_ANTI_AFFINITY), [2, 2]],
+  [{ podAntiAffinityPreset: 'hard' }, []],
+])('Bitnami’s values %j put four pods in zones of %j', (fields, counts) => {
+  const values = { sentinel: { enabled: true }, replica: { replicaCount: 4, ...fields } };
+  const file = join(writeFiles({ 'values.yaml': JSON.stringify(values, null, 1) }), 'values.yaml');
+  expect(podCountsOf(loadDeployment(file))).toEqual(counts);
+});
