@@ -1,37 +1,34 @@
 /** The loss of a zone fails if the files decide it, and is a WARN if it rests on an assumption. */
-import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
+import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { EVIDENCE, gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
+import { filesOf } from '../../../src/analysis/verdict/filesOf.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { inZones, PREFERRED_SPREAD, spread, zonedFile } from '../../input/kubernetes/zonedManifests.ts';
 import { runCli } from '../../support/cli.ts';
-import { temporaryFolder } from '../../support/temporaryFolder.ts';
+import { compareTests, judgeSurvive, judgeTest } from '../../support/judging.ts';
 
-const TIMING = ['--change', 'pod-start=1s', '--change', 'dns-cache=0s', '--change', 'old-address=silent'];
-
-async function resultOf(command, file, ...flags) {
-  const out = command === 'test' ? ['--out', temporaryFolder()] : [];
-  const args = [command, file, ...TIMING, ...out, ...flags];
-  return JSON.parse((await runCli([...args, '--json'])).out);
-}
+const TIMING = { 'pod-start': '1s', 'dns-cache': '0s', 'old-address': 'silent' };
+const change = Object.entries(TIMING).map(([name, value]) => ({ name, value }));
+const preparedWith = (pods, fields) => prepare(zonedFile(pods, fields), { change });
+const testOf = (prepared) => judgeTest(prepared, { runs: 12 });
 
 test.each([
-  ['FAIL', 3, inZones(2, spread())],
-  ['WARN', 3, inZones(2, PREFERRED_SPREAD)],
-  ['WARN', 4, spread()],
-])('each command gives %s for %i pods with %j', async (verdict, pods, fields) => {
-  const file = zonedFile(pods, fields);
-  const { findings } = await resultOf('check', file);
-  const finding = findings.find(({ rule }) => rule === 'majority-on-one-machine');
-  expect(finding.severity).toBe(verdict === 'FAIL' ? 'error' : 'warning');
-  expect(finding.message.includes('assuming')).toBe(verdict === 'WARN');
-  for (const result of [
-    await resultOf('test', file, '--runs', '12'),
-    await resultOf('survive', file, '--runs', '1'),
-  ]) {
+  ['two named zones', 'FAIL', 3, inZones(2, spread())],
+  ['a preference', 'WARN', 3, inZones(2, PREFERRED_SPREAD)],
+  ['four pods in assumed zones', 'WARN', 4, spread()],
+])('with %s, each command gives %s', async (_, verdict, pods, fields) => {
+  const prepared = preparedWith(pods, fields);
+  const { findings } = lintDeployment(filesOf(prepared));
+  const { rule, severity, message } = findings.find((each) => each.rule.id === 'majority-on-one-machine');
+  expect([severity, message.includes('assuming')]).toEqual(
+    verdict === 'FAIL' ? ['error', false] : ['warning', true],
+  );
+  for (const result of [await testOf(prepared), await judgeSurvive(prepared)]) {
     expect(result.verdict).toBe(verdict);
-    if (verdict === 'WARN') expect(result.knownFailures.map(({ code }) => code)).toContain(finding.rule);
+    if (verdict === 'WARN') expect(result.knownFailures.map(({ code }) => code)).toContain(rule.id);
   }
 });
 
@@ -42,25 +39,16 @@ test('assumed zones are taken down, and judged by the thresholds', () => {
   expect(failure.text).toMatch(/when zone-1 is down.*, assuming that the cluster has three zones/);
 });
 
+const baseline = lazy(() => testOf(preparedWith(3, inZones(3, spread()))));
+
 test.each([
-  ['FAIL', inZones(2, spread()), /the zone z\d/],
-  ['WARN', {}, /no longer spread over zones/],
-  ['WARN', PREFERRED_SPREAD, /only prefer to be spread/],
-])('the gate gives %s if a spread over three zones becomes %j', async (verdict, fields, text) => {
-  const [baseline, target] = [inZones(3, spread()), fields].map((each) => dirname(zonedFile(3, each)));
-  const { out } = await runCli([
-    'test',
-    target,
-    '--baseline',
-    baseline,
-    '--runs',
-    '12',
-    ...TIMING,
-    '--out',
-    temporaryFolder(),
-  ]);
-  expect(out.slice(0, 4)).toBe(verdict);
-  expect(out.replace(/\s+/g, ' ')).toMatch(text);
+  ['has two', 'FAIL', inZones(2, spread()), /the zone z\d/],
+  ['goes', 'WARN', {}, /no longer spread over zones/],
+  ['is only preferred', 'WARN', PREFERRED_SPREAD, /only prefer to be spread/],
+])('if a spread over three zones %s, the gate gives %s', async (_, expected, fields, text) => {
+  const { verdict, differences } = compareTests(await baseline(), await testOf(preparedWith(3, fields)));
+  expect(verdict).toBe(expected);
+  expect(differences.map((each) => each.text).join()).toMatch(text);
 });
 
 test('the report of a lost node assumes a working DNS, and that of a crash does not', async () => {
