@@ -255,8 +255,8 @@ export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, ne
   const main = [
     serverText(assumptions),
     ...dnsItems(assumptions),
-    ...zoneItems(assumptions).slice(0, 1),
     ...clientItems(assumptions.clients, true),
+    ...zoneItems(assumptions).slice(0, 1),
     ...workloadItems(assumptions, true, 'no data'),
   ];
   const rowOf = (items: readonly string[]): string[] =>

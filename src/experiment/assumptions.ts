@@ -130,7 +130,8 @@ export function assumptionsOfRun({ scenario, isDeployment }: PreparedRun): Assum
   const losesHost = scenario.timeline.some(
     ({ verb }) => verb.do === 'power-off' || cutsOffHosts(verb, scenario.deployment),
   );
-  const assumptions = { ...others, ...(needsDns && losesHost && { needsDns }) };
+  const hasDnsFault = scenario.timeline.some(({ verb }) => verb.do === 'names');
+  const assumptions = { ...others, ...(needsDns && losesHost && !hasDnsFault && { needsDns }) };
   const hasPods = assumptions.podTimings !== undefined;
   return isDeployment || hasPods || !assumptions.hosts?.isAssumed
     ? assumptions
