@@ -1,7 +1,7 @@
 /** Tries the loss of zones whose pods rest on an assumption. No check judges these, so a failure is a WARN. */
 
 import { allowsNotChecked, notCheckedId } from '../../domain/deployment/allowedRules.ts';
-import { zoneConditionOf } from '../../domain/deployment/placement.ts';
+import { withCertainZones, zoneConditionOf, zonesOf } from '../../domain/deployment/placement.ts';
 import { ZONES_ITEM } from '../../domain/deployment/platforms/kubernetes.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
@@ -15,19 +15,10 @@ import { faultSummary } from './faultSummary.ts';
 import { trySingleFaults } from './singleFaultEvidence.ts';
 
 const PLACEMENT_RULES = [majorityOnOneMachine, replicasOnOneMachine];
-const ZONE_LOSS = 'zone-loss';
-
-/** True if it says that the loss of some host or zone is not survived. */
-export const isPlacementFailure = ({ code }: KnownFailure): boolean =>
-  code === ZONE_LOSS || PLACEMENT_RULES.some(({ id }) => id === code);
 
 /** A clause on the first run that fails with the zones as declared sites. */
 function failedRunText({ prepared, deployment, seed, requirements }: Facts): string | undefined {
-  const { restsOn: _, ...zones } = deployment.kubernetes!.zones!;
-  const declared = withDeployment(prepared, {
-    ...deployment,
-    kubernetes: { ...deployment.kubernetes!, zones },
-  });
+  const declared = withDeployment(prepared, withCertainZones(deployment));
   const onEachRun = requirements.filter(({ faults, percentile }) => !faults && percentile === null);
   const { failedRun } = trySingleFaults(declared, seed, [], {
     repeats: true,
@@ -42,7 +33,7 @@ function failedRunText({ prepared, deployment, seed, requirements }: Facts): str
 
 export function assumedZoneFailures(facts: Facts): KnownFailure[] {
   const { prepared, deployment, lintContext, hasFatalZone } = facts;
-  const zones = deployment.kubernetes?.zones;
+  const zones = zonesOf(deployment);
   if (zones?.restsOn === undefined || hasTimeline(prepared) || allowsNotChecked(deployment, ZONES_ITEM))
     return [];
   // These findings tell it already, and have a fix.
@@ -51,5 +42,5 @@ export function assumedZoneFailures(facts: Facts): KnownFailure[] {
   const failure = hasFatalZone ? 'the loss of a zone is not survived' : failedRunText(facts);
   if (failure === undefined) return [];
   const text = `${capitalize(failure)}${zoneConditionOf(deployment)}.`;
-  return [{ source: 'run', code: ZONE_LOSS, text, at: zones.at, allow: notCheckedId(ZONES_ITEM) }];
+  return [{ source: 'run', code: 'zone-loss', text, at: zones.at, allow: notCheckedId(ZONES_ITEM) }];
 }

@@ -7,6 +7,7 @@ import { causeText } from '../../analysis/diagnosis/causeText.ts';
 import { defectsFixText } from '../../analysis/diagnosis/defects/defect.ts';
 import { replay } from '../../analysis/diagnosis/replay.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
+import { zonesOf } from '../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -81,7 +82,7 @@ function scoresOf(results: readonly FailureResult[], { deployment }: Topology): 
     return { survived: matching.filter(({ summary }) => isSurvived(summary)).length, all: matching.length };
   };
   const scores = { one: score(1), two: score(2) };
-  if (deployment.kubernetes?.zones?.restsOn === undefined) return scores;
+  if (zonesOf(deployment)?.restsOn === undefined) return scores;
   const zones = results.filter(({ failure }) => isSingle(failure) && failure.parts[0]!.kind === 'site');
   return { ...scores, fatalAssumedZones: zones.filter(({ summary }) => !isSurvived(summary)).length };
 }

@@ -3,6 +3,7 @@
 import { spellCount } from '../../util/text/format.ts';
 import { isOnSharedMachine, machineOf } from './addressResolution.ts';
 import type { Deployment, NodeGroups } from './deployment.ts';
+import type { Zones } from './platforms/kubernetes.ts';
 
 /** Nodes that fail together. */
 interface FailureDomain {
@@ -92,6 +93,16 @@ export function placementOf(deployment: Deployment): Placement {
     // No manifest says which Kubernetes node the scheduler picks.
     isAssumed: undeclared.length > shared.size || kubernetes !== undefined,
   };
+}
+
+/** Undefined unless the sites are the zones of Kubernetes pods. */
+export const zonesOf = ({ kubernetes }: Pick<Deployment, 'kubernetes'>): Zones | undefined =>
+  kubernetes?.zones;
+
+/** The same deployment, with zones that must be survived like declared sites. */
+export function withCertainZones(deployment: Deployment): Deployment {
+  const { restsOn: _, ...zones } = zonesOf(deployment)!;
+  return { ...deployment, kubernetes: { ...deployment.kubernetes!, zones } };
 }
 
 /** Unless they come from Kubernetes, the sites are called sites. */

@@ -2,7 +2,7 @@
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { spellCount } from '../../util/text/format.ts';
 import type { Deployment } from './deployment.ts';
-import { type Placement, placementOf, siteNounOf } from './placement.ts';
+import { type Placement, placementOf, siteNounOf, zonesOf } from './placement.ts';
 
 export const MIN_SENTINELS = 3;
 
@@ -25,7 +25,7 @@ function levelsOf(deployment: Deployment): readonly Level[] {
   const { sites, hosts } = placementOf(deployment);
   const hostLevel: Level = { kind: 'host', domains: hosts, count: hosts.length };
   if (sites.length === 0) return [hostLevel];
-  const count = deployment.kubernetes?.zones?.count ?? sites.length;
+  const count = zonesOf(deployment)?.count ?? sites.length;
   return [{ kind: siteNounOf(deployment), domains: sites, count }, hostLevel];
 }
 

@@ -2,7 +2,7 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
-import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { Manifests } from '../kubernetes/objects.ts';
 import { PREFERRED, REQUIRED } from '../kubernetes/pinning.ts';
@@ -138,18 +138,24 @@ function containerOf(values: ChartValues, container: Container, pods: readonly s
   };
 }
 
+const COMPONENT_LABEL = 'app.kubernetes.io/component';
 const OWN_NODE = { labelSelector: { matchLabels: LABELS }, topologyKey: 'kubernetes.io/hostname' };
 
-/** The user's own rules are taken to select these pods, whose labels depend on the release. */
+/** A rule is taken to select these pods, whose other labels depend on the release, unless it names another component. */
 function ownZoneTermsOf(terms: readonly (YamlNode | undefined)[]): object[] {
   return terms
     .filter((term) => isAboutZones(term) && isSet(child(term, 'labelSelector')))
+    .filter(
+      (term) =>
+        (childText(child(child(term, 'labelSelector'), 'matchLabels'), COMPONENT_LABEL) ?? 'node') === 'node',
+    )
     .map((term) => ({
       ...Object.fromEntries(entriesOf(term).map(([key, { value }]) => [key, value])),
       labelSelector: OWN_NODE.labelSelector,
     }));
 }
 
+/** Any rule of the user is taken to keep these pods on different nodes. */
 function antiAffinityOf(values: ChartValues): unknown {
   const has = (path: string) => isOn(values, `replica.${path}`);
   const termsAt = (key: string) => itemsOf(valueAt(values, `replica.affinity.podAntiAffinity.${key}`));
@@ -193,7 +199,7 @@ function podLabelsOf({ chart }: ChartValues): Record<string, string> {
     ...LABELS,
     'app.kubernetes.io/name': chart.product,
     'app.kubernetes.io/instance': RELEASE,
-    'app.kubernetes.io/component': 'node',
+    [COMPONENT_LABEL]: 'node',
   };
 }
 

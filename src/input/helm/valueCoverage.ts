@@ -126,7 +126,7 @@ function whyByValue(
       ? typeof toPlain(value) !== 'string'
       : byDefault && byDefault.kind !== value.kind;
   if (hasOtherType && !isNull(value)) return 'the chart expects another type, so Helm may refuse it';
-  if (/^replica\.(?:affinity|nodeSelector|tolerations)$/.test(path) && text !== '')
+  if (/^replica\.(?:affinity|nodeSelector|tolerations|topologySpreadConstraints)$/.test(path) && text !== '')
     return 'Helm templates are not rendered';
   if (SELECTED_LABEL.test(path))
     return "the chart's Services select pods by this label, so they may find none";

@@ -197,8 +197,7 @@ const API_TYPES: Readonly<Record<string, ApiType>> = {
   PolicyPeer: { read: 'podSelector:LabelSelector namespaceSelector:LabelSelector ipBlock:any' },
   PolicyPort: { read: 'port:any endPort:int protocol:TCP|UDP|SCTP' },
   BudgetSpec: {
-    read: 'minAvailable:any maxUnavailable:any selector:LabelSelector',
-    unread: 'unhealthyPodEvictionPolicy:IfHealthyBudget|AlwaysAllow',
+    read: 'minAvailable:any maxUnavailable:any selector:LabelSelector unhealthyPodEvictionPolicy:IfHealthyBudget|AlwaysAllow',
   },
 };
 

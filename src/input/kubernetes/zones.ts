@@ -1,12 +1,14 @@
 /** Reads the fields that spread pods over availability zones, and puts the pods and their Kubernetes nodes in zones. */
+
 import { kubernetesNodeName } from '../../domain/deployment/changes/podChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
 import { ZONES_ITEM, type Zones } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
+import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
-import { type Field, field, listAt, matchesSelector, textAt } from './fields.ts';
+import { type Field, field, listAt, matchesSelector, scalarsAt, textAt } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
 import { acceptedValues, isTakenName, PREFERRED, REQUIRED } from './pinning.ts';
 import type { PlannedPod } from './pods.ts';
@@ -30,6 +32,23 @@ interface StatedWorkload extends Omit<ZonedWorkload, 'zones'> {
   readonly isPreferred: boolean;
 }
 
+/** Each workload has its own value of these, which no manifest shows. */
+const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash'];
+
+function selects(term: Field, own: PlannedPod, other: PlannedPod): boolean {
+  const isShared = ({ text: key }: YamlScalar): boolean =>
+    REVISION_LABELS.includes(key)
+      ? other === own
+      : !own.labels.has(key) || other.labels.get(key) === own.labels.get(key);
+  return (
+    matchesSelector(field(term, 'labelSelector'), other.labels) &&
+    scalarsAt(term, 'matchLabelKeys').every(isShared)
+  );
+}
+
+const zoneNamesIn = ({ spec }: PlannedPod): readonly string[] | undefined =>
+  ZONE_LABELS.map((label) => acceptedValues(spec, label)?.values).find(Boolean);
+
 /** `firsts` has one pod of each workload. A preference counts as an even spread, unless the pods require a spread. */
 function rulesOf(
   own: PlannedPod,
@@ -37,9 +56,7 @@ function rulesOf(
 ): Pick<StatedWorkload, 'rules' | 'isPreferred'> {
   const read = (kind: ZoneRule['kind'], terms: readonly Field[], isPreferred = false): ZoneRule[] =>
     terms.filter(isAboutZones).flatMap((term) => {
-      const selected = firsts.flatMap(({ labels }, index) =>
-        matchesSelector(field(term, 'labelSelector'), labels) ? index : [],
-      );
+      const selected = firsts.flatMap((other, index) => (selects(term, own, other) ? index : []));
       if (selected.length === 0 || (kind === 'spread' && !selected.includes(firsts.indexOf(own)))) return [];
       const countOf = (key: string): number => (isPreferred ? 1 : Number(textAt(term, key)) || 1);
       return { kind, selected, maxSkew: countOf('maxSkew'), minDomains: countOf('minDomains') };
@@ -58,8 +75,12 @@ function rulesOf(
   const avoided = listAt(affinity, 'podAntiAffinity', PREFERRED).map((each) =>
     field(each, 'podAffinityTerm'),
   );
-  const preferred = required.length > 0 ? [] : read('spread', [...soft, ...avoided], true);
-  return { rules: [...required, ...preferred], isPreferred: preferred.length > 0 };
+  if (required.length > 0) return { rules: required, isPreferred: false };
+  const rules = read('spread', [...soft, ...avoided], true);
+  // Among the zones that a pod accepts, the scheduler prefers a spread by default.
+  if (rules.length === 0 && (zoneNamesIn(own)?.length ?? 0) > 1)
+    rules.push({ kind: 'spread', selected: [firsts.indexOf(own)], maxSkew: 1, minDomains: 1 });
+  return { rules, isPreferred: rules.length > 0 };
 }
 
 function statedWorkloadsOf(pods: readonly StartedPod[]): StatedWorkload[] {
@@ -72,7 +93,7 @@ function statedWorkloadsOf(pods: readonly StartedPod[]): StatedWorkload[] {
     pods: own.length,
     serversPerPod: countOf(own[0]!, 'redis'),
     sentinelsPerPod: countOf(own[0]!, 'sentinel'),
-    zoneNames: ZONE_LABELS.map((label) => acceptedValues(firsts[index]!.spec, label)?.values).find(Boolean),
+    zoneNames: zoneNamesIn(firsts[index]!),
     ...rulesOf(firsts[index]!, firsts),
   }));
 }
@@ -123,7 +144,7 @@ function hostsInZones(zoneByPod: ReadonlyMap<PlannedPod, number>): Map<PlannedPo
   return hosts;
 }
 
-function zoneNamesOf(named: readonly string[], count: number, pods: readonly PlannedPod[]): string[] {
+function targetNamesOf(named: readonly string[], count: number, pods: readonly PlannedPod[]): string[] {
   const isTarget = (name: string): boolean =>
     /^[a-z]/i.test(name) && !isTakenName(name, pods) && pods.every(({ host }) => host !== name);
   const own = named.map((name) => (isTarget(name) ? name : `zone-${name}`));
@@ -168,7 +189,7 @@ export function placeInZones(pods: readonly StartedPod[], problems: Problems): Z
 
   const zoneByPod = zoneByPodOf(stated, counts);
   if (new Set(zoneByPod.values()).size < 2) return { pods };
-  const names = zoneNamesOf(named, count, [...zoneByPod.keys()]);
+  const names = targetNamesOf(named, count, [...zoneByPod.keys()]);
   const members = groupBy([...zoneByPod.keys()], (pod) => names[zoneByPod.get(pod)!]!);
   const withEmptyZone = counts.map((each) => [...each, 0]);
   const needsCount = isCountAssumed && !isPermitted(workloads, withEmptyZone);
@@ -180,6 +201,9 @@ export function placeInZones(pods: readonly StartedPod[], problems: Problems): Z
       isCountAssumed,
       ...(needsCount && { restsOn: 'count' }),
       ...(spread.some(({ isPreferred }) => isPreferred) && { restsOn: 'preference' }),
+      formerHosts: Object.fromEntries(
+        [...hosts].flatMap(([pod, host]) => (host === pod.host ? [] : [[pod.name, pod.host]])),
+      ),
       pods: Object.fromEntries([...members].map(([zone, own]) => [zone, own.map(({ name }) => name)])),
       at,
     },
@@ -189,6 +213,5 @@ export function placeInZones(pods: readonly StartedPod[], problems: Problems): Z
 /** Whether a required rule or the pod's only accepted zone keeps a replacement in the zone of its pod. */
 export function keepsZone(pod: PlannedPod): boolean {
   const { rules, isPreferred } = rulesOf(pod, [pod]);
-  const isPinned = ZONE_LABELS.some((label) => acceptedValues(pod.spec, label)?.values.length === 1);
-  return isPinned || (rules.length > 0 && !isPreferred);
+  return zoneNamesIn(pod)?.length === 1 || (rules.length > 0 && !isPreferred);
 }

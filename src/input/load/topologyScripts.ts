@@ -112,6 +112,7 @@ function kubernetesSchema(at: Position): z.ZodType<Kubernetes> {
       count,
       isCountAssumed: z.boolean(),
       restsOn: z.enum(['count', 'preference']).exactOptional(),
+      formerHosts: z.record(text, text),
       pods: z.record(text, texts),
     }).exactOptional(),
     blockedTraffic: z

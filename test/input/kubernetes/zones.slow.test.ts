@@ -82,7 +82,7 @@ test.each(shareOf(CASES, 7))('$pods pods with $kind in $zones zones', ({ kind, p
     expect(runOf(prepared, deployment, site)).toEqual(runOf(prepared, { ...plain, sites }, site));
 });
 
-describe('zones that the files do not name', () => {
+describe('what a placement rests on', () => {
   test.each([
     [3, spread(), [1, 1, 1], undefined],
     [4, spread(), [2, 1, 1], 'count'],
@@ -90,6 +90,7 @@ describe('zones that the files do not name', () => {
     [4, spread({ minDomains: 4 }), [1, 1, 1, 1], undefined],
     [5, ANTI_AFFINITY, [1, 1, 1, 1, 1], undefined],
     [3, PREFERRED_SPREAD, [1, 1, 1], 'preference'],
+    [3, inZones(2), [2, 1], 'preference'],
   ])('%i pods with %j lie %j, which rests on %s', (pods, fields, counts, restsOn) => {
     const deployment = loadDeployment(zonedFile(pods, fields));
     expect([podCountsOf(deployment), deployment.kubernetes.zones.restsOn]).toEqual([counts, restsOn]);
@@ -98,7 +99,7 @@ describe('zones that the files do not name', () => {
 
 test.each([
   ['nothing', {}],
-  ['only the accepted zones', inZones(3)],
+  ['one zone', inZones(1)],
   ['a spread of other pods', spread({}, 'web')],
 ])('files that state %s have no zones', (_, fields) => {
   expect(loadDeployment(zonedFile(3, fields)).sites).toBeUndefined();
@@ -121,7 +122,8 @@ test('a stated number of sites or hosts replaces the zones', () => {
   expect(placementWith('hosts', '2')).toEqual([]);
 });
 
-test('Sentinels without a rule share the worst zone, and each Kubernetes node lies in one', () => {
+/** Three pods of db, and two further Sentinels. */
+function withWatchers(fields, ownFields = {}) {
   const watchers = {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -132,6 +134,7 @@ test('Sentinels without a rule share the worst zone, and each Kubernetes node li
       template: {
         metadata: { labels: { app: 'watch' } },
         spec: {
+          ...ownFields,
           containers: [
             {
               name: 'sentinel',
@@ -147,12 +150,33 @@ test('Sentinels without a rule share the worst zone, and each Kubernetes node li
       },
     },
   };
-  const deployment = loadDeployment(
-    manifestFile(`${zonedManifest(3, spread())}\n---\n${JSON.stringify(watchers)}`),
-  );
+  return manifestFile(`${zonedManifest(3, fields)}\n---\n${JSON.stringify(watchers)}`);
+}
+
+test('Sentinels without a rule share the worst zone, and each Kubernetes node lies in one', () => {
+  const deployment = loadDeployment(withWatchers(spread()));
   expect(deployment.kubernetes.zones.pods['zone-1']).toEqual(['db-0', 'watch-a', 'watch-b']);
   for (const { nodes, site } of placementOf(deployment).hosts)
     expect(deployment.sites.get(site)).toEqual(expect.arrayContaining(nodes));
+});
+
+test('a stated number of sites gives the placement of files without zones', () => {
+  const change = [{ name: 'sites', value: '3' }];
+  const [zoned, plain] = [spread(), {}].map(
+    (fields) => prepare(withWatchers(fields), { change }).scenario.deployment,
+  );
+  expect(placementOf(zoned)).toEqual(placementOf(plain));
+});
+
+test.each([
+  [[], 2],
+  [['app'], 1],
+  [['controller-revision-hash'], 1],
+])('with a shared selector and matchLabelKeys %j, the worst zone has %i servers', (matchLabelKeys, count) => {
+  const labelSelector = { matchExpressions: [{ key: 'app', operator: 'In', values: ['db', 'watch'] }] };
+  const fields = spread({ labelSelector, matchLabelKeys });
+  const { pods } = loadDeployment(withWatchers(fields, fields)).kubernetes.zones;
+  expect(pods['zone-1'].filter((name) => name.startsWith('db'))).toHaveLength(count);
 });
 
 test.each([
@@ -160,6 +184,7 @@ test.each([
   [ANTI_AFFINITY, [1, 1, 1, 1]],
   [inZones(2, PREFERRED_ANTI_AFFINITY), [2, 2]],
   [{ podAntiAffinityPreset: 'hard' }, []],
+  [spread({ labelSelector: { matchLabels: { 'app.kubernetes.io/component': 'replica' } } }), []],
 ])('Bitnami’s values %j put four pods in zones of %j', (fields, counts) => {
   const values = { sentinel: { enabled: true }, replica: { replicaCount: 4, ...fields } };
   const file = join(writeFiles({ 'values.yaml': JSON.stringify(values, null, 1) }), 'values.yaml');

@@ -13,9 +13,9 @@ import { counterexampleSummary, failureText } from '../../../analysis/verdict/fa
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { failedOperationsOf, isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import { isPlacementFailure } from '../../../analysis/verdict/zoneFailures.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
+import { zonesOf } from '../../../domain/deployment/placement.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { type BadOutcome, worstFirst } from '../../../domain/verdict/outcomes.ts';
 import {
@@ -244,9 +244,9 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
 /** No run can show it: without a required spread, the target has no zone that must be survived. */
 function lostSpreadDifferences(before: JudgedTest, after: JudgedTest): Difference[] {
   const [old, now] = [before, after].map(({ plan: { space } }) =>
-    'base' in space ? space.base.scenario.deployment.kubernetes?.zones : undefined,
+    'base' in space ? zonesOf(space.base.scenario.deployment) : undefined,
   );
-  if (old === undefined || before.knownFailures.some(isPlacementFailure)) return [];
+  if (old === undefined) return [];
   const isWeaker = now === undefined || (now.restsOn === 'preference' && old.restsOn !== 'preference');
   if (!isWeaker) return [];
   const change = now === undefined ? 'are no longer spread' : 'now only prefer to be spread';
@@ -289,8 +289,10 @@ export function differencesOf(
   ofRollout: readonly Difference[] = [],
 ): Difference[] {
   const known = knownFailureDifferences(before, after);
-  // A test that was cut short has too few runs to show an improvement.
-  const showsImprovements = !isCutShort(after) && unknownInOneOf(before, after).length === 0;
+  const lostSpread = lostSpreadDifferences(before, after);
+  // A test that was cut short, or takes no zone down any more, has too few runs to show an improvement.
+  const showsImprovements =
+    !isCutShort(after) && lostSpread.length === 0 && unknownInOneOf(before, after).length === 0;
   // Without a failover, no writes are lost and no second master appears.
   const [formerObstacles, obstacles] = [failoverObstaclesOf(before), failoverObstaclesOf(after)];
   const isShown = ({ status }: CheckChange): boolean => {
@@ -307,9 +309,9 @@ export function differencesOf(
     ...checks,
     ...ofRollout,
     ...splitVoteDifferences(before, after),
-    ...lostSpreadDifferences(before, after),
+    ...lostSpread,
     ...known.filter((each) => !isRegression(each)),
-    ...repairedFailures(before, after),
+    ...(lostSpread.length === 0 ? repairedFailures(before, after) : []),
   ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status) || (b.addedMs ?? 0) - (a.addedMs ?? 0));
 }
 

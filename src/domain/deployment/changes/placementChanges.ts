@@ -1,19 +1,29 @@
 /** Changes where the nodes of a deployment run: the settings `hosts`, `sites` and `site-latency`. */
 
+import { lookUp } from '../../../../models/lookUp.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Deployment } from '../deployment.ts';
 import { kubernetesHosts, parseSiteLatency } from '../hostGroups.ts';
 import { namesInUse, numberedNames, placementOf } from '../placement.ts';
+import type { Kubernetes } from '../platforms/kubernetes.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
-import { spreadPods } from './podChanges.ts';
+import { spreadPods, withPods } from './podChanges.ts';
 
 export const SITE_LATENCY = 'site-latency';
 
 /** A stated number of sites or hosts replaces the zones of the manifests. */
 function withoutZones(deployment: Deployment): Deployment {
   if (deployment.kubernetes?.zones === undefined) return deployment;
-  const { zones: _, ...kubernetes } = deployment.kubernetes;
-  return { ...withoutSites(deployment), kubernetes };
+  const { zones, ...kubernetes } = deployment.kubernetes;
+  const moved = withPods(kubernetes, (pods) =>
+    pods.map((pod) => ({ ...pod, host: lookUp(zones.formerHosts, pod.name) ?? pod.host })),
+  );
+  return withKubernetes(withoutSites(deployment), moved);
+}
+
+function withKubernetes(deployment: Deployment, kubernetes: Kubernetes): Deployment {
+  const changed = { ...deployment, kubernetes };
+  return { ...changed, boxes: kubernetesHosts(changed, [...deployment.boxes.values()].flat()) };
 }
 
 function withoutSites(deployment: Deployment): Deployment {
@@ -47,10 +57,7 @@ export function spreadOverSites(zoned: Deployment, count: number): ChangeResult 
 
 function withHosts(deployment: Deployment, count: number): Deployment {
   const { redis, sentinels, kubernetes } = deployment;
-  if (kubernetes !== undefined) {
-    const spread = { ...deployment, kubernetes: spreadPods(kubernetes, count) };
-    return { ...spread, boxes: kubernetesHosts(spread, [...deployment.boxes.values()].flat()) };
-  }
+  if (kubernetes !== undefined) return withKubernetes(deployment, spreadPods(kubernetes, count));
   const hosts = Array.from({ length: count }, (): string[] => []);
   // Sentinels start at a later host if the last hosts would otherwise stay empty.
   const firstSentinelHost = count > redis.length ? Math.max(0, count - sentinels.length) : 0;

@@ -4,7 +4,10 @@ import type { Kubernetes, Pod } from '../platforms/kubernetes.ts';
 
 type Pods = Pick<Deployment, 'containerSetup' | 'kubernetes'>;
 
-function withPods(kubernetes: Kubernetes, change: (pods: readonly Pod[]) => readonly Pod[]): Kubernetes {
+export function withPods(
+  kubernetes: Kubernetes,
+  change: (pods: readonly Pod[]) => readonly Pod[],
+): Kubernetes {
   const workloads = kubernetes.workloads
     .map((workload) => ({ ...workload, pods: change(workload.pods) }))
     .filter(({ pods }) => pods.length > 0);

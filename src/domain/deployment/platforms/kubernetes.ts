@@ -148,6 +148,8 @@ export interface Zones {
   readonly isCountAssumed: boolean;
   /** Set if the placement may not occur with more zones, or follows a preference. A failure of a zone is then a WARN. */
   readonly restsOn?: 'count' | 'preference';
+  /** By pod, the Kubernetes node that it has without zones, if that is another. */
+  readonly formerHosts: Readonly<Record<string, string>>;
   /** By the name of the zone. */
   readonly pods: Readonly<Record<string, readonly string[]>>;
   readonly at: Position;
