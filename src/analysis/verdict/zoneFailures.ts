@@ -9,7 +9,6 @@ import { majorityOnOneMachine } from '../../input/lint/rules/majorityOnOneMachin
 import { replicasOnOneMachine } from '../../input/lint/rules/replicasOnOneMachine.ts';
 import { findAll } from '../../input/lint/runRules.ts';
 import { capitalize } from '../../util/text/format.ts';
-import { withDeployment } from '../search/replayRun.ts';
 import type { Facts } from './facts.ts';
 import { faultSummary } from './faultSummary.ts';
 import { trySingleFaults } from './singleFaultEvidence.ts';
@@ -18,7 +17,10 @@ const PLACEMENT_RULES = [majorityOnOneMachine, replicasOnOneMachine];
 
 /** A clause on the first run that fails with the zones as declared sites. */
 function failedRunText({ prepared, deployment, seed, requirements }: Facts): string | undefined {
-  const declared = withDeployment(prepared, withCertainZones(deployment));
+  const declared = {
+    ...prepared,
+    scenario: { ...prepared.scenario, deployment: withCertainZones(deployment) },
+  };
   const onEachRun = requirements.filter(({ faults, percentile }) => !faults && percentile === null);
   const { failedRun } = trySingleFaults(declared, seed, [], {
     repeats: true,
