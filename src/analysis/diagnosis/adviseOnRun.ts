@@ -27,7 +27,7 @@ export interface RunAdvice extends RunCause {
   readonly evictedKeys: number;
   /** The functions below take replays, so each result is computed when it is first asked for. */
   defectFix(): DefectFix | undefined;
-  /** The best one after which no follow-up fault stops writes for good. */
+  /** The best one after which no follow-up fault stops writes permanently. */
   bestFix(kind: FixKind): TriedFix | undefined;
   /** The first few of each kind, the best first. */
   fixes(): readonly TriedFix[];
@@ -101,6 +101,6 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null)
   };
 }
 
-/** The fix of the defects, unless a follow-up fault would then stop writes for good. */
+/** The fix of the defects, unless a follow-up fault would then stop writes permanently. */
 export const unlessHarmful = (fix: DefectFix | undefined): DefectFix | undefined =>
   stopsWritesForGood(fix?.cost) ? undefined : fix;

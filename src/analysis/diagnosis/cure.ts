@@ -192,7 +192,7 @@ export class CureTrials {
       if (comparison.result === 'better') return { replayed, cured: comparison.better };
       if (comparison.worse + replayed - comparison.better > comparison.better) return null;
     }
-    // Too few seeds show the harm to decide. Accept if none does with the change, unless luck can explain that.
+    // Too few seeds show the harm to decide. Accept if none does with the change, unless chance can explain that.
     const isGone = comparison.better === replayed && comparison.worse === 0;
     return isGone && (replayed > 1 || change.actsAfterOnset) ? { replayed, cured: replayed } : null;
   }

@@ -212,7 +212,7 @@ export interface TriedFix {
   readonly cause?: string;
   /** Its measured cost: the follow-up fault that it makes clearly worse, with both figures. */
   readonly limit?: string;
-  /** Set if writes stop for good in that fault. */
+  /** Set if writes stop permanently in that fault. */
   readonly stopsWrites?: true;
   /** Set if it only ends a fault of the timeline sooner. */
   readonly endsFault?: true;

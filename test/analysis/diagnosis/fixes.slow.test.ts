@@ -73,7 +73,7 @@ test('a timer that prevents a loss only after a slow restart is no fix', async (
   expect(fixFor(await explained(...args), 'lower down-after')).toBeUndefined();
 });
 
-test('a fix after which a crash stops writes for good is marked, and not on the default screen', async () => {
+test('a fix after which a crash stops writes permanently is marked, and not on the default screen', async () => {
   const args = basic(['replicas=1', 'min-replicas-to-write=0'], 'partition host-1 for 9s');
   expect(fixFor(await explained(...args), 'WAIT 1')).toMatchObject({
     limit: expect.stringMatching(/^a crash of redis-1 would then stop writes for over/),
