@@ -35,12 +35,26 @@ export function filesChangedSince(commit: string): string[] {
   ].sort();
 }
 
+const RELATIVE_IMPORT = /(?<=from ')\.[^']+/g;
+
+function importsOf(file: string): string[] {
+  const paths = readFileSync(file, 'utf8').match(RELATIVE_IMPORT) ?? [];
+  return paths.map((path) => posix.join(posix.dirname(file), path));
+}
+
 export function readTestTree(): TestTree {
   const listed = pathsFrom('ls-files', '-z', '--cached', '--others', '--exclude-standard', 'test');
   const files = listed.filter((file) => existsSync(file));
-  const importersOf = (helper: string): string[] =>
-    files
-      .filter((file) => file.endsWith('.test.ts'))
-      .filter((file) => readFileSync(file, 'utf8').includes(posix.relative(posix.dirname(file), helper)));
+  const imports = new Map(
+    files.filter((file) => file.endsWith('.ts')).map((file) => [file, importsOf(file)]),
+  );
+  function importersOf(helper: string): string[] {
+    const reached = new Set([helper]);
+    // The loop also visits the files that it adds.
+    for (const imported of reached) {
+      for (const [file, paths] of imports) if (paths.includes(imported)) reached.add(file);
+    }
+    return [...reached].slice(1);
+  }
   return { files, importersOf };
 }

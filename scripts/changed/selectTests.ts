@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 export interface TestTree {
   /** Every file under `test`. */
   readonly files: readonly string[];
+  /** Also the files that import it through other helpers. */
   importersOf(helper: string): readonly string[];
 }
 
@@ -22,12 +23,13 @@ export interface Selection {
 }
 
 /** The files whose tests are not at the mirrored path. The first match counts. */
-const OTHER_FOLDERS: readonly (readonly [RegExp, string])[] = [
+const OTHER_PATHS: readonly (readonly [RegExp, string])[] = [
+  [/^test\/deployments\//, 'test/input/load/deploymentFixtures.slow.test.ts'],
   [/^docs\/|^[^/]+\.md$|\/README\.md$/, 'test/docs'],
   [/^src\/(input\/edit|input\/lint\/repairs|analysis\/remedies)\//, 'test/analysis/repair'],
   [/^src\/input\/lint\//, 'test/analysis/check'],
   [/^src\/(main|start|worker)\.ts$/, 'test/cli'],
-  [/^src\/[^/]+$|^[^/]+\.schema\.json$/, 'test/compatibility'],
+  [/^src\/[^/]+$|^[^/]+\.schema\.json$|^action\.yml$/, 'test/compatibility'],
   [/^scripts\/build\/|^package(-lock)?\.json$/, 'test/package'],
 ];
 
@@ -51,7 +53,7 @@ function nearestTestFolder(folder: string, tree: TestTree): string | undefined {
 const isSharedHelper = (file: string): boolean => file.startsWith('test/support/') && !isSlowTest(file);
 
 function mirrorOf(file: string, tree: TestTree): string | undefined {
-  const other = OTHER_FOLDERS.find(([pattern]) => pattern.test(file));
+  const other = OTHER_PATHS.find(([pattern]) => pattern.test(file));
   if (other !== undefined) return other[1];
   if (file.endsWith('.test.ts') || isSharedHelper(file)) return file;
   return nearestTestFolder(posix.dirname(`test/${file.replace(/^(src|test)\//, '')}`), tree);

@@ -22,6 +22,8 @@ test.each([
   ['src/main.ts', ['test/cli']],
   ['src/index.ts', ['test/compatibility']],
   ['package.json', ['test/package']],
+  ['action.yml', ['test/compatibility']],
+  ['test/deployments/new/README.md', ['test/input/load/deploymentFixtures.slow.test.ts']],
   ['examples/basic/new.conf', ['test/examples']],
   ['test/cli/savedOutputs/new.txt', ['test/cli']],
   ['test/docs/links.slow.test.ts', ['test/docs/links.slow.test.ts']],
@@ -37,6 +39,11 @@ test('a shared helper chooses the slow tests that import it', () => {
   expect(chosen).toContain('test/support/share.slow.test.ts');
   expect(chosen).toContain('test/analysis/diagnosis/laws.slow.test.ts');
   expect(chosen).not.toContain('test/docs/links.slow.test.ts');
+});
+
+test('a shared helper chooses the slow tests that import it through another helper', () => {
+  const chosen = slowTestsOf(selectTests(['test/support/sharedFolder.ts'], tree));
+  expect(chosen).toContain('test/package/installed.slow.test.ts');
 });
 
 test('the command lists committed, moved, edited and new files, and refuses an unknown commit', () => {
