@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
@@ -122,12 +122,14 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   });
 
   test('is refused if helm does not end', () => {
-    // An endless template would keep every core busy up to the limit.
-    const bin = writeFiles({ helm: '#!/bin/sh\nexec sleep 60\n' });
+    // An endless template would keep every core busy up to the limit. Helm goes on rendering after SIGTERM.
+    const script = `trap 'touch "$0.survived"; exit' TERM\nfor i in $(seq 60); do sleep 1; done`;
+    const bin = writeFiles({ helm: `#!/bin/sh\n${script}\n` });
     chmodSync(join(bin, 'helm'), 0o755);
     vi.stubEnv('PATH', bin + delimiter + process.env.PATH);
     onTestFinished(() => vi.unstubAllEnvs());
     expect(refusalOf(project()).message).toMatch(/takes over/);
+    expect(existsSync(join(bin, 'helm.survived'))).toBe(false);
   });
 
   test("renders a dependency that is not Bitnami's, with the values of its parent", () => {
