@@ -229,7 +229,7 @@ export function requiredServer(files: readonly ConfFile[], problems: Problems): 
         hint: 'set the version with --change server=redis:8.0',
       },
     );
-    return server;
+    return server && { ...server, isGuess: true };
   }
   return undefined;
 }
@@ -244,10 +244,13 @@ function reportEmptyFile(file: ConfFile, problems: Problems): void {
     addWarning(problems, at, 'the file is empty, so it is read as a server with default settings', { hint });
 }
 
-/**
- * Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files.
- * A `stated` version whose directives are not all known reads the files, because it may have those that others refuse.
- */
+/** Whether the files are read as the stated version, because it may accept directives or ACL rules that others refuse. */
+function decidesSyntax(stated: ServerVersion, files: readonly ConfFile[]): boolean {
+  const hasUsers = files.some((file) => tokensAt(file, 0).some((word) => /^(?:user|aclfile)$/i.test(word)));
+  return !hasKnownDirectives(stated) || (hasUsers && isVersionAtLeast(stated, '7.0'));
+}
+
+/** Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files. */
 export function readConfFolder(
   root: string,
   hosts: Hosts,
@@ -259,12 +262,8 @@ export function readConfFolder(
   const snapshot = readSnapshot(root);
   const saved = new Map(snapshot?.files.map((file) => [file.name, file]));
   const savedHosts = new Map<string, string>();
-  const required =
-    stated !== null && !hasKnownDirectives(stated)
-      ? stated
-      : snapshot === null
-        ? requiredServer(files, problems)
-        : undefined;
+  let required = stated !== null && decidesSyntax(stated, files) ? stated : undefined;
+  if (snapshot === null) required ??= requiredServer(files, problems);
   const nodes = files.map((file) => {
     reportEmptyFile(file, problems);
     const name = nameOf(file, files);

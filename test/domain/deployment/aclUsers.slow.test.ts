@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { type FileView, readConfLines } from '../../../src/domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { parseServerName } from '../../../src/domain/deployment/versions/serverVersion.ts';
 import { fileStart } from '../../../src/util/parsing/problems.ts';
 
-function loadConfig(files: Readonly<Record<string, string>>) {
+function loadConfig(files: Readonly<Record<string, string>>, server = 'redis:7.0.15') {
   const view: FileView = {
     open: (path) => {
       const text = files[path];
@@ -16,9 +17,10 @@ function loadConfig(files: Readonly<Record<string, string>>) {
   };
   const problems: Parameters<typeof applyRedisLines>[2] = [];
   const config = defaultRedisConfig();
-  applyRedisLines(config, readConfLines('/redis.conf', fileStart('compose.yml'), view, problems), problems);
+  const lines = readConfLines('/redis.conf', fileStart('compose.yml'), view, problems);
+  applyRedisLines(config, lines, problems, parseServerName(server) ?? undefined);
   const messages = problems.map(({ at, message }) => `${at.file}:${at.line}:${at.column} ${message}`);
-  return { config, messages, names: config.users.map(({ name }) => name) };
+  return { config, problems, messages, names: config.users.map(({ name }) => name) };
 }
 
 const conf = (...lines: string[]) => loadConfig({ '/redis.conf': lines.join('\n') });
@@ -81,5 +83,44 @@ describe('an ACL file', () => {
       "host/redis.conf:1:9 Redis does not start: 'Error loading ACLs, opening file '/none.acl': No such file or directory'",
     ]);
     expect(conf('aclfile /none.acl', 'user a on').messages[0]).toContain('host/redis.conf:2:1');
+  });
+});
+
+describe('the syntax of later versions', () => {
+  const COMMENT = '  # ours\nuser app on >pw ~* +@all';
+  const COMMAND = 'user app on >pw ~* +@read +client|setinfo';
+  const ROLE = 'user app on >pw role=writer\nrole writer ~shop:* +set (~* +get)';
+  const load = (users, server) =>
+    loadConfig({ '/redis.conf': 'aclfile /users.acl', '/users.acl': users }, server);
+
+  function outcomeOf({ problems }) {
+    if (problems.some(({ severity }) => severity === 'error')) return 'refused';
+    return problems.some(({ notChecked }) => notChecked) ? 'not checked' : 'loads';
+  }
+
+  test.for([
+    [COMMENT, 'redis:8.8.0', 'loads'],
+    [COMMENT, 'redis:latest', 'loads'],
+    [COMMENT, 'redis:8.2', 'refused'],
+    [COMMENT, 'valkey:9.1', 'refused'],
+    [COMMENT, 'valkey:latest', 'not checked'],
+    [COMMENT, 'unstated', 'not checked'],
+    [COMMAND, 'redis:7.2', 'loads'],
+    [COMMAND, 'redis:7.0', 'refused'],
+    [COMMAND, 'unstated', 'not checked'],
+    ['user app on +bogus', 'unstated', 'refused'],
+    [ROLE, 'valkey:9.2', 'not checked'],
+    [ROLE, 'unstated', 'not checked'],
+    [ROLE, 'valkey:9.1', 'refused'],
+    [ROLE, 'redis:8.8', 'refused'],
+  ])('%j on %s: %s', ([users, server, outcome]) => {
+    expect(outcomeOf(load(users, server))).toBe(outcome);
+  });
+
+  test('a role adds its selectors to the user, until resetroles', () => {
+    const commandsOf = ({ config }) => config.users[0].permissions.map(({ commands }) => commands);
+    expect(commandsOf(load(ROLE, 'valkey:9.2'))).toEqual([[], ['+set'], ['+get']]);
+    expect(commandsOf(loadConfig({ '/redis.conf': ROLE }, 'valkey:9.2'))).toEqual([[], ['+set'], ['+get']]);
+    expect(commandsOf(load(ROLE.replace('=writer', '=writer resetroles'), 'valkey:9.2'))).toEqual([[]]);
   });
 });

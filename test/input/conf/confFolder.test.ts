@@ -231,7 +231,7 @@ describe('the ACL rules on databases of Valkey 9.1', () => {
 
   test.each(['alldbs', '(+ping ~a:* alldbs)'])('%s tells the version, and restricts nothing', (rule) => {
     const deployment = withRule(rule);
-    expect(deployment.redis[0].server).toEqual({ product: 'valkey', version: [9, 1] });
+    expect(deployment.redis[0].server).toEqual({ product: 'valkey', version: [9, 1], isGuess: true });
     expect(uncheckedOf(deployment)).toEqual([]);
   });
 

@@ -1,19 +1,19 @@
 /** Parses `user` lines and ACL files into a server's users, with Redis's error messages. */
 
 import { posix } from 'node:path';
-import { type AclContext, readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
+import { readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { MASK } from '../../../util/text/knownPasswords.ts';
-import { addNotChecked } from '../coverage.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
-import { aclRuleNameOf, supportsName } from '../versions/versionSupport.ts';
+import { supportsName } from '../versions/versionSupport.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
+import { type AclSyntax, isRoleLine, mayAccept, simulatedRulesOf } from './newerAclRules.ts';
 
 const USERS_AND_ACLFILE_ERROR =
   'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.';
@@ -28,12 +28,9 @@ const HINTS: Readonly<Record<string, string>> = {
 };
 
 /** State shared while parsing the users of one server. */
-interface ParseContext {
-  readonly ruleContext: AclContext;
+interface ParseContext extends AclSyntax, ServerKind {
   /** Maps `user <name>` to the line that declares the user. */
   readonly userLines: Map<string, ConfLine>;
-  readonly problems: Problems;
-  readonly version: ServerVersion | undefined;
 }
 
 /** One user declaration (`user <name> <rules>`) and Redis's error messages for it. */
@@ -44,27 +41,17 @@ interface UserDeclaration {
   readonly duplicateError: string;
 }
 
-/** The simulation has one database, so a rule on databases becomes the empty rule. One that restricts them is not checked. */
-function rulesOf({ at, words }: ConfLine, { problems, version }: ParseContext): string[] {
-  return words.slice(2).map(({ text, column }) => {
-    const name = aclRuleNameOf(text);
-    if (!/^[a-z]+$/.test(name) || !supportsName(version, 'acl-rule', name)) return text;
-    if (name !== 'alldbs')
-      addNotChecked(problems, { ...at, column }, 'user', 'the databases that this ACL user may use');
-    return text.replace(/[^()]/g, '');
-  });
-}
-
 /** A version whose commands are not all known is taken to have those that the line names. */
 function userOf(line: ConfLine, context: ParseContext): ReturnType<typeof readUser> {
-  const { ruleContext, problems, version } = context;
-  const [name, rules] = [line.words[1]?.text, rulesOf(line, context)];
-  const user = readUser(name!, rules, ruleContext);
+  const { ruleContext, problems, version, isSentinel } = context;
+  const [name, rules] = [line.words[1]!.text, simulatedRulesOf(line, context)];
+  const knows = (word: string): boolean | null => {
+    const isNewer = supportsName(version, 'acl', word) === false && suitsMode(isSentinel, word);
+    return isNewer ? mayAccept('acl', word, line.at, context) : ruleContext.knows(word);
+  };
+  const user = readUser(name, rules, { ...ruleContext, knows });
   if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
-  const lenient = readUser(name!, rules, {
-    ...ruleContext,
-    knows: (word) => ruleContext.knows(word) ?? true,
-  });
+  const lenient = readUser(name, rules, { ...ruleContext, knows: (word) => knows(word) ?? true });
   const at = { ...line.at, column: line.words[user.word + 2]!.column };
   if (!('error' in lenient))
     reportUnknownName(problems, version, {
@@ -127,7 +114,7 @@ function configDeclaration(line: ConfLine): UserDeclaration {
   };
 }
 
-/** Splits an ACL file line at spaces, but not at tabs. ACL files have neither quotes nor comments. */
+/** Splits an ACL file line at spaces, but not at tabs. ACL files have no quotes. */
 function splitAclLine(text: string): readonly ConfWord[] {
   const start = text.search(/[^ \t\r]/);
   if (start < 0) return [];
@@ -154,6 +141,19 @@ function aclFileDeclaration(path: string, number: number, line: ConfLine): UserD
   };
 }
 
+/** The lines that are not blank, by their number. */
+function aclFileLines(opened: Exclude<FileReadResult, { readonly error: string }>): Map<number, ConfLine> {
+  const lines = new Map<number, ConfLine>();
+  const texts = opened.text.replace(/\0[^\n]*\n?/g, '').split('\n');
+  for (const [index, text] of texts.entries()) {
+    const words = splitAclLine(text);
+    if (words.length === 0) continue;
+    const at = opened.placeOf?.(text) ?? { file: opened.file, line: index + 1, column: words[0]!.column };
+    lines.set(index + 1, { at, text: words.map((word) => word.text).join(' '), words });
+  }
+  return lines;
+}
+
 function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): User[] {
   const { problems } = context;
   const word = aclfile.words[1]!;
@@ -176,21 +176,15 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
     return [];
   }
   const users: User[] = [];
-  for (const [index, text] of opened.text
-    .replace(/\0[^\n]*\n?/g, '')
-    .split('\n')
-    .entries()) {
-    const words = splitAclLine(text);
-    if (words.length === 0) continue;
-    const at = { file: opened.file, line: index + 1, column: words[0]!.column };
-    const line: ConfLine = {
-      at: opened.placeOf?.(text) ?? at,
-      text: words.map((word) => word.text).join(' '),
-      words,
-    };
+  const lines = aclFileLines(opened);
+  const withRoles = { ...context, roles: [...context.roles, ...[...lines.values()].filter(isRoleLine)] };
+  for (const [number, line] of lines) {
+    const { words } = line;
+    if (line.text.startsWith('#') && mayAccept('acl-rule', '#', line.at, context)) continue;
+    if (isRoleLine(line) && mayAccept('acl-rule', 'role', line.at, context)) continue;
     if (words[0]!.text === 'user' && words.length > 1) {
       const blank = misplacedBlank(words);
-      if (blank === null) addUser(users, aclFileDeclaration(path, index + 1, line), context);
+      if (blank === null) addUser(users, aclFileDeclaration(path, number, line), withRoles);
       else addError(problems, line.at, `Redis refuses the line: it has ${blank}`, { hint: ONE_SPACE_HINT });
       warnOfLookalikeWords([line], problems);
     } else {
@@ -198,10 +192,10 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
         problems,
         line.at,
         'Redis refuses the line:',
-        `${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}`,
+        `${path}:${number} ${MISSING_USER_KEYWORD_ERROR}`,
         {
           source: line.text,
-          expected: 'user <name> <rules> (ACL files do not allow comments)',
+          expected: 'user <name> <rules> (only Redis 8.8 and later allow comments)',
           hint: line.text.startsWith('user\t') ? ONE_SPACE_HINT : 'remove the line',
         },
       );
@@ -218,15 +212,17 @@ export interface ServerKind {
   readonly isSentinel: boolean;
 }
 
-/**
- * Whether the command in an ACL rule exists on this server. Null if the version tables do not list it. Only a
- * Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1).
- */
-function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
+/** Only a Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1). */
+function suitsMode(isSentinel: boolean, word: string): boolean {
   const command = word.split('|')[0]!.toUpperCase();
   if (command === 'SENTINEL') return isSentinel;
-  if (isSentinel && !word.startsWith('@') && !SENTINEL_COMMANDS.includes(command)) return false;
-  return supportsName(version, 'acl', word);
+  return !isSentinel || word.startsWith('@') || SENTINEL_COMMANDS.includes(command);
+}
+
+/** Whether the command in an ACL rule exists on this server. Null if the version tables do not list it. */
+function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
+  if (!suitsMode(isSentinel, word)) return false;
+  return /^sentinel(?:\||$)/i.test(word) || supportsName(version, 'acl', word);
 }
 
 /**
@@ -239,13 +235,15 @@ export function applyUsers(
   aclfile: ConfLine | undefined,
   problems: Problems,
   serverKind: ServerKind,
+  roles: readonly ConfLine[] = [],
 ): ReadonlyMap<string, ConfLine> {
   const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
   const context: ParseContext = {
     ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
     userLines: new Map(),
     problems,
-    version: serverKind.version,
+    ...serverKind,
+    roles,
   };
   const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
   if (hasFile && lines.length > 0) {

@@ -29,6 +29,7 @@ import { applyUsers, type ServerKind } from './aclUsers.ts';
 import { checkBind } from './bindDirective.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
+import { isRoleLine } from './newerAclRules.ts';
 import { withoutValues } from './refusedLine.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 
@@ -251,8 +252,8 @@ export function applyRedisLines(
     config.protectedMode = false;
   // `port` identifies a node, so it holds the TLS port of a TLS-only one. `plainPortOf` gives the directive.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
-  for (const [user, line] of applyUsers(config, users, directiveLines.get('aclfile'), problems, serverKind)) {
+  const [aclfile, roles] = [directiveLines.get('aclfile'), lines.filter(isRoleLine)];
+  for (const [user, line] of applyUsers(config, users, aclfile, problems, serverKind, roles))
     directiveLines.set(user, line);
-  }
   return directiveLines;
 }

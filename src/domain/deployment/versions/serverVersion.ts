@@ -7,6 +7,8 @@ import { productName } from '../../../../models/serverTraits.ts';
 export interface ServerVersion {
   readonly product: 'redis' | 'valkey';
   readonly version: readonly number[];
+  /** The input states no version, and this is the first that has all its directives. */
+  readonly isGuess?: true;
 }
 
 /** The version of a server for which none is given. */

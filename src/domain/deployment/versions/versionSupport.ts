@@ -142,8 +142,12 @@ const SENTINEL_DIRECTIVES: readonly Row[] = [
   { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
 ];
 
-/** The ACL rules on databases. `db` stands for `db=0,1`. */
-const ACL_RULES: readonly Row[] = [{ redis: '', valkey: '9.1', words: 'alldbs resetdbs db' }];
+/** The ACL rules on databases and roles, and `#` for a comment in an ACL file. `db` stands for `db=0,1`. */
+const ACL_RULES: readonly Row[] = [
+  { redis: '8.8', valkey: '', words: '#' },
+  { redis: '', valkey: '9.1', words: 'alldbs resetdbs db' },
+  { redis: '', valkey: '9.2', words: 'role resetroles' },
+];
 
 /** The word under which the tables list an ACL rule, also at the edge of a selector. */
 export const aclRuleNameOf = (rule: string): string => rule.toLowerCase().replace(/^\(|\)$|=.*/g, '');
