@@ -58,6 +58,9 @@ const CASES = ['example:basic', 'example:recommended'].flatMap((target) =>
   TIMELINES.map((actions) => [target, actions]),
 );
 
+/** Several times as long as an ordinary failover of either example. */
+const SLOW_FAILOVER_MS = 30_000;
+
 const counts = { cases: 0, trials: 0, spoilt: 0, followUps: 0, otherSeeds: 0, withoutTrial: 0 };
 afterAll(() => {
   if (process.env.SHARE === 'all') process.stdout.write(`${JSON.stringify(counts)}\n`);
@@ -78,11 +81,17 @@ function resultOf(document, { atMs }) {
   };
 }
 
-function expectSameResult(trial, document) {
-  const { downtimeMs, lostWrites, master, outOfSync } = resultOf(document, trial);
+/** A plain run ends once no recovery is in sight. If the trial recovers later, a PING makes the run last until then. */
+function runAsLongAs(trial, target, faults, seed) {
+  const document = plainRun(target, faults, seed);
+  const recoveryMs = trial.atMs + trial.clients[0].downtimeMs;
+  if (recoveryMs <= document.durationMs) return document;
+  return plainRun(target, [...faults, `command sentinel-1 PING at ${Math.ceil(recoveryMs)}ms`], seed);
+}
+
+function expectSameResult(trial, ...run) {
+  const { downtimeMs, lostWrites, master, outOfSync } = resultOf(runAsLongAs(trial, ...run), trial);
   const about = trial.faults.join('; ');
-  // A plain run ends once no recovery is in sight, and then gives a lower bound.
-  if (downtimeMs === null && trial.atMs + trial.clients[0].downtimeMs > document.durationMs) return;
   expect({ downtimeMs: trial.clients[0].downtimeMs, lostWrites: trial.lostWrites }, about).toEqual({
     downtimeMs,
     lostWrites,
@@ -99,7 +108,7 @@ function expectEachTrialToAgree(target, actions) {
   settle(simulation, group);
   for (const { faults } of followUpsOf(longFaultMs(cluster.scenario.deployment, false))) {
     const trial = tryFaults(simulation, trialPlanOf(cluster, group, faults));
-    if (trial !== null) expectSameResult(trial, plainRun(target, [...actions, ...trial.faults]));
+    if (trial !== null) expectSameResult(trial, target, [...actions, ...trial.faults]);
   }
 }
 
@@ -117,7 +126,7 @@ test.each(shareOf(CASES, 17))('on %s, the trials after %j agree with plain runs'
   // Both examples survive their first crash. The answer must not rest on the moment that the trial has chosen.
   const later = plainRun(target, [...actions, 'crash @master at 7m'], nextCrash.trial.seed);
   expect(nextCrash.survives).toBe(!writeDowntimeOf(later).isOpen);
-  expect(nextCrash.isSpoilt).toBe(!nextCrash.survives || nextCrash.downtimeMs > 30_000);
+  expect(nextCrash.isSpoilt).toBe(!nextCrash.survives || nextCrash.downtimeMs > SLOW_FAILOVER_MS);
   const worse = followUp ?? (nextCrash.isSpoilt ? nextCrash : undefined);
   if (worse === undefined) {
     expect(afterOptions(after)).toEqual([]);
@@ -125,9 +134,9 @@ test.each(shareOf(CASES, 17))('on %s, the trials after %j agree with plain runs'
   }
 
   const { fault, seed } = parseArguments(['run', target, ...afterOptions(after)]);
-  expectSameResult(worse.trial, plainRun(target, [...actions, ...fault], seed));
+  expectSameResult(worse.trial, target, [...actions, ...fault], seed);
   if (worse.reference.preferred === undefined)
-    expectSameResult(worse.reference, plainRun(target, worse.reference.faults));
+    expectSameResult(worse.reference, target, worse.reference.faults);
   counts[followUp ? 'followUps' : 'spoilt']++;
   counts.otherSeeds += Number(seed !== 1);
 });
