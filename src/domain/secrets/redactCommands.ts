@@ -1,6 +1,7 @@
 /**
  * Replaces the passwords in Redis commands and redis-cli arguments, as they appear in a scenario's timeline.
  */
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
 import { percentDecoded } from '../../util/text/passwordSyntax.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
@@ -31,6 +32,29 @@ function redactPairs(start: number, words: Args, redact: Redact): string[] {
   );
 }
 
+const isSettingName = (word: string): boolean =>
+  /^[a-z]+(?:-[a-z]+)+$|^quorum$/i.test(word) || canonicalDirective(word) !== null;
+
+/** Redacts the settings of CONFIG SET or SENTINEL SET. If they are malformed, any word after a secret name may be secret. */
+function redactSettings(start: number, words: Args, redact: Redact): string[] {
+  const names = words.slice(start).filter((_, index) => index % 2 === 0);
+  if ((words.length - start) % 2 === 0 && names.every(isSettingName))
+    return redactPairs(start, words, redact);
+  const secretName = words.findIndex(isSecretName);
+  return words.map((word, index) => (secretName >= 0 && index > secretName ? redact(word) : word));
+}
+
+/** Any other word of ACL SETUSER may be a password without its `>`. */
+const ACL_RULE =
+  /^\(?(?:[><#!~%&].*|[+-]@?[a-z|._-]+|on|off|nopass|nocommands|clearselectors|(?:reset|all)(?:pass|keys|channels|commands|dbs|roles)?|(?:skip-)?sanitize-payload|(?:db|role)=.*|)\)?$/is;
+
+function redactAcl(args: Args, redact: Redact): string[] {
+  const isSetUser = /^setuser$/i.test(args[0] ?? '');
+  return args.map((word, index) =>
+    isSetUser && index > 1 && !ACL_RULE.test(word) ? redact(word) : redactAclRule(word, redact),
+  );
+}
+
 /**
  * Redacts passwords in options such as `AUTH user password`. `options` maps an option to the password's
  * offset from it.
@@ -45,16 +69,13 @@ function redactAfterOption(words: Args, options: Readonly<Record<string, number>
 
 /** Redactors by command name. Each receives the arguments after the name. */
 const REDACTORS: Readonly<Record<string, (args: Args, redact: Redact) => readonly string[]>> = {
-  AUTH: (args, redact) => redactAt(args, [args.length - 1], redact),
+  AUTH: (args, redact) => args.map((word, index) => (index === 0 && args.length === 2 ? word : redact(word))),
   HELLO: (args, redact) => redactAfterOption(args, { AUTH: 2 }, redact),
   MIGRATE: (args, redact) => redactAfterOption(args, { AUTH: 1, AUTH2: 2 }, redact),
-  CONFIG: (args, redact) => (/^set$/i.test(args[0] ?? '') ? redactPairs(1, args, redact) : args),
-  SENTINEL(args, redact) {
-    if (/^set$/i.test(args[0] ?? '')) return redactPairs(2, args, redact);
-    return /^config$/i.test(args[0] ?? '') ? redactPairs(2, args, redact) : args;
-  },
-  ACL: (args, redact) =>
-    /^setuser$/i.test(args[0] ?? '') ? args.map((rule) => redactAclRule(rule, redact)) : args,
+  CONFIG: (args, redact) => (/^get$/i.test(args[0] ?? '') ? args : redactSettings(1, args, redact)),
+  SENTINEL: (args, redact) =>
+    /^(?:set|config|auth-pass)$/i.test(args[0] ?? '') ? redactSettings(2, args, redact) : args,
+  ACL: redactAcl,
 };
 
 /**

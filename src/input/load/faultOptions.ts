@@ -14,6 +14,8 @@ import {
   extendedRunLength,
   hasDerivedDuration,
 } from '../../domain/scenario/timeSpans.ts';
+import { maskWords, possiblePasswordsIn } from '../../domain/secrets/malformedText.ts';
+import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { clientBesideMaster, failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import {
   type Diagnostic,
@@ -24,7 +26,11 @@ import {
 import { fileStart, toInputError } from '../../util/parsing/problems.ts';
 import { parseDuration } from '../../util/text/durations.ts';
 import { capitalize } from '../../util/text/format.ts';
-import { maskKnownPasswords, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import {
+  maskKnownPasswords,
+  rememberPasswords,
+  rememberPasswordsIn,
+} from '../../util/text/knownPasswords.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { actionOf, readWords } from './faultText/actionForms.ts';
 import { isEntryText, readEntryText } from './faultText/entryText.ts';
@@ -93,11 +99,14 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
   };
   // Further errors are mostly about the other words of the same mistake.
   const first = read.diagnostics[0]!;
+  const masked = (part: string): string => maskWords(maskKnownPasswords(part), possiblePasswordsIn(text));
   throw toInputError([
     {
       ...first,
-      at: fileStart(`--fault "${text}"`),
-      hint: maskKnownPasswords(hintFor(first)),
+      at: fileStart(`--fault "${masked(text)}"`),
+      message: masked(first.message),
+      found: masked(first.found),
+      hint: masked(hintFor(first)),
       ...(first.code === 'unknown-target' && { expected: targets.join(', ') }),
     },
   ]);
@@ -114,6 +123,7 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
     ...scenario.timeline.slice(0, 1).map(({ atUs }) => atUs),
   );
   const added = faults.flatMap((text) => readFault(text, scenario, firstActionUs));
+  rememberPasswords(secretsOf(added, scenario.deployment));
   const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
   const length = extendedRunLength(scenario, (each) =>
     defaultDurationUs({ ...each, timeline: added }, 'failoverAndRepair'),

@@ -2,19 +2,21 @@
 
 import {
   ACL_USER,
+  ARGUMENTS,
   ASSIGN,
   AUTH_PASS,
   DIRECTIVE,
   mayHavePassword,
   NEAR_GAP,
   NEXT,
+  OTHER_PROGRAM,
   percentDecoded,
   URL_USER,
   VARIABLE,
   WORD,
 } from './passwordSyntax.ts';
 
-const CLI = String.raw`(?:\b(?:redis|valkey)-(?:cli|benchmark)|\$\{?\w{0,40}cli\}?)\b(?:[^\n|;&]|\\\n){0,300}?`;
+const CLI = String.raw`(?:\b(?:redis|valkey)-(?:cli|benchmark)|\$\{?\w{0,40}cli\}?)\b${ARGUMENTS}`;
 const QUOTED = String.raw`"(?:\\.|[^"\\\n]){0,1000}"|'[^'\n]{0,1000}'`;
 const VALUE = String.raw`(${QUOTED}|\S{1,1000})`;
 /** The value ends its line, list or quotation, so that it is not a word in a sentence. */
@@ -35,7 +37,8 @@ const PASSWORD_PATTERNS = [
   String.raw`${CLI}[\s"']-a${NEAR_GAP}${VALUE}`,
   String.raw`(?<![\w-])--?[\w.-]{0,40}pass(?:word)?(?<!-auth-pass|--ask-?pass)${NEAR_GAP}(?!-)${VALUE}`,
   String.raw`${URL_USER}([^\s/]{1,1000})@`,
-  "(?:user declaration|applying operation) '[><]([^']{1,1000})'",
+  `${OTHER_PROGRAM}${VALUE}`,
+  "(?:user declaration|applying operation|setuser modifier) '[><]([^']{1,1000})'",
   `${VARIABLE}(?:=|:[-=])${VALUE}`,
   `${VARIABLE}${ASSIGN}${LAST_VALUE}`,
 ].map((source) => new RegExp(source, 'gim'));

@@ -262,9 +262,6 @@ export function maskPasswords(text: string): string {
 export const withoutEchoedArguments = (text: string): string =>
   text.replace(/(?<=with args beginning with: )\S.*/s, '...');
 
-/** Masks a line of a real log or reply. */
-export const maskLogLine = (text: string): string => maskPasswords(withoutEchoedArguments(text));
-
 const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g;
 
 /** Masks the string values of a JSON text. Keys, numbers and layout stay. */

@@ -21,7 +21,18 @@ export const VARIABLE = `(?:(?:${SECRET_NAME.source})${REST_OF_NAME}|passphrase|
 export const URL_USER = String.raw`(?:\b[a-z][a-z+-]{1,20}://[^\s:/@]{0,200}:|\b(?:redis|valkey)s?://)`;
 export const ACL_USER = String.raw`(?:\bsetuser${NEAR_GAP}|\buser(?:${NEAR_GAP}|=|: )${WORD}${NEXT}(?=(?:on|off|reset|allkeys|allcommands)\b|[>~+#&]))`;
 
-const KEYWORD = /pas|auth|pw|secret|token|user|operation|rename-|:\/\/|-a\b/i;
+/** The arguments of one command, up to the option that follows. */
+export const ARGUMENTS = String.raw`(?:[^\n|;&]|\\\n){0,300}?`;
+/** What precedes a password in the commands of other programs that runbooks often have. */
+export const OTHER_PROGRAM = `(?:${[
+  String.raw`\b(?:mysql|mariadb)[\w-]{0,20}\b${ARGUMENTS}[\s"']-p(?!\s)`,
+  String.raw`\b(?:sshpass|mongo[a-z]{0,10}|(?:docker|podman|registry|oc|az) login)\b${ARGUMENTS}[\s"']-p ?`,
+  String.raw`\b(?:curl|etcdctl)\b${ARGUMENTS}\s(?:-[a-z]{0,8}u ?|--(?:proxy-)?user[ =])["']?[^\s:"']{0,200}:`,
+  String.raw`\b(?:authorization: ?(?:basic|bearer|token) |(?:api-?key|-token): ?)`,
+].join('|')})`;
+
+const KEYWORD =
+  /pas|auth|pw|secret|token|user|operation|rename-|:\/\/|-a\b|\s["']?-p|acl|set (?:- )?'|curl|etcdctl|api-?key/i;
 
 /** Whether a text has any of the words that announce a password. Much faster than a search. */
 export const mayHavePassword = (text: string) => KEYWORD.test(text);
@@ -42,6 +53,11 @@ const AFTER_LEAD = new RegExp(
     String.raw`(?:\bauth2?|${AUTH_PASS})${NEAR_GAP}(?:${WORD}${NEAR_GAP})?`,
     String.raw`(?:[\s"']-a|-pass|[-.]password)${NEAR_GAP}`,
     URL_USER,
+    OTHER_PROGRAM,
+    // The further words of a malformed command, and the errors that quote one.
+    String.raw`\bset${NEXT}(?:${WORD}${NEXT}){0,4}(?:${DIRECTIVE}|${AUTH_PASS})${NEXT}(?:${WORD}${NEXT}){1,4}`,
+    String.raw`\bacl${NEXT}(?:${WORD}${NEXT}){2}(?:(?:on|off|(?:reset|all)\w*|[-+~&%><#][^\s"',]*)${NEXT}){0,20}[><]?`,
+    "(?:modifier|sentinel set|config set -) '[><]?",
     'password is:? ',
     `rename-command (?:${WORD} ){1,2}`,
     `${VARIABLE}${ASSIGN}`,

@@ -1,6 +1,6 @@
 /** Reads one file in a single pass, and sorts its lines into blocks by the process that wrote them. */
 
-import { maskLogLine } from '../../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import { shapeOf } from '../../../util/text/lineShape.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { commentLinesOf } from './comments.ts';

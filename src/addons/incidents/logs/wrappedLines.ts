@@ -1,7 +1,7 @@
 /** Joins a log line that a terminal or an editor has wrapped. */
 
 import { isComplete } from '../../../domain/runResult/cutEvents.ts';
-import { maskLogLine } from '../../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import type { BufferedLine } from './lineBuffer.ts';
 import type { LogLine } from './logLine.ts';
 import { classifyPastedLine } from './pastedText.ts';

@@ -1,6 +1,6 @@
 /** Finds the errors of programs around Redis. */
 import type { Remark } from '../../../domain/liveState/liveState.ts';
-import { maskLogLine } from '../../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** The more specific come first. */

@@ -2,8 +2,8 @@
 
 import { type Fields, hasFlag, isMasked } from '../../../domain/liveState/liveState.ts';
 import { ENTRY_FIELDS, entryValue, inRedisTerms, isInfoKey } from '../../../domain/liveState/replyFields.ts';
+import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import { LIMITS } from '../../../util/limits.ts';
-import { maskLogLine } from '../../../util/text/knownPasswords.ts';
 import { classifyPastedLine } from '../logs/pastedText.ts';
 import { type LogFile, rawLines } from '../logs/textLines.ts';
 import { EntryLogReader } from './entryLogs.ts';
