@@ -152,6 +152,8 @@ export interface Finding<Point = string> {
   readonly harm?: { readonly downMs: number; readonly lostMs?: number };
   /** Set for a known cause that was over or rarely explains an outage. */
   readonly isMinor?: true;
+  /** Set if it is about an error that an application has logged. */
+  readonly isApplicationError?: true;
   /** Only set for imported logs, whose `steps` are what the input shows: what follows from those steps. */
   readonly follows?: readonly string[];
   /** Questions that the available data cannot answer. For logs, each names what would settle it. */

@@ -16,7 +16,7 @@ function nothingFound({ logs, replies }: Explanation): string {
   if (logs === undefined && replies !== undefined)
     return 'No known symptom was found in this input. It was searched for logs, replies, errors of applications\nand defects in config lines. Add the logs of the Sentinels and servers from the time of the problem.';
   return logs === undefined
-    ? 'Nothing to explain: this run shows no failover, master outage, failed write or lost write.'
+    ? 'This run shows no failover, master outage, failed write or lost write.'
     : 'These lines show no event and no known cause. Add the Sentinel logs from the time of the problem.';
 }
 
@@ -35,6 +35,7 @@ export function explanationText(explanation: Explanation, paint: Paint): string 
 }
 
 const MAX_FINDINGS = 4;
+const MAX_APPLICATION_ERRORS = 2;
 const MAX_LISTED_TITLES = 5;
 const MAX_TITLE_LINES = 6;
 /** The steps that the first finding and each other finding get before any finding gets more. */
@@ -88,6 +89,18 @@ function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
     return [essential, others].map((parts) => parts.filter(isAsked).map((part) => [block, part] as const));
   });
   return [0, 1].flatMap((tier) => tiers.flatMap((each) => each[tier]!));
+}
+
+/** The user came with the application's error, so it gets its Fix, or the question that decides between several. */
+function partsOfApplicationErrors(blocks: readonly Block[]): (readonly [Block, Part])[] {
+  const errors = blocks.filter(({ finding }) => finding.isApplicationError).slice(0, MAX_APPLICATION_ERRORS);
+  return errors.flatMap((block) => {
+    const labelled = (wanted: Note['label']) => block.notes.filter(({ label }) => label === wanted);
+    const [fixes, questions] = [labelled('Fix:'), labelled('Unknown:').slice(0, 1)];
+    const isOpen = fixes.length === 0 || (block.finding.causes?.length ?? 0) > 1;
+    const notes = isOpen && questions.length > 0 ? questions : fixes;
+    return [block, ...notes].map((part) => [block, part] as const);
+  });
 }
 
 function blockLines(block: Block, shown: ReadonlySet<Part>, paint: Paint, clock: Clock): string[] {
@@ -150,11 +163,13 @@ export function summaryLines(
         .map((block) => blockLines(block, shown, paint, clockOf(explanation))),
       hasCommandLine ? omittedLines(blocks, shown).map(paint.dim) : [],
     ].flatMap((lines, index) => (index === 0 || lines.length === 0 ? lines : ['', ...lines]));
-  for (const [block, part] of partsByPriority(blocks.slice(0, MAX_FINDINGS))) {
+  const parts = [...partsOfApplicationErrors(blocks), ...partsByPriority(blocks.slice(0, MAX_FINDINGS))];
+  for (const [block, part] of parts) {
     const text = 'finding' in part ? null : textOf(part);
-    // A finding never appears without the more important ones, nor a step without its title.
-    const parent = text === null ? blocks[blocks.indexOf(block) - 1] : block;
-    if (parent === undefined || !shown.has(parent) || (text !== null && texts.has(text))) continue;
+    // Other findings never appear without the more important ones, nor does a step without its title.
+    const earlier = block.finding.isApplicationError ? [] : blocks.slice(0, blocks.indexOf(block));
+    const isReady = (text === null ? earlier : [block]).every((each) => shown.has(each));
+    if (!isReady || shown.has(part) || (text !== null && texts.has(text))) continue;
     shown.add(part);
     if (render().length > maxLines) shown.delete(part);
     else if (text !== null) texts.add(text);

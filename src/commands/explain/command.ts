@@ -94,7 +94,7 @@ export function explainTarget(
     if (json && runCount > 1) printToStderr(output, `${target} contains ${of} runs. This is the first.`);
     printExplanation(
       diagnose(run),
-      { runCount, ineffectiveActions: run.ineffectiveActions },
+      { runCount, ineffectiveActions: run.ineffectiveActions, failures: run.failures },
       request,
       output,
     );

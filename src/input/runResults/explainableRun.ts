@@ -31,6 +31,8 @@ export type ExplainableRun = Omit<RunDocument, 'seed'> & {
   readonly settings: RecordedSettings;
   /** The description of what was run, in the format of the program that wrote the file. */
   readonly played?: unknown;
+  /** Why the run was stored with the verdict FAIL, as sentences. Absent if it was not. */
+  readonly failures?: readonly string[];
 };
 
 const argSchema = z.union([z.string(), z.number()]);
@@ -173,6 +175,9 @@ export const runDocumentSchema = z.object({
     .optional(),
   ineffectiveActions: z.array(ineffectiveActionSchema).optional(),
   final: z.array(finalSchema).default([]),
+  expectations: z.array(z.object({ expect: z.string(), held: z.boolean(), observed: z.string() })).catch([]),
+  knownFailures: z.array(z.object({ text: z.string() })).catch([]),
+  verdict: z.unknown().optional(),
   topology: topologySchema.optional(),
   played: z.unknown().optional(),
   logs: importedLogsSchema.optional(),
@@ -186,6 +191,16 @@ function rememberPasswordsOf({ actions, events }: RawRun): void {
   for (const { event, message } of events) if (event === '+set') rememberPasswordsIn(`${event} ${message}`);
 }
 
+function failuresOf({ expectations, knownFailures, verdict }: RawRun): string[] {
+  const unmet = expectations.filter(({ held }) => !held);
+  if (unmet.length > 0)
+    return unmet.map(({ expect, observed }) => `"${expect}" is not met (got: ${observed}).`);
+  if (verdict !== 'FAIL') return [];
+  return knownFailures.length > 0
+    ? knownFailures.map(({ text }) => text)
+    : ['The built-in failover test failed.'];
+}
+
 /** Normalizes the field names of the different recorders and recomputes the failovers from the events. */
 export function explainableRun(raw: RawRun): ExplainableRun {
   const events = [...raw.events].sort((a, b) => a.t - b.t);
@@ -194,6 +209,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
   const sentinels = final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
   const actions = raw.actions.filter((action) => action.do !== 'end').map(actionOf);
   const { topology } = raw;
+  const failures = failuresOf(raw);
   return {
     schema: 'sentinelsim/run/1',
     scenario: raw.scenario,
@@ -221,6 +237,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
       downAfterMs: topology?.downAfter ?? null,
       failoverTimeoutMs: topology?.failoverTimeout ?? null,
     },
+    ...(failures.length > 0 && { failures }),
     ...(raw.played === undefined ? {} : { played: raw.played }),
     ...(raw.logs === undefined ? {} : { logs: raw.logs }),
   };

@@ -164,6 +164,7 @@ export function clientFindings({ clientErrors: errors = [], clientMode }: LiveSt
     const { name, namedAt } = lookup ?? error;
     if (namedAt !== undefined)
       shown.push({ node: `${namedAt.file}:${namedAt.line}`, text: `has the master name ${name}` });
-    return meaning === null ? [] : [{ severity: 'error', topic: 'access', shown, ...meaning }];
+    if (meaning === null) return [];
+    return [{ severity: 'error', topic: 'access', shown, ...meaning, isApplicationError: true }];
   });
 }

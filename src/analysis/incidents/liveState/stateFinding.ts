@@ -32,6 +32,7 @@ export interface StateFinding {
   /** Set if several causes produce it. Their evaluation adds to the notes, and sets `causes` and `diagnosis`. */
   readonly symptom?: Symptom;
   readonly diagnosis?: Diagnosis;
+  readonly isApplicationError?: true;
 }
 
 /** One Sentinel's view of one master. */

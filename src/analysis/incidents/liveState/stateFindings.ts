@@ -101,6 +101,7 @@ function merged(all: StateFinding[], allFacts: Facts): StateFinding[] {
   return [...groupBy(sorted, ({ title }) => title).values()]
     .map((group) => ({
       ...group[0]!,
+      ...(group.some((each) => each.isApplicationError) && { isApplicationError: true as const }),
       shown: [
         ...groupBy(
           group.flatMap(({ shown }) => shown),
@@ -250,6 +251,7 @@ function toFinding({
   fixes = [],
   causes,
   diagnosis,
+  isApplicationError,
 }: StateFinding): DraftFinding {
   return {
     kind: severity === 'note' ? 'observation' : 'state',
@@ -263,6 +265,7 @@ function toFinding({
     ahead: null,
     ...(causes && { causes }),
     ...(diagnosis && { diagnosis }),
+    ...(isApplicationError && { isApplicationError }),
     follows,
     toChange: fixes,
     unknown,

@@ -18,6 +18,8 @@ import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 export interface ExplainedInput extends Pick<RunDocument, 'ineffectiveActions'> {
   /** The number of runs from which the first was taken by default. 1 if there was no choice to make. */
   readonly runCount: number;
+  /** The checks that the stored run has failed. */
+  readonly failures?: readonly string[] | undefined;
 }
 
 export interface ScreenOptions {
@@ -32,9 +34,10 @@ export function explainScreen(
   input: ExplainedInput,
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
-  const { ineffectiveActions = [] } = input;
+  const { ineffectiveActions = [], failures = [] } = input;
   const told = isVerbose ? ineffectiveActions : distinctActions(ineffectiveActions);
-  const head = told.flatMap((each) => [...wrap(ineffectiveActionText(each), PAGE_WIDTH), '']);
+  const paragraphs = [...told.map(ineffectiveActionText), failures.join(' ')].filter((text) => text !== '');
+  const head = paragraphs.flatMap((text) => [...wrap(text, PAGE_WIDTH), '']);
   if (isVerbose) {
     const text = explanationText(explanation, paint);
     const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, true)];
