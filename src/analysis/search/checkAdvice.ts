@@ -10,7 +10,7 @@ import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
-import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
+import { type BadOutcome, outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { FigureName } from '../explain/figures.ts';
 import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
@@ -62,6 +62,12 @@ const CHECK_OUTCOMES: Readonly<Record<string, BadOutcome>> = {
 
 /** The least that a failure of the check means. Undefined for a threshold or a property. */
 export const outcomeOfCheck = ({ name }: Check): BadOutcome | undefined => lookUp(CHECK_OUTCOMES, name);
+
+/** The order of failed checks. Writes that stop after a plain crash lead, because that is what Sentinel is for. */
+export function failureRankOf(check: Check, isPlainCrash = false): number {
+  const outcome = outcomeOfCheck(check);
+  return isPlainCrash && outcome === 'writes-stop' ? -1 : outcomeRankOf(outcome);
+}
 
 const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'keeps-data': 'lostWrites',

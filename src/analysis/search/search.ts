@@ -13,6 +13,7 @@ import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
+import { failureRankOf } from './checkAdvice.ts';
 import { CornerTally } from './cornerTally.ts';
 import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
 import { neededCases, variationsNearLimits } from './neededCases.ts';
@@ -197,6 +198,13 @@ function checkResultOf(check: Check, tallies: Tallies, checkIndex: number, minWi
   };
 }
 
+/** The index of the violated check that a report would begin with, or -1. */
+function leadingViolationOf({ verdicts, isPlainCrash }: RunOutcome, checks: readonly Check[]): number {
+  const rankOf = (index: number) => failureRankOf(checks[index]!, isPlainCrash);
+  const violated = verdicts.flatMap(({ violation }, index) => (violation === null ? [] : [index]));
+  return violated.sort((a, b) => rankOf(a) - rankOf(b))[0] ?? -1;
+}
+
 /**
  * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on `plan` and
  * the number of finished runs, not on the number of processes.
@@ -227,8 +235,7 @@ export async function search(
     const hasStopped = () =>
       checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0);
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {
-      const checkIndex =
-        tallies.violatedChecks > 0 ? -1 : outcome.verdicts.findIndex(({ violation }) => violation !== null);
+      const checkIndex = tallies.violatedChecks > 0 ? -1 : leadingViolationOf(outcome, checks);
       for (const each of [tallies, corners]) each.add(outcome);
       options.onOutcome?.(outcome);
       if (!isNamedFaultRun(outcome.index) && !outcome.isVariation) coveredRuns = outcome.index + 1;

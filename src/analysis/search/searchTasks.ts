@@ -6,7 +6,7 @@ import { intendedActionsOf } from '../../domain/runResult/actions/ineffectiveAct
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { caseAt, variationOf } from '../../experiment/runner/singleFaults.ts';
+import { caseAt, isPlainCrash, variationOf } from '../../experiment/runner/singleFaults.ts';
 import { cachedJudge, type Judge } from '../../experiment/shrinking/failingRun.ts';
 import { type OtherSeeds, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
@@ -149,6 +149,8 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
         'stopsEarly' in plan.space && { ending: endingOf({ document, prepared: run.prepared }) }),
       isVariation: plan.space.kind === 'single' && variationOf(plan.space, index) > 0,
       ...(outcome && { caseOutcome: outcome }),
+      ...(plan.space.kind === 'single' &&
+        isPlainCrash(caseAt(plan.space, index, plan.seed + index)) && { isPlainCrash: true }),
     };
   } catch (error) {
     throw new Error(`in run ${index + 1} from seed ${plan.seed}: ${(error as Error).message}`, {

@@ -38,13 +38,15 @@ export interface RunOutcome {
   readonly ending?: RunEnding;
   /** Set for a run of the user's timeline alone. */
   readonly endState?: string;
+  /** Set if the only fault is a crash of the first master that lasts long enough for a failover. */
+  readonly isPlainCrash?: true;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
   readonly figures?: SubjectFigures;
 }
 
-interface Violation extends Pick<PropertyVerdict, 'outcome'> {
+interface Violation extends Pick<PropertyVerdict, 'outcome'>, Pick<RunOutcome, 'isPlainCrash'> {
   readonly index: number;
   readonly faults: number;
   readonly violation: string;
@@ -74,7 +76,7 @@ export interface CheckTally {
   readonly violations: number;
   /** The violating run with the lowest index. */
   readonly first: Violation | null;
-  /** Of the violating runs with the worst outcome, that with the fewest faults, which needs the least shrinking. */
+  /** A plain crash, if one violates it. Otherwise, of the violating runs with the worst outcome, that with the fewest faults, which needs the least shrinking. */
   readonly smallest: Violation | null;
   /** The run whose observed time came closest to the limit. */
   readonly tightest: ClosestToLimit | null;
@@ -180,16 +182,16 @@ export class Tallies {
   }
 }
 
-function addVerdict(tally: CheckTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): CheckTally {
+function addVerdict(tally: CheckTally, run: RunOutcome, verdict: PropertyVerdict): CheckTally {
+  const { index, faults, isPlainCrash } = run;
   const { violation, witnessed, observed, outcome } = verdict;
-  const violatingRun = violation === null ? null : { index, faults, violation, ...(outcome && { outcome }) };
+  const marks = { ...(outcome && { outcome }), ...(isPlainCrash && { isPlainCrash }) };
+  const violatingRun = violation === null ? null : { index, faults, violation, ...marks };
   return {
     witnesses: tally.witnesses + (witnessed ? 1 : 0),
     violations: tally.violations + (violatingRun === null ? 0 : 1),
     first: pickBetter(tally.first, violatingRun, (a, b) => a.index < b.index),
-    smallest: pickBetter(tally.smallest, violatingRun, (a, b) =>
-      a.outcome === b.outcome ? isSmaller(a, b) : outcomeRankOf(a.outcome) < outcomeRankOf(b.outcome),
-    ),
+    smallest: pickBetter(tally.smallest, violatingRun, isBetterExample),
     tightest: pickBetter(
       tally.tightest,
       observed === undefined ? null : closestToLimitOf(index, observed),
@@ -217,6 +219,12 @@ interface RunSize {
 
 function isSmaller(a: RunSize, b: RunSize): boolean {
   return a.faults === b.faults ? a.index < b.index : a.faults < b.faults;
+}
+
+function isBetterExample(a: Violation, b: Violation): boolean {
+  if (a.isPlainCrash !== b.isPlainCrash) return a.isPlainCrash === true;
+  if (a.outcome !== b.outcome) return outcomeRankOf(a.outcome) < outcomeRankOf(b.outcome);
+  return isSmaller(a, b);
 }
 
 function isTighter(a: ClosestToLimit, b: ClosestToLimit): boolean {

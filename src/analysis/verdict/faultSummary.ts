@@ -10,10 +10,9 @@ import {
 import { plainFaultText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { type Clauses, clausesText } from '../../util/text/clauses.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
-import { outcomeOfCheck } from '../search/checkAdvice.ts';
+import { failureRankOf } from '../search/checkAdvice.ts';
 import { isNamedFaultRun } from '../search/namedFaultRuns.ts';
 import type { SearchFinding } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
@@ -107,10 +106,10 @@ export function counterexampleSummary(counterexample: Counterexample, plan: Sear
 }
 
 /** The first is that of the headline, the cause and the replay. */
-export const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =>
-  findings
-    .filter(({ verdict }) => verdict === 'falsified')
-    .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
+export function failedWorstFirst(findings: readonly SearchFinding[]): SearchFinding[] {
+  const rankOf = ({ check, tally }: SearchFinding) => failureRankOf(check, tally.smallest?.isPlainCrash);
+  return findings.filter(({ verdict }) => verdict === 'falsified').sort((a, b) => rankOf(a) - rankOf(b));
+}
 
 /** What went wrong and under which fault, without a capital. `what` is the main clause without the fault. */
 export function failureClauses(

@@ -67,6 +67,10 @@ export interface SingleFaultPlan {
   readonly untriedMasters: readonly string[];
 }
 
+export function isPlainCrash({ kind, nodes, master, isAfterFailover, shortMs }: SingleFaultCase): boolean {
+  return kind === 'crash' && nodes.includes(master) && !isAfterFailover && shortMs === null;
+}
+
 export const failoversIn = ({ cases }: SingleFaultPlan): FirstFailover[] => [
   ...new Set(cases.flatMap(({ failover }) => failover ?? [])),
 ];
