@@ -4,7 +4,7 @@ import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { COMMON_RULES } from '../../input/lint/allRules.ts';
-import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
+import { isStartError, outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import { breaksLinks, type LintFinding } from '../../input/lint/runRules.ts';
 import { groupBy } from '../../util/sorted.ts';
@@ -29,12 +29,12 @@ const compareHarm = (a: LintFinding, b: LintFinding): number =>
   (b.played?.lostWrites ?? 0) - (a.played?.lostWrites ?? 0) ||
   Number(isHarmless(a)) - Number(isHarmless(b));
 
-/** First what fails the built-in failover test, then unusual values, then the risks that most deployments share. */
+/** First what prevents the start or the built-in failover test, then broken links and unusual values, then the risks that most deployments share. */
 function rankOf(finding: LintFinding, findings: readonly LintFinding[], context: LintContext): number {
   const { rule, fault, severity, isUnusual } = finding;
   if (isAboutApplication(finding, context) || isHarmless(finding)) return COMMON_RANK;
   const stopsFailover = severity === 'error' && costRankOf(finding, findings, context) === 0;
-  if (rule === failoverTestFails || stopsFailover) return 0;
+  if (rule === failoverTestFails || stopsFailover || isStartError(finding)) return -1;
   if (breaksLinks(finding) || fault?.outage === 'old-master-rejected') return severity === 'error' ? 0 : 1;
   if (rule.id === NOT_CHECKED_RULE) return UNCHECKED_RANK;
   return isUnusual || !COMMON_RULES.includes(rule) ? 2 : COMMON_RANK;

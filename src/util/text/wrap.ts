@@ -28,7 +28,7 @@ function breakLines(text: string, width: number): string[] {
 
 /** Wraps text without separating a number from its unit. */
 export function wrapKeepingUnits(text: string, width: number): string[] {
-  const joined = escapeLine(text).replaceAll(/(?<=\d) (?=(?:ms|s|min)\b)/g, '\0');
+  const joined = escapeLine(text).replaceAll(/(?<=\d) (?=(?:ms|s|min|h|MB)\b)/g, '\0');
   return breakLines(joined, width).map((line) => line.replaceAll('\0', ' '));
 }
 

@@ -126,7 +126,7 @@ describe('trade-offs', () => {
   });
 
   test('explore is not suggested for a deployment that it cannot load', async () => {
-    const { out } = await check(folderWith([...UNRESOLVED, ...SLOW]));
+    const { out } = await check(folderWith([...UNRESOLVED, ...SLOW]), '--notes');
     expect(out).toContain('Trade-off:');
     expect(out).not.toContain('sentinelsim explore');
   });

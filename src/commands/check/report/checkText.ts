@@ -1,8 +1,7 @@
-/** The text output of `sentinelsim check`. The default screen shows every error in full, and as many warnings as fit. */
+/** The text output of `sentinelsim check`. The default screen lists every error and the first warnings, and counts the rest. */
 
 import { ownFirst } from '../../../analysis/check/reportOrder.ts';
 import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
-import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
@@ -20,17 +19,16 @@ import { formatList, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { type FindingStyle, findingLines, headingLines, truncate } from './findingText.ts';
+import { type Fact, factsOf, selectionsOf } from './facts.ts';
+import { type FindingStyle, findingLines } from './findingText.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
-/** Findings that do not fit in full get a heading and one line each, up to this many. The rest are counted. */
-const MAX_LISTED = 6;
 const MAX_EXPLORE_COMMANDS = 2;
 
 export interface CheckReport extends LintResult {
   readonly name: string;
   readonly verdict: Verdict;
-  /** Only `default` limits the height and shortens the notes. */
+  /** Only `default` limits the height, and joins the findings of one fact. */
   readonly detail: 'default' | 'notes' | 'verbose';
   /** The findings that `--fix` can fix. */
   readonly fixFlags: ReadonlyMap<LintFinding, string | null>;
@@ -52,18 +50,19 @@ export interface CheckReport extends LintResult {
 
 const isNote = ({ severity }: LintFinding) => severity === 'note';
 
-function severityCounts(findings: readonly LintFinding[]): string[] {
+function severityCounts(facts: readonly Fact[]): string[] {
   return (['error', 'warning', 'note'] as const).flatMap((severity) => {
-    const { length } = findings.filter((finding) => finding.severity === severity);
+    const { length } = facts.filter(([finding]) => finding.severity === severity);
     return length === 0 ? [] : [pluralize(length, severity)];
   });
 }
 
 function headerLines(
   { name, verdict, findings, allowed, unsupported, choices = [] }: CheckReport,
+  facts: readonly Fact[],
   paint: Paint,
 ): string[] {
-  const counts = formatList(severityCounts(findings));
+  const counts = formatList(severityCounts(facts));
   const summary = findings.every(isNote)
     ? `No errors or warnings in ${name}${findings.length === 0 ? '' : `, ${counts}`}`
     : `${counts} in ${name}`;
@@ -77,7 +76,7 @@ function headerLines(
   const notes = [
     ...rest,
     ...choices.map(({ at, message }) => `${at.file}: ${message}.`),
-    truncate(skipped, 2 * PAGE_WIDTH) + others,
+    skipped + others,
     [...choices, ...unsupported].some(hasWayOut) ? `To test that cluster, ${COPY_HINT}.` : '',
   ].flatMap((note) => wrap(note, PAGE_WIDTH));
   return [...lines, ...(notes.length > 0 ? [''] : []), ...notes];
@@ -153,63 +152,40 @@ function withBlankLines(sections: readonly (readonly string[])[]): string[] {
     .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
-/** The heading and the start of the message. All findings in the replies of a snapshot have one position, which is left out. */
-function listedLines(finding: LintFinding, paint: Paint): string[] {
-  const { rule, severity, statement } = finding;
-  if (LIVE_RULES.includes(rule)) return [truncate(`${severity}  ${rule.id}  ${statement}`, PAGE_WIDTH)];
-  return [...headingLines(finding, paint), truncate(`  ${statement}`, PAGE_WIDTH)];
-}
-
-/** Lists findings by their headings, and counts those that exceed the limit. */
-function overflowLines(findings: readonly LintFinding[], limit: number, paint: Paint): string[] {
-  if (findings.length === 0) return [];
-  const unlisted = findings.slice(limit);
-  const shown = findings.length === 1 ? 'this finding' : 'these findings';
-  return [
-    ...findings.slice(0, limit).flatMap((finding) => listedLines(finding, paint)),
-    unlisted.length === 0
-      ? `--verbose shows ${shown} in full.`
-      : `Not listed: ${formatList(severityCounts(unlisted))}. --verbose shows all findings in full.`,
-  ];
+function unlistedLines(facts: readonly Fact[]): string[] {
+  return facts.length === 0
+    ? []
+    : [`Not listed: ${formatList(severityCounts(facts))}. --verbose shows all findings.`];
 }
 
 /** Yields the layouts of the report, from the most detailed to the shortest. */
 function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
   const { findings, detail, fixFlags, targetArgs } = report;
-  const header = headerLines(report, paint);
-  const blocksOf = (shown: readonly LintFinding[], level: FindingStyle['level']) =>
-    ownFirst(shown).map((finding) =>
-      findingLines(finding, { level, fixFlag: fixFlags.get(finding) ?? null, targetArgs }, paint),
-    );
+  const facts = detail === 'default' ? factsOf(findings) : ownFirst(findings).map((each): Fact => [each]);
+  const header = headerLines(report, facts, paint);
+  const fixFlagOf = (fact: Fact): string | null => {
+    const flags = new Set(fact.filter(({ causedBy }) => !causedBy).map((each) => fixFlags.get(each)));
+    return flags.size === 1 ? (fixFlags.get(fact[0]) ?? null) : null;
+  };
+  const blocksOf = (listed: readonly Fact[], level: FindingStyle['level']) =>
+    listed.map((fact) => findingLines(fact, { level, fixFlag: fixFlagOf(fact), targetArgs }, paint));
   if (detail !== 'default') {
     yield withBlankLines([
       header,
-      ...blocksOf(findings, detail === 'verbose' ? detail : 'full'),
+      ...blocksOf(facts, detail === 'verbose' ? detail : 'full'),
       footerOf(report),
     ]);
     return;
   }
-  const severe = findings.filter((finding) => !isNote(finding));
-  const notes = overflowLines(findings.filter(isNote), MAX_LISTED, paint);
-  yield withBlankLines([header, ...blocksOf(severe, 'full'), notes, footerOf(report)]);
-  yield withBlankLines([header, ...blocksOf(severe, 'full'), footerOf(report)]);
-  const blocks = blocksOf(severe, 'compact');
-  const footerFor = (count: number) => footerOf(report, exploreCommands(severe.slice(0, count), targetArgs));
-  const footer = footerFor(severe.length);
-  yield withBlankLines([header, ...blocks, footer]);
-  yield withBlankLines([header, blocks.flat(), footer]);
-  const partial = (count: number, limit: number) =>
-    withBlankLines([
-      header,
-      ...blocksOf(severe.slice(0, count), 'compact'),
-      overflowLines(severe.slice(count), limit, paint),
-      footerFor(count),
-    ]);
-  const errorCount = severe.filter(({ severity }) => severity === 'error').length;
-  const minCount = Math.max(1, errorCount, severe.indexOf(ownFirst(severe)[0]!) + 1);
-  for (let count = Math.min(severe.length - 1, SCREEN_LINES); count > minCount; count--)
-    yield partial(count, MAX_LISTED);
-  for (let limit = MAX_LISTED; limit >= 0; limit--) yield partial(minCount, limit);
+  for (const listed of selectionsOf(facts)) {
+    const unlisted = unlistedLines(facts.filter((fact) => !listed.includes(fact)));
+    yield withBlankLines([header, ...blocksOf(listed, 'full'), unlisted, footerOf(report)]);
+    const commands = exploreCommands(
+      listed.map(([first]) => first),
+      targetArgs,
+    );
+    yield withBlankLines([header, ...blocksOf(listed, 'compact'), unlisted, footerOf(report, commands)]);
+  }
 }
 
 export function checkText(report: CheckReport, paint: Paint): string {

@@ -7,15 +7,16 @@ import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { readLineAt } from '../../../input/lint/sourceLine.ts';
-import { escapeLine } from '../../../util/text/escapes.ts';
+import { lineText } from '../../../util/parsing/diagnostic.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
+import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
+import type { Fact } from './facts.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
 const INDENT = '  ';
 const WIDTH = PAGE_WIDTH - INDENT.length;
-/** The height of a paragraph in the compact style. Only a very long list of names exceeds it. */
-const MAX_PARAGRAPH_LINES = 4;
 
 const COLOURS = { error: 'red', warning: 'yellow', note: 'dim' } as const satisfies Record<
   Severity,
@@ -33,13 +34,8 @@ export function repeatsText({ at, repeats }: LintFinding): string {
   return places.length === 0 ? '' : ` Also at ${places.join(', ')}.`;
 }
 
-export function truncate(whole: string, width: number): string {
-  const text = escapeLine(whole);
-  return text.length <= width ? text : `${text.slice(0, Math.max(0, width - 3))}...`;
-}
-
 /** The position, severity and rule id. They take two lines after a long path. */
-export function headingLines({ at, severity, rule }: LintFinding, paint: Paint): string[] {
+function headingLines({ at, severity, rule }: LintFinding, paint: Paint): string[] {
   const position = positionText(at);
   const label = `${paint[COLOURS[severity]](severity)}  ${rule.id}`;
   return `${position}  ${severity}  ${rule.id}`.length <= PAGE_WIDTH
@@ -47,19 +43,7 @@ export function headingLines({ at, severity, rule }: LintFinding, paint: Paint):
     : [paint.bold(position), INDENT + label];
 }
 
-const NO_BREAK_SPACE = '\u00a0';
-
-/** Wraps a paragraph without separating a number from its unit. */
-function wrapKeepingUnits(text: string): string[] {
-  const joined = text.replace(/(?<=\d) (?=(?:ms|s|min|h|MB)\b)/g, NO_BREAK_SPACE);
-  return wrap(joined, WIDTH).map((line) => line.replaceAll(NO_BREAK_SPACE, ' '));
-}
-
-/** Drops the middle of a long paragraph, because its end states the consequence. */
-function shorten(lines: readonly string[]): readonly string[] {
-  if (lines.length <= MAX_PARAGRAPH_LINES) return lines;
-  return [lines[0]!, '... (shortened; see --verbose)', ...lines.slice(2 - MAX_PARAGRAPH_LINES)];
-}
+const paragraph = (text: string): string[] => wrapKeepingUnits(text, WIDTH);
 
 export interface FindingStyle {
   /** `compact` names only the cost of a trade-off. `verbose` adds the source line. */
@@ -68,17 +52,31 @@ export interface FindingStyle {
   readonly targetArgs: TargetArgs;
 }
 
+function joinedText({ rule, at, statement }: LintFinding): string {
+  return `Also ${rule.id} (${lineText(at)}): ${statement}`;
+}
+
+function fixOf(fact: Fact): string {
+  const own = fact.filter(({ causedBy }) => causedBy === undefined);
+  const distinct = firstOfEach(own, ({ fixWithoutRemark }) => fixWithoutRemark);
+  return distinct.map(({ fix }) => fix).join(' ');
+}
+
 export function findingLines(
-  finding: LintFinding,
+  fact: Fact,
   { level, fixFlag, targetArgs }: FindingStyle,
   paint: Paint,
 ): string[] {
-  const { at, message, played, fix, advice } = finding;
+  const [finding, ...joined] = fact;
+  const { at, message, played, fix } = finding;
+  const advice = firstOfEach(
+    fact.flatMap((each) => each.advice),
+    describeTradeOff,
+  );
   const isCompact = level === 'compact';
-  const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
   const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
   const again = finding.repeats.some((each) => each.fix !== fix) ? ' Do likewise at the other places.' : '';
-  const fixText = `Fix: ${fix}${again}${fixFlag === null ? '' : ` (automatic with ${fixFlag})`}`;
+  const fixText = `Fix: ${fixOf(fact)}${again}${fixFlag === null ? '' : ` (automatic with ${fixFlag})`}`;
   const fixLines = (): readonly string[] => {
     if (finding.causedBy !== undefined) return paragraph(`A consequence of ${finding.causedBy.id}, above.`);
     if (advice.length === 0) return paragraph(fixText);
@@ -96,9 +94,10 @@ export function findingLines(
     ];
   };
   const body = [
-    ...(source === '' ? [] : [paint.dim(truncate(`> ${source}`, WIDTH))]),
+    ...(source === '' ? [] : wrapAnywhere(`> ${source}`, WIDTH).map(paint.dim)),
     ...paragraph(message + repeatsText(finding)),
     ...(played === undefined ? [] : paragraph(`Simulated: ${played.text}.`)),
+    ...joined.map(joinedText).flatMap(paragraph),
     ...fixLines(),
   ];
   return [...headingLines(finding, paint), ...body.map((line) => INDENT + line)];
