@@ -51,6 +51,8 @@ export interface ServerTraits {
   readonly keepsResolvedAddresses?: boolean;
   /** `SENTINEL SET auth-pass` and `auth-user` leave open connections as they are. */
   readonly keepsConnectionsOnNewAuth?: boolean;
+  /** ACL LOAD keeps the connections of the users that still exist. */
+  readonly keepsConnectionsOnAclLoad?: boolean;
   /** Each replica has its own copy of the stream, so output buffers and backlog are independent. */
   readonly copiesStreamPerReplica?: boolean;
   /** A soft output limit below the size of the backlog counts as that size. */

@@ -55,7 +55,7 @@ export type Limits = readonly Permissions[] | null;
 const isUnlimited = ({ commands, keys, channels }: Permissions) =>
   commands.join() === '+@all' && keys.includes('~*') && channels.includes('*');
 
-function limitsOf(user: User): Limits {
+export function limitsOf(user: User): Limits {
   return user.permissions.some(isUnlimited) ? null : user.permissions;
 }
 
@@ -116,7 +116,7 @@ function mayTouchKeys({ keys }: Permissions, kind: Request['kind']): boolean {
   return WRITE_KEYS.has(kind) ? keys.some((rule) => /^(%.*w.*)?~/i.test(rule)) : true;
 }
 
-function mayUseChannels({ channels }: Permissions, request: Request): boolean {
+export function mayUseChannels({ channels }: Permissions, request: Request): boolean {
   if (channels.includes('*')) return true;
   const isOpen = (channel: string) => channels.some((pattern) => matchesGlob(pattern, channel));
   if (request.kind === 'PUBLISH') return isOpen(request.channel);

@@ -1,7 +1,9 @@
 /** Applies ACL rules in order, such as `on`, `>password`, `~keys` and `+command`. */
+
 import { lookUp } from '../lookUp.ts';
 import { commandOf } from '../renaming.ts';
 import { isCategory } from './commands.ts';
+import { sha256 } from './sha256.ts';
 import { blankUser, type Permissions, type User } from './user.ts';
 
 /** What depends on the server: its version, and `acl-pubsub-default`. */
@@ -77,11 +79,13 @@ function setCommand(before: Permissions, rule: string): Permissions {
 function addKeys(before: Permissions, rule: string): Result<Permissions> {
   if (!/^(~|%(r|w|rw|wr)~)/i.test(rule)) return SYNTAX;
   if (before.keys.includes('~*')) return KEYS_AFTER_ALL;
+  if (/\s/.test(rule)) return SYNTAX;
   return { ...before, keys: [...before.keys, rule] };
 }
 
 function addChannel(before: Permissions, rule: string): Result<Permissions> {
   if (before.channels.includes('*')) return CHANNELS_AFTER_ALL;
+  if (/\s/.test(rule)) return SYNTAX;
   return { ...before, channels: [...before.channels, rule.slice(1)] };
 }
 
@@ -120,9 +124,13 @@ function addSelector(user: User, rule: string, blank: User): Result<User> {
   return { ...user, permissions: [...user.permissions, selector] };
 }
 
-function without(user: User, from: 'passwords' | 'digests', word: string): Result<User> {
-  if (!user[from].includes(word)) return NO_SUCH_PASSWORD;
-  return { ...user, [from]: user[from].filter((known) => known !== word) };
+/** Redis keeps only digests, so a password and its digest remove each other. */
+function without(user: User, digest: string): Result<User> {
+  const passwords = user.passwords.filter((password) => sha256(password) !== digest);
+  const digests = user.digests.filter((known) => known !== digest);
+  if (passwords.length === user.passwords.length && digests.length === user.digests.length)
+    return NO_SUCH_PASSWORD;
+  return { ...user, passwords, digests };
 }
 
 /** Adds or removes a password or digest. Null for any other rule. */
@@ -132,12 +140,12 @@ function setPassword(user: User, rule: string): Result<User> | null {
     case '>':
       return { ...user, isOpen: false, passwords: [...user.passwords, word] };
     case '<':
-      return without(user, 'passwords', word);
+      return without(user, sha256(word));
     case '#':
       if (!/^[0-9a-f]{64}$/.test(word)) return BAD_DIGEST;
       return { ...user, isOpen: false, digests: [...user.digests, word] };
     case '!':
-      return /^[0-9a-f]{64}$/.test(word) ? without(user, 'digests', word) : BAD_DIGEST;
+      return /^[0-9a-f]{64}$/.test(word) ? without(user, word) : BAD_DIGEST;
     default:
       return null;
   }
@@ -174,7 +182,7 @@ function setRule(user: User, written: string, blank: User): Result<User> {
 }
 
 /** A selector may be written in several words. */
-function joinSelectors(words: readonly string[]): { readonly rule: string; readonly word: number }[] {
+export function joinSelectors(words: readonly string[]): { readonly rule: string; readonly word: number }[] {
   const rules: { rule: string; word: number }[] = [];
   for (const [word, rule] of words.entries()) {
     const last = rules.at(-1);
@@ -193,14 +201,15 @@ function isUnderstood(rule: string, { knows }: AclContext): boolean {
     .every((part) => knows(part.slice(1)) ?? isKnown(part[0]!, part.slice(1)));
 }
 
-/** Builds a user from its rules. Returns Redis's error and the index of the rule if one is invalid. */
+/** Builds a user from its rules, or applies them to `before`. Returns Redis's error and the index of the rule if one is invalid. */
 export function readUser(
   name: string,
   rules: readonly string[],
   around: AclContext = USUAL,
+  before?: User,
 ): User | { readonly error: string; readonly word: number } {
   const blank = blankUser(name, around.channels);
-  let user = blank;
+  let user = before ?? blank;
   for (const { rule, word } of joinSelectors(rules)) {
     const next = isUnderstood(rule, around) ? setRule(user, rule, blank) : UNKNOWN_COMMAND;
     if (typeof next === 'string') return { error: next, word };

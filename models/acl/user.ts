@@ -46,10 +46,17 @@ export function openUser(name: string): User {
   return { ...blankUser(name), rules, isOn: true, isOpen: true, permissions };
 }
 
-/** CONFIG SET requirepass. */
-export function withDefaultPassword(users: readonly User[], password: string): readonly User[] {
-  const passwords = password === '' ? [] : [password];
-  return users.map((user) =>
-    user.name === DEFAULT_USER ? { ...user, isOpen: password === '', passwords, digests: [] } : user,
-  );
+/** Whether ACL SAVE can replace a node's ACL file. `not-replaceable` is a single-file mount. */
+export type AclFile = 'writable' | 'not-replaceable' | 'read-only';
+
+/** The ACL file, as a part of a node's disk. */
+export interface AclDisk {
+  /** Its users after ACL SAVE or an edit. Null after an edit that the simulator cannot read. */
+  users?: readonly User[] | null | undefined;
+}
+
+/** Replaces the user of the same name, or adds it. */
+export function withUser(users: readonly User[], user: User): readonly User[] {
+  const index = users.findIndex(({ name }) => name === user.name);
+  return index < 0 ? [...users, user] : users.with(index, user);
 }

@@ -1,25 +1,44 @@
-/** Users as ACL LIST shows them. */
+/** Users as ACL LIST shows them, and as a node saves them. */
 import type { Accounts } from './access.ts';
 import { sha256 } from './sha256.ts';
-import type { User } from './user.ts';
+import { DEFAULT_USER, openUser, type Permissions, type User } from './user.ts';
 
 /** All users, including an implicit default user. */
 export function usersOf({ users, requirepass }: Accounts): readonly User[] {
-  if (users.length > 0) return users;
-  const passwords = requirepass === '' ? [] : [requirepass];
-  const everything = [{ commands: ['+@all'], keys: ['~*'], channels: ['*'] }];
-  const common = { name: 'default', rules: [], isOn: true, digests: [], permissions: everything };
-  return [{ ...common, isOpen: requirepass === '', passwords }];
+  if (users.some(({ name }) => name === DEFAULT_USER)) return users;
+  return [...withDefaultPassword([openUser(DEFAULT_USER)], requirepass), ...users];
 }
 
-/** Formats a user for ACL LIST or an ACL file, with digests in place of passwords. */
-export function userLine({ name, isOn, isOpen, passwords, digests, permissions }: User): string {
-  const [own] = permissions;
-  const secrets = [...passwords.map(sha256), ...digests].map((digest) => `#${digest}`);
-  const channels = own!.channels.map((channel) => `&${channel}`);
+function permissionRules({ keys, channels, commands }: Permissions): string[] {
   return [
-    ...['user', name, isOn ? 'on' : 'off', ...(isOpen ? ['nopass'] : secrets)],
-    ...[...own!.keys, ...(channels.length > 0 ? channels : ['resetchannels'])],
-    ...(own!.commands.length > 0 ? own!.commands : ['-@all']),
-  ].join(' ');
+    ...keys,
+    ...(channels.includes('*') ? [] : ['resetchannels']),
+    ...channels.map((channel) => `&${channel}`),
+    ...(commands[0]?.endsWith('@all') ? [] : ['-@all']),
+    ...commands,
+  ];
+}
+
+/** Rules that give this user from any defaults, with digests in place of passwords. */
+function savedRulesOf({ isOn, isOpen, passwords, digests, permissions }: User): string[] {
+  const [own, ...selectors] = permissions.map(permissionRules);
+  const secrets = [...new Set([...passwords.map(sha256), ...digests])].map((digest) => `#${digest}`);
+  return [
+    isOn ? 'on' : 'off',
+    ...(isOpen ? ['nopass'] : secrets),
+    ...own!,
+    ...selectors.map((rules) => `(${rules.join(' ')})`),
+  ];
+}
+
+/** For a user that a command has changed, so that the rules as written no longer describe it. */
+export const withSavedRules = (user: User): User => ({ ...user, rules: savedRulesOf(user) });
+
+/** Formats a user for ACL LIST or an ACL file. */
+export const userLine = (user: User): string => ['user', user.name, ...savedRulesOf(user)].join(' ');
+
+/** CONFIG SET requirepass. */
+export function withDefaultPassword(users: readonly User[], password: string): readonly User[] {
+  const login = { isOpen: password === '', passwords: password === '' ? [] : [password], digests: [] };
+  return users.map((user) => (user.name === DEFAULT_USER ? withSavedRules({ ...user, ...login }) : user));
 }

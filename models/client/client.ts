@@ -28,7 +28,14 @@ import {
   wakeReader,
 } from './reader.ts';
 import { type ClientErrorKind, CONNECT_FAILURES, countRefusal, errorKind } from './refusals.ts';
-import { type ClientDisk, type ClientSpec, type ClientState, createClientState, writeKey } from './state.ts';
+import {
+  type ClientDisk,
+  type ClientSpec,
+  type ClientState,
+  continueRecord,
+  createClientState,
+  writeKey,
+} from './state.ts';
 import { isSubscription, onSubscriptionLost, onSwitchMaster, subscribe } from './switchSubscription.ts';
 import { receivedKindOf, recordReceived, requestOf } from './tasks.ts';
 
@@ -60,11 +67,7 @@ function connect(state: ClientState, host: Host, address: string, port: number):
 }
 
 function continueFrom(disk: ClientDisk, state: ClientState, host: Host): void {
-  if (disk.record !== null) {
-    const { sequence, ackedSequences, ackedAtUs, ackedBy, refused } = disk.record;
-    Object.assign(state, { sequence, ackedSequences, ackedAtUs, ackedBy, refused });
-  }
-  disk.record = state;
+  continueRecord(disk, state);
   if (disk.server !== null) connect(state, host, disk.server.host, disk.server.port);
 }
 

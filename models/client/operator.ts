@@ -2,9 +2,11 @@
  * Simulates a human operator at a node's command line, who sends commands over the loopback interface or runs
  * redis-cli, and records the replies.
  */
+
 import type { Reply, Request } from '../commands.ts';
 import { LOOPBACK } from '../network/address.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
+import { requestWords } from '../requestWords.ts';
 import { authenticate } from './authenticate.ts';
 import {
   type CliCall,
@@ -20,6 +22,9 @@ import {
 /** Replies that take longer than this are discarded. */
 const REPLY_WAIT_US = 1_000_000;
 
+/** A command that comes this soon after a change of passwords is sent in the same session. */
+const SESSION_US = 100_000;
+
 export interface OperatorSpec {
   readonly port: number;
   /** Null for the default user. */
@@ -32,6 +37,8 @@ export interface OperatorJob {
   readonly connection: ConnectionId;
   readonly sentUs: number;
   readonly expected: number;
+  /** Set if it may end the operator's own login, or follows such a job on its connection. */
+  readonly keepsSession?: boolean;
   skipReplies: number;
   /** The replies in order; fewer than `expected` while some are missing. */
   readonly replies: Reply[];
@@ -45,22 +52,30 @@ export type OperatorJobLog = OperatorJob[];
 
 export interface OperatorState {
   readonly port: number;
-  readonly user: string | null;
-  readonly password: string | null;
+  user: string | null;
+  password: string | null;
   readonly jobs: OperatorJobLog;
   /** The redis-cli calls that are still running. */
   readonly calls: CliCall[];
 }
 
+const changesPasswords = (request: Request): boolean =>
+  /^(?:acl setuser|config set .*requirepass) /i.test(requestWords(request).join(' '));
+
+const isOpen = ({ replies, expected }: OperatorJob): boolean => replies.length < expected;
+
 /** Sends commands to the operator's node over loopback. Returns the index of the new job in `state.jobs`. */
 export function sendOperatorCommands(state: OperatorState, host: Host, requests: readonly Request[]): number {
-  const connection = host.connect(LOOPBACK, state.port);
-  const skipReplies = authenticate(host, connection, state.password, state.user);
+  const last = state.jobs.at(-1);
+  const sharesSession = last?.keepsSession === true && isOpen(last) && host.nowUs - last.sentUs < SESSION_US;
+  const connection = sharesSession ? last.connection : host.connect(LOOPBACK, state.port);
+  const skipReplies = sharesSession ? 0 : authenticate(host, connection, state.password, state.user);
   for (const request of requests) host.send(connection, request);
   const jobCount = state.jobs.push({
     connection,
     sentUs: host.nowUs,
     expected: requests.length,
+    keepsSession: sharesSession || requests.some(changesPasswords),
     skipReplies,
     replies: [],
   });
@@ -111,14 +126,14 @@ export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorJ
       updateCalls(state, host);
       return;
     }
-    const job = state.jobs.find((candidate) => candidate.connection === connection);
+    const [job, next] = state.jobs.filter((each) => each.connection === connection && isOpen(each));
     if (job === undefined) return;
     if (job.skipReplies > 0) {
       job.skipReplies--;
       return;
     }
     if (host.nowUs - job.sentUs <= REPLY_WAIT_US) job.replies.push(message as Reply);
-    if (job.replies.length === job.expected) host.close(connection);
+    if (!isOpen(job) && next === undefined) host.close(connection);
   },
   wake(state, host) {
     for (const call of state.calls) wakeCli(call, host);

@@ -174,6 +174,15 @@ export interface ClientDisk {
   isCountedWhileDown?: boolean;
 }
 
+/** Lets a client that has restarted go on with the record of its previous start. */
+export function continueRecord(disk: ClientDisk, record: WriteRecord): void {
+  if (disk.record !== null) {
+    const { sequence, ackedSequences, ackedAtUs, ackedBy, refused, received } = disk.record;
+    Object.assign(record, { sequence, ackedSequences, ackedAtUs, ackedBy, refused, received });
+  }
+  disk.record = record;
+}
+
 export function createClientState(spec: ClientSpec, host: Host, reader: Reader | null): ClientState {
   const { nowUs } = host;
   const timer = host.stream('timer');

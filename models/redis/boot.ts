@@ -167,6 +167,8 @@ function configAtBoot({ config: first, told }: RedisSpec, disk: RedisDisk): Redi
 
 function createState(spec: RedisSpec, disk: RedisDisk, host: Host): RedisState {
   const config = configAtBoot(spec, disk);
+  const deployedUsers = config.aclFile && config.users;
+  if (deployedUsers) config.users = disk.users ?? deployedUsers;
   const now = unixSeconds(host);
   const idRandom = host.stream('id');
   return {
@@ -176,6 +178,7 @@ function createState(spec: RedisSpec, disk: RedisDisk, host: Host): RedisState {
     literalCron: spec.literalCron,
     config,
     disk,
+    deployedUsers,
     slowlog: [],
     counts: noCounts(),
     isNew: !disk.booted,

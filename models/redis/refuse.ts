@@ -1,5 +1,5 @@
 /** Which commands are refused, in Redis's order (R-ROLE-1). */
-import { refuseByLimits } from '../acl/access.ts';
+import { needsNoAuth, refuseByLimits } from '../acl/access.ts';
 import type { Permissions } from '../acl/user.ts';
 import { notWhileSubscribed, unknownCommand } from '../commandErrors.ts';
 import { errorReply, type Reply, type Request } from '../commands.ts';
@@ -39,7 +39,7 @@ export function refuse(
     const tooNew = refuseByVersion(requestWords(request), state.traits);
     if (tooNew !== null) return tooNew;
   }
-  if (!client.authenticated && !flags.noAuth) return NOAUTH;
+  if (!client.authenticated && !flags.noAuth && !needsNoAuth(state.config)) return NOAUTH;
   const denial = client.limits === null ? null : refuseByUser(client.limits, request);
   if (denial !== null) return denial;
   if (state.isFull && takesMemory(state, client, request)) return OOM;
@@ -56,7 +56,7 @@ export function refuse(
  * Checks the user's ACL. Key patterns apply only to requests with real keys, since the built-in clients make
  * theirs up.
  */
-function refuseByUser(limits: readonly Permissions[], request: Request): Reply | null {
+export function refuseByUser(limits: readonly Permissions[], request: Request): Reply | null {
   const hasRealKeys = request.kind === 'UNKNOWN' || 'exactKeys' in request;
   return hasRealKeys ? refuseWordsByLimits(limits, requestWords(request)) : refuseByLimits(limits, request);
 }

@@ -1,5 +1,6 @@
 /** What a Redis server is started with, and the files that survive it. */
 
+import type { AclDisk } from '../acl/user.ts';
 import type { Snapshot, StreamCommand } from '../commands.ts';
 import type { Machine } from '../machine.ts';
 import type { ServerTraits } from '../serverTraits.ts';
@@ -76,7 +77,7 @@ export interface AofFiles {
 }
 
 /** What survives the process. */
-export interface RedisDisk {
+export interface RedisDisk extends AclDisk {
   /** The file as CONFIG REWRITE left it; null: still the operator's. */
   config: RedisConfig | null;
   booted: boolean;

@@ -1,5 +1,6 @@
 /** Everything a running Redis server knows, as plain data. */
 
+import type { User } from '../acl/user.ts';
 import type { Message, Request, Snapshot, StreamItem } from '../commands.ts';
 import type { Session } from '../connection/session.ts';
 import type { ConnectionTable } from '../connectionTable.ts';
@@ -221,6 +222,8 @@ export interface RedisState {
   /** `replicaof` in here follows the present role. */
   config: RedisConfig;
   disk: RedisDisk;
+  /** With an ACL file, the users that the deployment has put there. */
+  deployedUsers?: readonly User[] | undefined;
   /** Slow commands, the latest first. */
   slowlog: SlowCommand[];
   counts: Counts;

@@ -50,7 +50,7 @@ function blankState(
     port: config.port,
     tls: config.tls,
     requirepass: config.requirepass,
-    users: config.users,
+    users: (config.aclFile && disk.users) ?? config.users,
     myId: config.myId,
     currentEpoch: config.currentEpoch,
     announceIp: config.announceIp,

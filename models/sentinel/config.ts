@@ -2,7 +2,7 @@
  * A Sentinel's configuration, which is also its saved state: Sentinel rewrites its own file (S-PERSIST-1, S-PERSIST-4).
  */
 
-import type { User } from '../acl/user.ts';
+import type { AclFile, User } from '../acl/user.ts';
 import { SENTINEL_PORT } from '../network/ports.ts';
 import type { TlsSettings } from '../tls.ts';
 
@@ -49,6 +49,8 @@ export interface SentinelConfig {
   readonly tls?: TlsSettings;
   readonly requirepass: string;
   readonly users: readonly User[];
+  /** Set if the users stand in an ACL file. */
+  readonly aclFile?: AclFile;
   readonly bind: readonly string[];
   readonly protectedMode: boolean;
   /** 40 characters, or empty: drawn and saved at the first start. */

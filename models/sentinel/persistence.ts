@@ -96,6 +96,7 @@ function blankFlush(state: SentinelState): LastFlush {
  * built and added.
  */
 export function savedConfig(state: SentinelState, last = blankFlush(state)): SentinelConfig {
+  const { users, aclFile } = state.disk.saved ?? state.spec.config;
   const linesOf = (id: number): MonitoredMaster => {
     const master = state.instances[id]!;
     const lines = savedMaster(state, master, last.aliasLines.get(master.name));
@@ -106,7 +107,8 @@ export function savedConfig(state: SentinelState, last = blankFlush(state)): Sen
     port: state.port,
     ...(state.tls && { tls: state.tls }),
     requirepass: state.requirepass,
-    users: state.users,
+    // With an ACL file, only ACL SAVE saves the users (R-ACL-3).
+    ...(aclFile === undefined ? { users: state.users } : { users, aclFile }),
     bind: state.spec.config.bind,
     protectedMode: state.spec.config.protectedMode,
     myId: state.myId,

@@ -1,6 +1,6 @@
 /** The state of one Sentinel process, as plain data. Times are wall-clock microseconds unless a field says otherwise. */
 
-import type { User } from '../acl/user.ts';
+import type { AclDisk, User } from '../acl/user.ts';
 import type { NodeInfo, Request } from '../commands.ts';
 import type { Session } from '../connection/session.ts';
 import type { ConnectionTable } from '../connectionTable.ts';
@@ -27,7 +27,7 @@ export interface SentinelSpec {
 }
 
 /** The content of the config file after Sentinel has rewritten it. Null before the first rewrite. */
-export interface SentinelDisk {
+export interface SentinelDisk extends AclDisk {
   saved: SentinelConfig | null;
 }
 

@@ -2,10 +2,12 @@
  * The client processes of a recording. Each is spawned in advance and then told when to start and stop
  * writing.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec, WriteRecord } from '../../models/client/state.ts';
 import { UsageError } from '../../src/cli/usageError.ts';
+import type { Login } from '../../src/domain/scenario/actionSyntax.ts';
 import { launchGoRedis } from './libraries/goRedis.ts';
 import { launchLettuce, launchRedisson } from './libraries/java.ts';
 import { type Command, type Launcher, nodeCommand } from './libraries/launcher.ts';
@@ -22,6 +24,8 @@ export interface ClientStart<Spec = ClientSpec | ApplicationSpec> {
   readonly process: SocketProcess<Spec>;
   readonly startUs: number;
   readonly endUs: number;
+  /** The `login` actions of the client. */
+  readonly logins?: readonly { readonly atUs: number; readonly login: Login }[];
 }
 
 /** The launcher of each library that can be recorded. */
@@ -71,7 +75,7 @@ export class ClientProcesses {
     client: PlannedClient,
     plan: RecordingPlan,
     network: Network,
-    times: { startUs: number; endUs: number },
+    times: Omit<ClientStart, 'process'>,
   ): void {
     const start: ClientStart = {
       process: {

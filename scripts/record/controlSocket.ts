@@ -13,6 +13,8 @@ export interface ControlSocket {
   readonly socketPath: string;
   /** Empty if the node requires no password. */
   readonly password: string;
+  /** Those that the timeline sets. Each is tried, because a wrong one leaves a login as it is. */
+  readonly laterPasswords?: readonly string[];
 }
 
 const REPLY_TIMEOUT_MS = 1000;
@@ -21,11 +23,11 @@ const REPLY_TIMEOUT_MS = 1000;
  * Sends the requests and returns their replies in order. Null if the node is down or does not answer in time.
  */
 export function sendRequests(
-  { socketPath, password }: ControlSocket,
+  { socketPath, password, laterPasswords = [] }: ControlSocket,
   requests: readonly (readonly string[])[],
   timeoutMs = REPLY_TIMEOUT_MS,
 ): Promise<readonly Reply[] | null> {
-  const auth = password === '' ? [] : [['AUTH', password]];
+  const auth = [password, ...laterPasswords].filter(Boolean).map((each) => ['AUTH', each]);
   const expected = auth.length + requests.length;
   return new Promise((resolve) => {
     const reader = new ReplyReader();

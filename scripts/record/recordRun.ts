@@ -12,6 +12,7 @@ import type { Reply } from '../../models/commands.ts';
 import type { FinalView, RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT } from '../../src/domain/scenario/defaults.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { connectionNamesOf } from '../../src/simulation/run/machineLayout.ts';
 import { ClientProcesses } from './clientProcesses.ts';
 import { nowUs, waitUntil } from './clock.ts';
 import { sendRequests } from './controlSocket.ts';
@@ -107,7 +108,13 @@ async function runSession(session: Session): Promise<RunDocument> {
   const endUs = zeroUs + scenario.durationUs;
   const started = plan.clients.map((client) => {
     const startUs = Math.max(nowUs(), zeroUs + client.fromUs);
-    clients.begin(client, plan, network, { startUs, endUs });
+    const owner = scenario.clients.find((each) =>
+      connectionNamesOf(each, scenario.deployment).includes(client.name),
+    )!;
+    const logins = scenario.timeline.flatMap(({ atUs, verb }) =>
+      verb.do === 'login' && verb.target.includes(owner.name) ? { atUs: zeroUs + atUs, login: verb } : [],
+    );
+    clients.begin(client, plan, network, { startUs, endUs, logins });
     return { name: client.name, startUs };
   });
   const addresses = plan.namesToAddresses(network);

@@ -2,6 +2,7 @@
  * The Redis and Sentinel processes of a recording: starts them on their machines, signals them and kills them
  * at the end.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import {
   appendFileSync,
@@ -15,6 +16,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import { secretsOf } from '../../src/domain/secrets/withoutSecrets.ts';
 import { nowUs } from './clock.ts';
 import {
   filterSupportedLines,
@@ -151,7 +153,8 @@ export class ServerProcesses {
   }
 
   controlOf(name: string): ControlSocket {
-    return { socketPath: this.#socketOf(name), password: this.node(name).config.requirepass };
+    const laterPasswords = secretsOf(this.#plan.scenario.timeline);
+    return { socketPath: this.#socketOf(name), password: this.node(name).config.requirepass, laterPasswords };
   }
 
   logPathOf(name: string): string {

@@ -66,8 +66,8 @@ export class SocketHost<Spec, State> implements Host {
     this.#behaviour = behaviour;
   }
 
-  boot(): void {
-    this.#state = this.#behaviour.boot(this.#process.spec, null, this);
+  boot(disk: unknown = null): void {
+    this.#state = this.#behaviour.boot(this.#process.spec, disk, this);
   }
 
   /** The model's state. Valid only after `boot`. */

@@ -151,6 +151,9 @@ export class TimelineRunner {
         return this.#record(action.do, groups);
       case 'command':
         return this.#command(names, action.words);
+      case 'login':
+        // The client's process restarts it at this time.
+        return this.#record(action.do, names);
       case 'names':
         await this.#cluster.names!.set(machines, action.afterUs);
         return this.#record(action.do, recordedArgsOf(action, groups));

@@ -24,7 +24,16 @@ const UNRECORDABLE_REASONS: Readonly<Record<string, string>> = {
   disk: 'the files of all nodes stand on one disk of this machine',
 };
 
-const RECORDABLE_ACTIONS = ['kill', 'stop', 'start', 'pause', 'resume', ...NEEDS_NAMESPACES, 'command'];
+const RECORDABLE_ACTIONS = [
+  'kill',
+  'stop',
+  'start',
+  'pause',
+  'resume',
+  ...NEEDS_NAMESPACES,
+  'command',
+  'login',
+];
 
 /**
  * A scenario may ask for a network latency up to this; the recording machine's own latency stands in for it.
@@ -52,6 +61,17 @@ export function assertRecordable(path: string, scenario: Scenario, hasNamespaces
     addError(problems, fileStart(path), `${OTHER_NODES} and the host of a role cannot be recorded`, {
       hint: 'name the nodes',
     });
+  const restarted = scenario.timeline.filter(({ verb }) => verb.do === 'login');
+  const hasLibrary = (name: string) => scenario.clients.some((each) => each.name === name && each.library);
+  if (restarted.some(({ verb, after }) => after || targetsOf(verb).flat().some(hasLibrary)))
+    addError(
+      problems,
+      fileStart(path),
+      'login can be recorded only for the generic client, at a fixed time',
+      {
+        hint: 'remove like and after',
+      },
+    );
   throwIfErrors(problems);
 }
 

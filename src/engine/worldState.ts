@@ -26,6 +26,8 @@ export interface Process {
   status: ProcessStatus;
   /** Set once a rollout has replaced the process, which then starts from `nextSpec`. */
   isReplaced?: true;
+  /** The members of its spec that an action has replaced. */
+  specChanges?: object;
   /** Set while its node is no part of the cluster: before it is added, or after it is removed. */
   isAbsent?: boolean;
   /** The number of starts so far. A pending event of an older incarnation is stale. */
@@ -62,8 +64,10 @@ export interface Process {
   wakeQueuedUs: number;
 }
 
-export const specOf = ({ spec, nextSpec }: Program, { isReplaced }: Process): unknown =>
-  (isReplaced && nextSpec) || spec;
+export function specOf({ spec, nextSpec }: Program, { isReplaced, specChanges }: Process): unknown {
+  const version = (isReplaced && nextSpec) || spec;
+  return specChanges === undefined ? version : { ...(version as object), ...specChanges };
+}
 
 export interface PendingWrite {
   readonly end: End;

@@ -1,4 +1,5 @@
 /** The type of a timeline entry in code. docs/reference/scenarios.md describes each action. */
+import type { Login } from '../domain/scenario/actionSyntax.ts';
 import type { ActionName } from '../domain/scenario/actionTable.ts';
 import type { FaultName } from '../domain/scenario/faultTable.ts';
 import type { Role } from '../domain/scenario/targets.ts';
@@ -27,6 +28,7 @@ interface Values {
   };
   clock: { node: Nodes; by: Duration };
   restore: Nodes | { node: Nodes; backup?: number };
+  login: { client: Nodes } & Login;
   disk: { node: Nodes; full: boolean };
   names: { unresolvable: Nodes; after?: Duration } | { resolvable: Nodes };
 }

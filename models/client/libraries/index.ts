@@ -7,6 +7,7 @@ import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
 import { smallInteger } from '../../smallInteger.ts';
 import { CONNECT_FAILURES } from '../refusals.ts';
+import { type ClientDisk, continueRecord } from '../state.ts';
 import { recordReceived, type TaskCommand } from '../tasks.ts';
 import {
   type Application,
@@ -123,12 +124,13 @@ function dispatchMessage(
   if (application.subscription === connection) library.subscriptionMessage?.(application, host);
 }
 
-export const libraryBehaviour: Behaviour<ApplicationSpec, Application, null> = {
+export const libraryBehaviour: Behaviour<ApplicationSpec, Application, ClientDisk | null> = {
   format: () => null,
 
-  boot(spec, _disk, host) {
+  boot(spec, disk, host) {
     const library = LIBRARIES[spec.library]!;
     const application = createApplication(spec, library, host);
+    if (disk !== null) continueRecord(disk, application);
     library.start(application, host);
     afterEvent(application, host);
     return application;

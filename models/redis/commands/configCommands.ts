@@ -1,5 +1,5 @@
 /** CONFIG GET and SET. */
-import { withDefaultPassword } from '../../acl/user.ts';
+import { withDefaultPassword } from '../../acl/userLine.ts';
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { textMap } from '../../replies.ts';

@@ -3,7 +3,7 @@
 import { defaultLimits, needsNoAuth } from '../../acl/access.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';
 import { OK, type Reply } from '../../commands.ts';
-import type { Endpoint } from '../../connection/endpoint.ts';
+import type { AclEndpoint, Endpoint } from '../../connection/endpoint.ts';
 import {
   ANY,
   runSubcommand,
@@ -11,7 +11,7 @@ import {
   subcommandSyntax,
   unsimulated,
 } from '../../connection/subcommands.ts';
-import { entryOf } from '../../connectionTable.ts';
+import { entriesOf, entryOf } from '../../connectionTable.ts';
 import { matchesGlob } from '../../glob.ts';
 import type { ConnectionId, Host } from '../../process.ts';
 import { array, bulk, integer, texts } from '../../replies.ts';
@@ -20,6 +20,7 @@ import { closeClient } from '../clients.ts';
 import { publish, subscribe, unsubscribe, unsubscribeAll } from '../pubsub.ts';
 import { loseMaster } from '../replication/link.ts';
 import { type Client, isReplica, type RedisState } from '../state.ts';
+import { aclCommand, ruleContextOf } from './aclCommand.ts';
 import { clientCommand } from './clientCommand.ts';
 import { hello } from './helloCommand.ts';
 import type { CommandHandler } from './scriptCalls.ts';
@@ -36,6 +37,22 @@ function endpointOf(state: RedisState, host: Host, caller: Client): Endpoint {
       if (connection === caller.connection) caller.leaving = true;
       else if (connection === state.link.connection) loseMaster(state, host);
       else closeClient(state, host, entryOf(state.clients, connection)!);
+    },
+  };
+}
+
+function aclEndpointOf(state: RedisState, host: Host, caller: Client): AclEndpoint {
+  const { config, traits, disk, deployedUsers = [] } = state;
+  return {
+    ...endpointOf(state, host, caller),
+    ruleContext: ruleContextOf(traits, config.unmodelled['acl-pubsub-default'] === 'allchannels'),
+    aclFile: config.aclFile,
+    isDiskWritable: host.diskWritable(),
+    deployedUsers,
+    disk,
+    sessions: () => entriesOf(state.clients),
+    setUsers(users) {
+      state.config = { ...config, users };
     },
   };
 }
@@ -96,6 +113,7 @@ const PUBSUB: Subcommands<RedisState> = {
 export const CONNECTION_COMMANDS: Readonly<Record<string, CommandHandler>> = {
   hello: (state, host, client, args) => hello(endpointOf(state, host, client), args),
   client: (state, host, client, args) => clientCommand(endpointOf(state, host, client), args),
+  acl: (state, host, client, args) => aclCommand(aclEndpointOf(state, host, client), args),
   quit,
   reset,
   pubsub: (state, _host, _client, args) => runSubcommand('pubsub', PUBSUB, state, args),

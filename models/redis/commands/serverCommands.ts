@@ -1,6 +1,5 @@
 /** Commands about the server itself. */
 
-import { userLine, usersOf } from '../../acl/userLine.ts';
 import { unixSec, unixUs } from '../../calendar.ts';
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import { notSimulated, reportUnsimulated } from '../../connection/notSimulated.ts';
@@ -144,9 +143,6 @@ export const SERVER_COMMANDS: Readonly<Record<string, CommandHandler>> = {
   'latency|history': always(NONE),
   'latency|reset': always(integer(0)),
   'latency|doctor': always({ kind: 'verbatim', text: NO_LATENCY_WATCHED }),
-  'acl|whoami': (_state, _host, { user }) => bulk(user),
-  'acl|list': (state) => texts(usersOf(state.config).map(userLine)),
-  'acl|users': (state) => texts(usersOf(state.config).map(({ name }) => name)),
   'module|list': always(NONE),
   cluster: always(NO_CLUSTER),
   readonly: always(NO_CLUSTER),

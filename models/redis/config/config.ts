@@ -1,5 +1,5 @@
 /** A Redis server's configuration as it is in force: typed, with Redis 7.0.15's defaults (R-CONF-*). */
-import type { User } from '../../acl/user.ts';
+import type { AclFile, User } from '../../acl/user.ts';
 import { REDIS_PORT } from '../../network/ports.ts';
 import type { Renaming } from '../../renaming.ts';
 
@@ -25,6 +25,8 @@ export interface RedisConfig {
   requirepass: string;
   /** `user` lines, or the ACL file; a user `default` among them makes `requirepass` meaningless. */
   users: readonly User[];
+  /** Set if the users stand in an ACL file. */
+  aclFile?: AclFile;
   protectedMode: boolean;
   bind: readonly string[];
   replicaServeStaleData: boolean;

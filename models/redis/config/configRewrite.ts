@@ -12,7 +12,8 @@ export function configRewrite(state: RedisState, host: Host): Reply {
   const problem = rewriteProblem(state, host);
   if (problem !== null) return errorReply(`ERR Rewriting config file: ${problem}`);
   fsync(state, host);
-  state.disk.config = cloneRedisConfig(state.config);
+  // With an ACL file, only ACL SAVE saves the users (R-ACL-3).
+  state.disk.config = { ...cloneRedisConfig(state.config), users: state.deployedUsers ?? state.config.users };
   log(state, host, '# CONFIG REWRITE executed with success.');
   return OK;
 }

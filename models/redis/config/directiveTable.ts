@@ -161,7 +161,7 @@ export type ModelledName = (typeof ROWS)[number]['name'];
 /** `user` and `rename-command` lines are read separately, and `unmodelled` holds the directives without effect. */
 type FieldWithoutRow = Exclude<
   keyof RedisConfig,
-  (typeof ROWS)[number]['field'] | 'users' | 'renamedCommands' | 'unmodelled'
+  (typeof ROWS)[number]['field'] | 'users' | 'aclFile' | 'renamedCommands' | 'unmodelled'
 >;
 
 /** If this does not compile, the property that it asks for is a field of `RedisConfig` that needs a row. */

@@ -42,7 +42,7 @@ export function acceptClient(state: SentinelState, host: Host, connection: Conne
     sinceUs: host.nowUs,
     last: null,
     lastUs: host.nowUs,
-    authenticated: false,
+    authenticated: needsNoAuth(state),
     limits: defaultLimits(state),
     channels: [],
     patterns: [],

@@ -65,6 +65,9 @@ const BY_NAME: ReadonlyMap<string, Subcommand> = new Map(
   ]),
 );
 
+export const hasSubcommand = (state: SentinelState, name: string): boolean =>
+  BY_NAME.has(oldName(state, name));
+
 function arityFits(subcommand: Subcommand, words: number): boolean {
   return words >= subcommand.least && words <= subcommand.most;
 }

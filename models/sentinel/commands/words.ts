@@ -1,23 +1,25 @@
 /** The commands of a Sentinel that the parser leaves as raw words (kind `UNKNOWN`): HELLO, CLIENT, ACL and COMMAND. */
 
-import { userLine, usersOf } from '../../acl/userLine.ts';
+import type { AclContext } from '../../acl/rules.ts';
 import type { Reply } from '../../commands.ts';
 import type { ClientListEntry } from '../../connection/clientListLine.ts';
-import type { Endpoint } from '../../connection/endpoint.ts';
+import type { AclEndpoint } from '../../connection/endpoint.ts';
 import { isSubscriber } from '../../connection/session.ts';
-import { runSubcommand, type Subcommands, unsimulated } from '../../connection/subcommands.ts';
 import { entriesOf, entryOf } from '../../connectionTable.ts';
 import type { ConnectionId, Host } from '../../process.ts';
+import { aclCommand, ruleContextOf } from '../../redis/commands/aclCommand.ts';
 import { clientCommand } from '../../redis/commands/clientCommand.ts';
 import { commandCommand } from '../../redis/commands/commandCommand.ts';
 import { hello } from '../../redis/commands/helloCommand.ts';
 import { refuseByVersion } from '../../redis/syntax/commandChecks.ts';
 import { type CommandSpec, commandSpecs } from '../../redis/syntax/commandSpecs.ts';
+import { isAtLeast } from '../../redis/syntax/newerCommands.ts';
 import { nameNewerOption } from '../../redis/syntax/newerOptions.ts';
-import { bulk, SYNTAX, texts, wrongArity } from '../../replies.ts';
+import { SYNTAX, wrongArity } from '../../replies.ts';
 import { dropClient } from '../pubsub.ts';
 import type { Client, SentinelState } from '../state.ts';
 import { SENTINEL_COMMANDS } from './names.ts';
+import { hasSubcommand } from './sentinel.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -34,12 +36,18 @@ function listEntryOf({ port }: SentinelState, host: Host, client: Client): Clien
   };
 }
 
-const ACL: Subcommands<Endpoint> = {
-  whoami: { least: 0, run: ({ caller }) => bulk(caller.user) },
-  list: { least: 0, run: ({ accounts }) => texts(usersOf(accounts).map(userLine)) },
-  users: { least: 0, run: ({ accounts }) => texts(usersOf(accounts).map(({ name }) => name)) },
-  ...unsimulated('cat', 'deluser', 'dryrun', 'genpass', 'getuser', 'help', 'load', 'log', 'save', 'setuser'),
-};
+/** Only a Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1). */
+function sentinelRuleContextOf(state: SentinelState): AclContext {
+  const { channels, knows } = ruleContextOf(state.traits, !isAtLeast(state.traits, '7.0'));
+  return {
+    channels,
+    knows(word) {
+      const [command = '', subcommand] = word.split('|');
+      if (command === 'sentinel') return subcommand === undefined || hasSubcommand(state, subcommand);
+      return word.startsWith('@') || SENTINEL_COMMANDS.includes(command.toUpperCase()) ? knows(word) : false;
+    },
+  };
+}
 
 /**
  * The specs for the reply to COMMAND: those that a Sentinel shares with redis-server, and one for SENTINEL,
@@ -57,14 +65,14 @@ function sentinelSpecs(): CommandSpec[] {
   ];
 }
 
-function run(endpoint: Endpoint, name: string, args: readonly string[]): Reply {
+function run(endpoint: AclEndpoint, name: string, args: readonly string[]): Reply {
   switch (name) {
     case 'hello':
       return hello(endpoint, args);
     case 'client':
       return clientCommand(endpoint, args);
     case 'acl':
-      return runSubcommand(name, ACL, endpoint, args);
+      return aclCommand(endpoint, args);
     case 'command':
       return commandCommand(sentinelSpecs(), args);
     default:
@@ -83,13 +91,23 @@ export function wordsReply(
   const tooNew = refuseByVersion([name, ...args], state.traits);
   if (tooNew !== null) return tooNew;
   const closing: ConnectionId[] = [];
-  const endpoint: Endpoint = {
+  const { aclFile, users: deployedUsers } = state.disk.saved ?? state.spec.config;
+  const endpoint: AclEndpoint = {
     traits: state.traits,
     accounts: state,
     role: 'sentinel',
     caller,
     clients: () => entriesOf(state.clients).map((client) => listEntryOf(state, host, client)),
     close: (connection) => closing.push(connection),
+    ruleContext: sentinelRuleContextOf(state),
+    aclFile,
+    isDiskWritable: host.diskWritable(),
+    deployedUsers,
+    disk: state.disk,
+    sessions: () => entriesOf(state.clients),
+    setUsers(users) {
+      state.users = users;
+    },
   };
   const reply = nameNewerOption(state.traits, [name, ...args], run(endpoint, name.toLowerCase(), args));
   if (closing.length === 0) return reply;

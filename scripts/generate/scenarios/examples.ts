@@ -44,6 +44,7 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
   'rolling-restart': '{ at: 0s, rolling-restart: all }',
   'add-node': '{ at: 10s, add-node: s3 }',
   'remove-node': '{ at: 0s, remove-node: s3 }',
+  login: '{ at: 10s, login: { client: app, password: new-secret } }',
   'rolling-reboot': '{ at: 0s, rolling-reboot: all }',
   deploy: '{ at: 0s, deploy: all }',
   rollout: '{ at: 0s, rollout: "@master" }',

@@ -94,7 +94,10 @@ export function sentinelClientCredentials(sentinel: Accounts): Credentials {
  * An operator's credentials: among the users with an application's permissions, the one allowed the most
  * administrative commands.
  */
-export function operatorCredentials(node: RedisNode | SentinelNode): Credentials {
+export function operatorCredentials(node: {
+  readonly kind: (RedisNode | SentinelNode)['kind'];
+  readonly config: Accounts;
+}): Credentials {
   return chooseCredentials(
     node.config,
     node.kind === 'redis' ? WRITE : GET_MASTER_ADDRESS,

@@ -45,6 +45,8 @@ export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
     'Start the named nodes, or their pods, for the first time, with empty volumes. The deployment declares them, and they are absent until then.',
   'remove-node':
     'Shut the targets, or their pods, down permanently. No check misses them, but the Sentinels remember them until `SENTINEL RESET`.',
+  login:
+    'Restart a client with a new `user`, `password`, `sentinelUser` or `sentinelPassword`. It keeps those that are left out.',
   'rolling-reboot':
     'Reboot the hosts of the targets, or of `all` nodes, one at a time. Docker then starts only the containers with the restart policy `always` or `unless-stopped`.',
 };

@@ -14,7 +14,14 @@ import { ACTION_SUMMARIES } from './actionSummaries.ts';
 import { ACTION_NAMES, type ActionName, isEndedByStart } from './actionTable.ts';
 import { conditionsValue, type LinkConditions, readConditions, readDurationUs } from './networkConditions.ts';
 import { ALL_NODES } from './operations.ts';
-import { readGroups, readTarget, type ScenarioNames, type Target, targetValue } from './targets.ts';
+import {
+  readClientTarget,
+  readGroups,
+  readTarget,
+  type ScenarioNames,
+  type Target,
+  targetValue,
+} from './targets.ts';
 import {
   argumentSchema,
   conditionFields,
@@ -35,6 +42,9 @@ interface Shutdown {
   readonly target: Target;
   readonly forUs?: number | null;
 }
+
+const LOGIN_KEYS = ['user', 'password', 'sentinelUser', 'sentinelPassword'] as const;
+export type Login = { readonly [Key in (typeof LOGIN_KEYS)[number]]?: string };
 
 /** The parameters of each action. Actions that can end by themselves have a duration `forUs`. */
 interface ActionParameters {
@@ -78,6 +88,8 @@ interface ActionParameters {
   deploy: { readonly target: Target };
   'add-node': { readonly target: Target };
   'remove-node': { readonly target: Target };
+  /** The target names clients. */
+  login: { readonly target: Target } & Login;
 }
 
 export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
@@ -320,6 +332,27 @@ const SYNTAX: {
     read: (value, names) => ({ target: readTarget(value, names, 'declared') }),
   },
   'remove-node': onTarget('processes'),
+  login: {
+    schema: () =>
+      z
+        .strictObject({
+          client: targetSchema,
+          ...Object.fromEntries(LOGIN_KEYS.map((key) => [key, z.union([z.string(), z.number()]).optional()])),
+        })
+        .refine((value) => Object.keys(value).length > 1, {
+          error: `expected one of ${LOGIN_KEYS.join(', ')}`,
+        }),
+    read: (value, names) => ({
+      target: readClientTarget(child(value, 'client')!, names),
+      ...Object.fromEntries(
+        LOGIN_KEYS.filter((key) => child(value, key)).map((key) => [key, childText(value, key)]),
+      ),
+    }),
+    write: (params) => ({
+      client: targetValue(params.target),
+      ...Object.fromEntries(LOGIN_KEYS.filter((key) => key in params).map((key) => [key, params[key]])),
+    }),
+  },
 };
 
 export const timeFields = lazy(() => ({
@@ -362,7 +395,7 @@ type SimpleParameters = { target: Target; groups: TargetPair; forUs: number };
 /** The actions that need no parameter besides their target and duration. */
 type SimpleActionName = {
   [Name in ActionName]: SimpleParameters extends ActionParameters[Name] ? Name : never;
-}[ActionName];
+}[Exclude<ActionName, 'login'>];
 
 export function createSimpleAction(
   name: SimpleActionName,

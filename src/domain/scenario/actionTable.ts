@@ -64,6 +64,7 @@ const ACTIONS = {
     summary: 'absent until then; declare it with --change replicas=3 or sentinels=4',
   },
   'remove-node': { ...BY_OPERATOR, onPods: 'pod', summary: 'permanently' },
+  login: BY_OPERATOR,
 } as const satisfies Record<string, ActionRow>;
 
 export type ActionName = keyof typeof ACTIONS;

@@ -91,6 +91,17 @@ export function readTarget(node: YamlNode, names: ScenarioNames, scope: TargetSc
   return itemsOf(node).flatMap((item) => readName(item, names, scope));
 }
 
+/** Parses the names of clients. */
+export function readClientTarget(node: YamlNode, { clients, problems }: ScenarioNames): Target {
+  return itemsOf(node).flatMap((item) => {
+    const name = item.kind === 'scalar' ? item.text : '';
+    if (clients.includes(name)) return name;
+    const expected = clients.length === 0 ? 'a name under clients' : `one of ${clients.join(', ')}`;
+    addError(problems, item.at, `unknown client ${name}`, { expected, hint: typoSuggestion(name, clients) });
+    return [];
+  });
+}
+
 /** Parses two groups, as in `cut: [[a, b], [c]]`. */
 export function readGroups(
   node: YamlNode,

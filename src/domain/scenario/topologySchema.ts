@@ -176,6 +176,10 @@ export const topologySchema = lazy(() =>
       }),
       'The version of all nodes, such as `redis:8.8` or `valkey:9.1`, or a mapping from nodes to versions. Default: Redis 7.0.15.',
     ),
+    aclFiles: optionalKey(
+      z.record(nameSchema, z.enum(['writable', 'not-replaceable', 'read-only'])),
+      'The nodes whose `user` lines stand in an ACL file, each with whether `ACL SAVE` can replace that file.',
+    ),
     redis: z
       .record(nameSchema, confLines(), { error: 'expected a mapping from node names to configuration lines' })
       .describe(

@@ -69,12 +69,12 @@ const KINDS = [
 ] as const;
 
 /**
- * Timeline actions that also serve as fault kinds: all but `command` and `redis-cli`, which need a command
- * line, those that need pods or change the members, and the operations.
+ * Timeline actions that also serve as fault kinds: all but those that need a command line or a
+ * password, those that need pods or change the members, and the operations.
  */
 type ActionKind = Exclude<ActionName, CommandAction | PodActionName | OperationName | MembershipAction>;
-type CommandAction = 'command' | 'redis-cli';
-const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
+type CommandAction = 'command' | 'redis-cli' | 'login';
+const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli', 'login'] satisfies CommandAction[];
 export type FaultKind = (typeof KINDS)[number] | ActionKind | PodActionName;
 
 const isActionKind = (name: ActionName): name is ActionKind =>

@@ -39,6 +39,7 @@ export interface EndedRun {
 
 const OPERATOR_ACTIONS: readonly ActionName[] = [
   'restore',
+  'login',
   'rollout',
   ...MEMBERSHIP_ACTIONS,
   ...OPERATION_NAMES,

@@ -29,6 +29,7 @@ import {
   childText,
   entriesOf,
   itemsOf,
+  toPlain,
   type YamlEntry,
   type YamlNode,
 } from '../../util/parsing/yamlTree.ts';
@@ -107,6 +108,12 @@ export function readTopologyDraft(
     return readSentinel(host, entry, containerOf(host), problems);
   });
   const sentinelsRead = !hasErrors(problems.slice(beforeSentinels));
+  for (const [host, { keyAt, value }] of entriesOf(child(node, 'aclFiles'))) {
+    const config = [...redis, ...sentinels].find((each) => each.node.name === host)?.node.config;
+    if (config === undefined)
+      addError(problems, keyAt, `unknown node ${host}`, { expected: `one of ${names.join(', ')}` });
+    else Object.assign(config, { aclFile: toPlain(value) });
+  }
   const network = readWiring(child(node, 'wiring'), names, problems);
   const unchecked: DeploymentDraft = {
     file: node.at.file,

@@ -43,8 +43,12 @@ export function topologyValue(deployment: Deployment): TopologyValue {
   const containers = containersValue(deployment);
   const keepsNames = !deployment.containers || deployment.keepsNames === true;
   const server = serverValue(deployment);
+  const aclFiles = [...redis, ...sentinels].flatMap(({ name, config }) =>
+    config.aclFile ? [[name, config.aclFile]] : [],
+  );
   return {
     ...(server === undefined ? {} : { server }),
+    ...(aclFiles.length === 0 ? {} : { aclFiles: Object.fromEntries(aclFiles) }),
     redis: Object.fromEntries(redis.map((node) => [node.name, intern(formatRedisConf(node))])),
     sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(formatSentinelConf(node))])),
     ...(containers === undefined ? {} : { containers }),

@@ -2,7 +2,9 @@
  * File access for a server in a container: reads its configuration files, with hints for missing ones, and
  * determines whether it can rewrite them.
  */
+
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
+import type { AclFile } from '../../../models/acl/user.ts';
 import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
@@ -10,7 +12,15 @@ import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';
-import { type ContainerFiles, FileError, listNames, mountOf, readFile, realPath } from './containerFiles.ts';
+import {
+  type ContainerFiles,
+  FileError,
+  listNames,
+  mountOf,
+  readFile,
+  realPath,
+  unlessFileError,
+} from './containerFiles.ts';
 import { LineOrigins, sourceLinesOf } from './lineOrigins.ts';
 
 /** The Compose context that diagnostics need in addition to the container. */
@@ -168,6 +178,7 @@ export function serverFileView(
         return { error: error.problem, hint: '' };
       }
     },
+    mountOf: (path) => unlessFileError(() => mountKindOf(files, absolute(path), false), 'writable'),
     expand: (pattern) => {
       const full = absolute(pattern);
       const folder = posix.dirname(full);
@@ -193,11 +204,15 @@ export function configMountKind(
   version: ServerVersion | undefined,
 ): FileMount {
   if (path === null || path === '-') return 'none';
-  const full = realPath(files, posix.resolve(folder, path));
+  const isInPlace = version !== undefined && !serverHas(version, 'rewritesByRename');
+  return mountKindOf(files, posix.resolve(folder, path), isInPlace);
+}
+
+function mountKindOf(files: ContainerFiles, path: string, isInPlace: boolean): AclFile {
+  const full = realPath(files, path);
   const mount = mountOf(files, full);
   // An inline Compose config or secret is copied into the container rather than mounted.
   if (mount === undefined || mount.content !== null) return 'writable';
   if (mount.readOnly) return 'read-only';
-  const isInPlace = version !== undefined && !serverHas(version, 'rewritesByRename');
   return mount.target === full && !isInPlace ? 'not-replaceable' : 'writable';
 }

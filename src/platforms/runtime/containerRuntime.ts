@@ -102,6 +102,8 @@ export interface ContainerRuntime {
   isWrittenByContainer(path: string): boolean;
   /** Brings the configuration files up to date with the nodes' rewrites, for readers on the host. */
   syncFiles(): void;
+  /** Makes the edits of ACL files visible to ACL LOAD. */
+  readAclFiles(): void;
   /** Undoes the rewrites of a container's configuration files. */
   revertConfig(container: string): void;
   /** Gives containers that do not run, such as those of one pod, their next version. */

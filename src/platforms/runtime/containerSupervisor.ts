@@ -59,6 +59,7 @@ export function containerSupervisor(world: World, deployment: Deployment): Super
       runtime.revertConfig(node);
       return true;
     },
+    readAclFiles: () => runtime.readAclFiles(),
     isRunning: (node) => (isScripted(node) ? runtime.isRunning(node) : undefined),
     pods: () => [],
     assumptions: () => runtime.assumptions(),

@@ -2,7 +2,9 @@
  * The files of containers as scripts see them during a run: the stores, together with what the models of
  * servers and Sentinels keep on their disks.
  */
+
 import { posix } from 'node:path';
+import { userLine } from '../../../models/acl/userLine.ts';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
@@ -65,6 +67,7 @@ function nodeFilesFor(container: ContainerDefinition, start: StartConfig | null)
     synced: null,
     text: null,
     rewritten: null,
+    ...(start?.aclPath && { acl: { path: start.aclPath } }),
   };
 }
 
@@ -129,6 +132,7 @@ export class LiveFiles {
   /** Writes the rewrites of configuration files that have happened in the models. Formatting waits for a reader. */
   sync(isWanted: (file: FileLocation) => boolean = () => true): void {
     for (const node of this.#index.nodes) {
+      this.#syncAclFile(node, isWanted);
       const files = this.#filesOf(node);
       const config = files.configPath === null ? null : this.#savedConfigOf(node);
       if (config === null || config === files.synced) continue;
@@ -145,6 +149,33 @@ export class LiveFiles {
       files.text = files.rewritten = text;
       this.#stores.write(location, { kind: 'file', text, executable: false, origin: null });
     }
+  }
+
+  #syncAclFile(node: PlacedNode, isWanted: (file: FileLocation) => boolean): void {
+    const { acl } = this.#filesOf(node);
+    if (acl === undefined) return;
+    const { users } = this.#diskOf(node);
+    const location = locate(node.container, acl.path);
+    if (!users || users === acl.users || !isWanted(location)) return;
+    acl.users = users;
+    acl.text = users.map((user) => `${userLine(user)}\n`).join('');
+    this.#stores.write(location, { kind: 'file', text: acl.text, executable: false, origin: null });
+  }
+
+  /** Gives a node's disk the users of its ACL file, if another has changed that file. False if it has errors. */
+  readAclFile(node: PlacedNode): boolean {
+    const { acl } = this.#filesOf(node);
+    if (acl === undefined) return true;
+    const [view, disk] = [this.viewOf(node.container), this.#diskOf(node)];
+    const text = textIn(view, acl.path);
+    if (text !== (acl.text === undefined ? this.#firstTextOf(node, acl.path) : acl.text)) {
+      const call = node.container.firstStart!.calls.find((each) => each.node === node.name)!;
+      const { config, refusals } = readStartConfig(call, view, node.server!.server);
+      const known = firstConfigOf(this.#index.deployment, node)!.refusals;
+      acl.text = text;
+      acl.users = disk.users = refusals.every((each) => known.includes(each)) ? config.users : null;
+    }
+    return disk.users !== null;
   }
 
   /** The data files that exist at or below a location. */
@@ -265,6 +296,7 @@ export class LiveFiles {
   takeConfigChange(node: PlacedNode): boolean {
     const files = this.#filesOf(node);
     const { configPath } = files;
+    if (!this.readAclFile(node)) return true;
     if (configPath === null) return false;
     const view = this.viewOf(node.container);
     const first = new FileStores(this.#index.deployment).read(locate(node.container, configPath));
@@ -298,9 +330,11 @@ export class LiveFiles {
    * @param start what its files and command line say
    */
   prepareStart(node: PlacedNode, start: StartConfig, config: StartConfig['config']): void {
+    this.#diskOf(node).users = undefined;
     const before = this.#filesOf(node);
     const after = { ...nodeFilesFor(node.container, start), synced: config, text: before.text };
     runtimeStateOf(this.#world).nodes.set(node.name, after);
+    if (after.acl) after.acl.text = textIn(this.viewOf(node.container), after.acl.path);
     if (start.kind === 'sentinel') {
       const disk = this.#diskOf<SentinelDisk>(node);
       if (disk.saved?.myId) runtimeStateOf(this.#world).formerIds.set(disk.saved.myId, node.name);

@@ -125,6 +125,10 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     this.#context.files.sync();
   }
 
+  readAclFiles(): void {
+    for (const node of this.#index.nodes) this.#context.files.readAclFile(node);
+  }
+
   revertConfig(container: string): void {
     for (const node of this.#index.containers.get(container)!.nodes) this.#context.files.revertConfig(node);
   }

@@ -1,5 +1,6 @@
 /** The state of the container runtime, as plain data inside the world's state. */
 
+import type { AclDisk } from '../../../models/acl/user.ts';
 import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerFiles, FileEntry } from '../containers/containerFiles.ts';
@@ -85,6 +86,8 @@ export interface NodeFiles {
   text: string | null;
   /** The text of its last rewrite since it was handed a configuration. */
   rewritten: string | null;
+  /** Its ACL file, with the text and the users that the node's disk reflects. */
+  readonly acl?: { readonly path: string; text?: string | null; users?: AclDisk['users'] };
   /** True from a change of the file until the node has accepted it. */
   isUnread?: boolean;
 }

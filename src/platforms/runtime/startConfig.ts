@@ -26,6 +26,7 @@ export type ServerCall = Omit<FirstCall, 'node'>;
 export type StartConfig = {
   /** Absolute paths in the container. A Sentinel has no data files. */
   readonly configPath: string | null;
+  readonly aclPath: string | null;
   readonly rdbPath: string | null;
   /** It writes the first. Since 7.0 that is a folder, into which it moves the single file of an earlier version. */
   readonly aofPaths: readonly string[];
@@ -69,10 +70,12 @@ function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersi
     ...expandIncludes(options, view, problems),
   ];
   const absolute = (...parts: string[]) => posix.resolve(call.folder, ...parts);
-  const daemonize = lines.findLast(({ words }) => words[0]!.text.toLowerCase() === 'daemonize');
+  const settingOf = (name: string) =>
+    lines.findLast(({ words }) => words[0]!.text.toLowerCase() === name)?.words[1]?.text ?? '';
   const common = {
     configPath: path === null || path === '-' ? null : absolute(path),
-    isDaemon: daemonize?.words[1]?.text.toLowerCase() === 'yes',
+    aclPath: settingOf('aclfile') === '' ? null : absolute(settingOf('dir'), settingOf('aclfile')),
+    isDaemon: settingOf('daemonize').toLowerCase() === 'yes',
   };
   if (kind === 'sentinel') {
     const { config } = readSentinelLines(lines, problems, version);
@@ -113,6 +116,7 @@ export function readStartConfig(
   return {
     ...start,
     configPath: real(start.configPath),
+    aclPath: real(start.aclPath),
     rdbPath: real(start.rdbPath),
     aofPaths: start.aofPaths.map((path) => real(path)!),
   };

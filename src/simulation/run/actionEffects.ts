@@ -3,6 +3,7 @@
  * roles and host groups already resolved.
  */
 
+import type { Credentials } from '../../../models/client/libraries/credentials.ts';
 import {
   type OperatorJobLog,
   type OperatorState,
@@ -16,8 +17,10 @@ import { type Conditions, pathOf, setConditions } from '../../../models/network/
 import { bandwidthOf } from '../../../models/network/throughput.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { below, bitsOf } from '../../../models/random.ts';
-import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
+import { type RedisDisk, type RedisState, restoreBackup } from '../../../models/redis/index.ts';
+import type { SentinelState } from '../../../models/sentinel/state.ts';
 import { servicePortOf } from '../../../models/tls.ts';
+import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { CliInvocation } from '../../domain/redis-cli/cliInvocation.ts';
 import { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
 import { commandAsBytes, commandAsText, replyAsText } from '../../domain/resp/byteStrings.ts';
@@ -254,6 +257,14 @@ export function setDnsFailure(cluster: Cluster, names: NodeNames, failsAfterUs: 
   }
 }
 
+/** The operator knows the passwords that commands have set. Undefined while the node has no process. */
+function currentOperatorLogin(cluster: Cluster, name: string): Credentials | undefined {
+  const state = processOf(cluster, name).state as RedisState | SentinelState | null;
+  if (state === null) return undefined;
+  if ('config' in state) return operatorCredentials({ kind: 'redis', config: state.config });
+  return operatorCredentials({ kind: 'sentinel', config: state });
+}
+
 /**
  * Sends a command to each node from that node's own machine. Returns a function that looks up a node's reply.
  */
@@ -263,6 +274,7 @@ export function command(cluster: Cluster, names: NodeNames, args: NodeNames): (n
   const jobs = new Map<string, number>();
   for (const name of names) {
     const sendRequest = (state: OperatorState, host: Parameters<typeof sendOperatorCommands>[1]) => {
+      Object.assign(state, currentOperatorLogin(cluster, name));
       jobs.set(name, sendOperatorCommands(state, host, [request]));
     };
     const operator = operators.get(name);

@@ -9,6 +9,7 @@ import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { Action, ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import { type ActionName, actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import * as effects from './actionEffects.ts';
+import { changeLogin } from './clientLogins.ts';
 import type { Cluster } from './cluster.ts';
 import { updateMembers } from './membership.ts';
 import { cancelOomRestarts } from './oomRestarts.ts';
@@ -109,6 +110,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     cancelOomRestarts(cluster, names);
     effects.stop(cluster, names);
   },
+  login: (cluster, _, action) => changeLogin(cluster, action),
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
@@ -118,6 +120,7 @@ export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: 
 }
 
 export function applyAction(cluster: Cluster, groups: TargetGroups, action: Action): ActionResult {
+  if ('words' in action) supervisorOf(cluster.world)?.readAclFiles();
   const members = groups.map((nodes) => updateMembers(cluster, nodes, action));
   const rest = supervisorOf(cluster.world)?.apply(action, members) ?? members;
   const result = (EFFECTS[action.do] as Effect<Action>)(cluster, rest, action) ?? {};

@@ -45,14 +45,19 @@ export function clientVersionsOf(plan: ClientPlan, scenario: Scenario): [ClientP
   ];
 }
 
-/** A client keeps its record of writes, or lost data would go unseen. */
+/** A client keeps its record of writes, or lost data would go unseen. One that is down stays down. */
+export function restartClient(world: World, index: number): void {
+  const process = world.state.processes[index]!;
+  if (process.status === 'down') return;
+  process.disk ??= { record: process.state as WriteRecord | null, server: null } satisfies ClientDisk;
+  world.kill(index);
+  world.start(index);
+}
+
 export function replaceClients(world: World): void {
   for (const [index, process] of world.state.processes.entries()) {
     if (process.port !== 0 || process.isReplaced || !world.plan.programs[index]!.nextSpec) continue;
     process.isReplaced = true;
-    if (process.status === 'down') continue;
-    process.disk ??= { record: process.state as WriteRecord, server: null } satisfies ClientDisk;
-    world.kill(index);
-    world.start(index);
+    restartClient(world, index);
   }
 }

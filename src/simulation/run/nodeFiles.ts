@@ -2,7 +2,11 @@
 
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
-import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import {
+  applyConfigChanges,
+  changedSettings,
+  type ServerConfig,
+} from '../../domain/deployment/config/configChanges.ts';
 import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { ComposeLifecycle, Deployment } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
@@ -31,7 +35,11 @@ function setSavedConfig(cluster: Cluster, node: string, config: ServerConfig | n
   Object.assign(disk, 'saved' in disk ? { saved: config } : { config });
 }
 
-export const revertConfig = (cluster: Cluster, node: string): void => setSavedConfig(cluster, node, null);
+/** An ACL file is taken to be lost together with the config file. */
+export function revertConfig(cluster: Cluster, node: string): void {
+  setSavedConfig(cluster, node, null);
+  diskOf(cluster, node).users = undefined;
+}
 
 export function removeContainer(
   cluster: Cluster,
@@ -84,6 +92,8 @@ export function replaceNode(cluster: Cluster, node: string): void {
     setSavedConfig(cluster, node, applyConfigChanges(savedConfigOf(cluster, node) ?? before, before, after));
   if (supervisorOf(world)?.replace(node, replacement)) return;
   markReplaced(world, [node]);
+  if (replacement.losesConfig || changedSettings(before, after).includes('users'))
+    diskOf(cluster, node).users = undefined;
   const saved = replacement.losesConfig ? null : savedConfigOf(cluster, node);
   // A new container finds the file as it was, so its changes are on the command line, which overrides all but a login.
   const isOnCommandLine =

@@ -51,6 +51,8 @@ export interface Supervisor extends Controller {
   empty(node: string): void;
   /** Restores the config file that a node first had. Returns false if the simulator must. */
   revertConfig(node: string): boolean;
+  /** Makes the edits of ACL files visible to ACL LOAD. */
+  readAclFiles(): void;
   /** Undefined if the node's process decides. A container can outlive it. */
   isRunning(node: string): boolean | undefined;
   /** The pods that exist now. `status` is what `kubectl get pods` shows. */

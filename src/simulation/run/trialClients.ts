@@ -81,10 +81,11 @@ export function startStandIns(cluster: Cluster): void {
   }
 }
 
-/** A stand-in with the logins that it was started with. */
+/** A stand-in with the logins that it was started with, or a client with those of its last `login`. */
 export function withActualLogins(cluster: Cluster, client: ClientPlan): ClientPlan {
-  const state = processOf(cluster, client.name)?.state as ClientState | null;
-  if (!isStandIn(client) || !state) return client;
+  const process = processOf(cluster, client.name);
+  const state = (isStandIn(client) ? process?.state : process?.specChanges) as ClientState | null | undefined;
+  if (!state) return client;
   const names = sentinelsOf(client, cluster.scenario.deployment).map(({ name }) => name);
   const bySentinel = (key: 'user' | 'password'): PerSentinel =>
     Object.fromEntries(

@@ -27,8 +27,9 @@ export interface TimelineSuspect {
  * changes a user or a password, and an empty string for any other action.
  */
 function settingCommandOf({ verb }: TimelineEntry): string {
+  if (verb.do === 'login') return 'logins';
   const words = verb.do === 'command' ? verb.words : [];
-  const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user)/i.exec(
+  const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:setuser|deluser|load))/i.exec(
     words.join(' '),
   )?.[0];
   if (command === undefined) return '';

@@ -2,7 +2,10 @@
  * Applies overrides (`--change`, `--vary`) to a deployment: any directive, the server version, or a number of nodes.
  */
 
+import { readUser } from '../../../../models/acl/rules.ts';
+import { withUser } from '../../../../models/acl/user.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
+import { ruleContextOf } from '../../../../models/redis/commands/aclCommand.ts';
 import { cloneRedisConfig } from '../../../../models/redis/config/config.ts';
 import {
   canonicalDirective,
@@ -21,6 +24,7 @@ import { splitWords } from '../config/confFile.ts';
 import type { MasterSettingName } from '../config/masterSettings.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
+import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
 import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
@@ -112,6 +116,26 @@ function withDirective(deployment: Deployment, { name, value }: Change): ChangeR
     const error = words === null ? 'Unbalanced quotes' : setDirective(config, name, words);
     if (error !== null) return refuseChange(`Redis refuses the value: '${error}'`, describeDirective(name));
     redis.push(withConfig(node, config, [canonicalDirective(name) ?? name]));
+  }
+  return { deployment: { ...deployment, redis } };
+}
+
+const USER_LINE = 'a name and its rules, such as user=app on nopass ~* +@all';
+
+/** Replaces the line of this user on every Redis server, in its config or ACL file, or adds the line. */
+function withUserLine(deployment: Deployment, value: string): ChangeResult {
+  const [name, ...rules] = splitWords(value)?.map(({ text }) => text) ?? [];
+  if (name === undefined || !/^[^\s<>]+$/.test(name))
+    return refuseChange('the line names no user', USER_LINE);
+  const redis: RedisNode[] = [];
+  for (const node of deployment.redis) {
+    if (!isVersionAtLeast(node.server, '6.0')) return refuseChange('users need Redis 6.0', 'requirepass');
+    const hasAllChannels = node.config.unmodelled['acl-pubsub-default'] === 'allchannels';
+    const user = readUser(name, rules, ruleContextOf(traitsOf(node.server), hasAllChannels));
+    if ('error' in user) return refuseChange(`rule ${user.word + 1} is refused: '${user.error}'`, USER_LINE);
+    redis.push(
+      withConfig(node, { ...node.config, users: withUser(node.config.users, user) }, [`user ${name}`]),
+    );
   }
   return { deployment: { ...deployment, redis } };
 }
@@ -223,6 +247,7 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
   if (TIMING_NAMES.includes(normalized.name))
     return withTiming(deployment, normalized.name, normalized.value);
   if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
+  if (canonicalDirective(normalized.name) === 'user') return withUserLine(deployment, normalized.value);
   // The change gives a value that the files may have left unknown, unless it sets one class of several.
   const isPartial = normalized.name === 'client-output-buffer-limit';
   const notes = deployment.notes.filter(

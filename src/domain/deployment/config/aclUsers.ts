@@ -253,6 +253,9 @@ export function applyUsers(
       hint: `remove the aclfile line, or move the user lines to ${config.unmodelled.aclfile}`,
     });
   } else if (hasFile) {
+    const { dir = '', aclfile: path = '' } = config.unmodelled;
+    config.aclFile =
+      aclfile.files?.mountOf?.(posix.join(path.startsWith('/') ? '' : dir, path)) ?? 'writable';
     config.users = readAclFile(aclfile, config.unmodelled.dir ?? '', context);
   } else {
     const users: User[] = [];

@@ -3,6 +3,7 @@
  * (R-CONF-1, R-CONF-2, R-CONF-5).
  */
 
+import type { AclFile } from '../../../../models/acl/user.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { decodeVerbatim } from '../../../util/parsing/decodeText.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
@@ -41,6 +42,8 @@ export interface ConfLine {
 export interface FileView {
   /** Opens a file by the path that the process uses. The result's `file` is the path on the local machine. */
   open(path: string): FileReadResult;
+  /** Whether the process can replace a file. Default: it can. */
+  mountOf?(path: string): AclFile;
   /** Returns the paths that match a glob pattern (`*`, `?`, `[`), in byte order. */
   expand(pattern: string): readonly string[];
 }

@@ -1,7 +1,7 @@
 /** From Redis 6 on, a rewrite saves the default user. That line then overrides any later `requirepass`. */
 
-import { sha256 } from '../../../../models/acl/sha256.ts';
-import { DEFAULT_USER, openUser, type User, withDefaultPassword } from '../../../../models/acl/user.ts';
+import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
+import { withDefaultPassword } from '../../../../models/acl/userLine.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { isVersionAtLeast } from '../versions/versions.ts';
 import type { ServerConfig } from './configChanges.ts';
@@ -20,13 +20,9 @@ export function withSavedLogin(
     !isVersionAtLeast(server, '6.0')
   )
     return saved;
-  const { requirepass } = saved;
-  const open = openUser(DEFAULT_USER);
-  const rules = open.rules.map((rule) =>
-    rule === 'nopass' && requirepass !== '' ? `#${sha256(requirepass)}` : rule,
-  );
+  if (!saved.users.every(isOther)) return saved;
   return {
     ...saved,
-    users: [...saved.users.filter(isOther), ...withDefaultPassword([{ ...open, rules }], requirepass)],
+    users: withDefaultPassword([...saved.users, openUser(DEFAULT_USER)], saved.requirepass),
   };
 }

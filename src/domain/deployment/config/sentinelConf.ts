@@ -176,6 +176,7 @@ function applyServerLines(
   if (tls !== undefined) draft.tls = tls;
   draft.requirepass = server.requirepass;
   draft.users = server.users;
+  if (server.aclFile !== undefined) draft.aclFile = server.aclFile;
   draft.bind = server.bind;
   draft.protectedMode = server.protectedMode;
   for (const [name, line] of serverLines) directiveLines.set(name, line);

@@ -76,6 +76,11 @@ export const FEATURES = {
     valkey: '8.0',
     text: 'Above `maxmemory`, `MULTI` refuses only commands that add data, so Sentinel can demote a full master',
   },
+  keepsConnectionsOnAclLoad: {
+    redis: '7.4',
+    valkey: '8.0',
+    text: '`ACL LOAD` keeps the connections of users that still exist; older ones close all but those of `default`',
+  },
   anyModuleDirectives: onlyRedis('8.0', 'Any unknown directive is left to modules'),
   rdbChannel: onlyRedis('8.0', 'A full resync uses a second connection, unless `repl-rdb-channel no` is set'),
   infoReplicaIoThread: onlyRedis('8.6', 'The replica lines of INFO have `io-thread`'),

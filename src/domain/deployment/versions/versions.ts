@@ -109,6 +109,7 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
     coordinatedFailover: serverHas(server, 'coordinatedFailover'),
     alwaysAbortsFailover: serverHas(server, 'alwaysAbortsFailover'),
     ...(serverHas(server, 'keepsOldDownReports') && { keepsOldDownReports: true }),
+    ...(serverHas(server, 'keepsConnectionsOnAclLoad') && { keepsConnectionsOnAclLoad: true }),
     ...(serverHas(server, 'raisesSoftLimit') && { raisesSoftLimit: true }),
     ...(!serverHas(server, 'forgetsReplacedSentinels') && { keepsReplacedSentinels: true }),
     ...(!serverHas(server, 'resolvesOnReconnect') && { keepsResolvedAddresses: true }),

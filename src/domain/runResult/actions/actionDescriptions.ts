@@ -323,6 +323,10 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       },
     ],
   },
+  login: {
+    instruction: ({ target }) => `restart ${formatList(target)} with a new login`,
+    meanings: [{ effect: 'change', ...ofNode(regular('get', ' a new login')), brief: 'login' }],
+  },
 };
 
 function conditionsText({

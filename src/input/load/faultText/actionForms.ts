@@ -42,7 +42,10 @@ interface ActionForm {
   read(fault: Fault): Entry;
 }
 
-export const FAULT_KINDS: readonly string[] = [...new Set([...FAULT_BY_WORD.keys(), ...ACTION_NAMES])];
+/** The actions on nodes. `login` acts on a client, and is written as a timeline entry. */
+export const FAULT_KINDS: readonly string[] = [...new Set([...FAULT_BY_WORD.keys(), ...ACTION_NAMES])].filter(
+  (kind) => kind !== 'login',
+);
 
 function targetOf({ kind, words }: Fault): string[] {
   const names = words.filter((word) => word !== 'from').flatMap(listOf);
@@ -182,6 +185,12 @@ const FORMS: Partial<Record<ActionName, ActionForm>> = {
   'redis-cli': COMMAND,
   network: { argument: 'latency=200ms', read: readNetwork },
   clock: { argument: 'by 5s', read: readClock },
+  login: {
+    read: () =>
+      rejectFault('login is written as a timeline entry', {
+        expected: 'login: { client: NAME, password: PASSWORD } at TIME',
+      }),
+  },
   disk: { read: (fault) => ({ disk: { node: targetOf(fault), full: true } }) },
   names: { read: (fault) => ({ names: { unresolvable: targetOf(fault) } }) },
 };

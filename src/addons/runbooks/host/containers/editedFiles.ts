@@ -2,11 +2,13 @@
  * Applies a runbook's edits of the deployment's files, such as `.env`, to a server or Sentinel at its next start.
  * The runtime reads a container's own configuration file.
  */
+import type { AclDisk } from '../../../../../models/acl/user.ts';
 import type { RedisSpec } from '../../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../../models/sentinel/index.ts';
-import { applyConfigChanges } from '../../../../domain/deployment/config/configChanges.ts';
+import { applyConfigChanges, changedSettings } from '../../../../domain/deployment/config/configChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
+import { nodeIn } from '../../../../domain/deployment/deployment.ts';
 import type { Program } from '../../../../engine/worldPlan.ts';
 import type { ContainerFiles } from '../../../../platforms/containers/containerFiles.ts';
 import { processOf } from '../../../../simulation/run/nodeRoles.ts';
@@ -29,6 +31,7 @@ export class EditedFiles {
     this.#files = files;
     this.#reload = reload;
     this.#deployment = runtime.deployment;
+    if (!runtime.hasContainers) runtime.simulation.cluster.world.bus.on('acting', () => this.#readAclFiles());
   }
 
   /** The configuration files and scripts that the user has written, by absolute path. */
@@ -60,7 +63,20 @@ export class EditedFiles {
     return this.#deployment;
   }
 
+  /** ACL LOAD reads an edited ACL file without a restart. */
+  #readAclFiles(): void {
+    const before = this.#deployment;
+    if (![...before.redis, ...before.sentinels].some(({ config }) => config.aclFile)) return;
+    const { redis, sentinels } = this.#reloadIfEdited();
+    for (const { name, config } of [...redis, ...sentinels]) {
+      const old = nodeIn(before, name)?.config;
+      if (old && changedSettings(old, config).includes('users'))
+        (processOf(this.#runtime.simulation.cluster, name).disk as AclDisk).users = config.users;
+    }
+  }
+
   beforeStart(name: string): void {
+    if (!this.#runtime.hasContainers) this.#readAclFiles();
     const { cluster } = this.#runtime.simulation;
     const find = ({ redis, sentinels }: Deployment): RedisNode | SentinelNode | undefined =>
       [...redis, ...sentinels].find((node) => node.name === name);
