@@ -3,7 +3,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { temporaryFolder } from './temporaryFolder.ts';
 
@@ -48,28 +48,40 @@ export async function startNode(conf: string, options: NodeOptions = {}): Promis
   const file = join(folder, 'node.conf');
   const defaults = isSentinel ? '' : 'repl-diskless-sync-delay 0';
   writeFileSync(file, `bind 127.0.0.1\n${listen(port)}\n${defaults}\n${conf}\n`);
-  const child = spawn('redis-server', [file, ...(isSentinel ? ['--sentinel'] : [])], { cwd: folder });
-  children.push(child);
-  let log = '';
-  child.stdout.on('data', (data) => {
-    log += data;
-  });
-  child.stderr.on('data', (data) => {
-    log += data;
-  });
-  let isClosed = false;
-  child.on('close', () => {
-    isClosed = true;
-  });
-  await until(() => isClosed || /Ready to accept|Sentinel ID is/.test(log));
+  const { child, failure } = await launch([file, ...(isSentinel ? ['--sentinel'] : [])]);
   // Another process can take the port first.
-  if (isClosed && log.includes('Address already in use')) return startNode(conf, options);
-  if (isClosed) throw new Error(log);
+  if (failure?.includes('Address already in use')) return startNode(conf, options);
+  if (failure !== null) throw new Error(failure);
   const cli = (...args: string[]) =>
     execFileSync('redis-cli', ['-p', String(port), '--no-auth-warning', ...cliOptions, ...args], {
       encoding: 'utf8',
     });
   return { port, child, cli };
+}
+
+/** `args` begin with the config file. `failure` is the log of a process that has ended. */
+async function launch(args: readonly string[]): Promise<{ child: ChildProcess; failure: string | null }> {
+  const child = spawn('redis-server', args, { cwd: dirname(args[0]!) });
+  children.push(child);
+  let log = '';
+  const failure = await new Promise<string | null>((resolve) => {
+    const read = (data: Buffer) => {
+      log += data;
+      if (/Ready to accept|Sentinel ID is/.test(log)) resolve(null);
+    };
+    child.stdout.on('data', read);
+    child.stderr.on('data', read);
+    child.on('close', () => resolve(log));
+  });
+  return { child, failure };
+}
+
+/** Kills a node, and starts it from the files that it has left. */
+export async function restartNode(node: RealNode): Promise<RealNode> {
+  await stopNode(node);
+  const { child, failure } = await launch(node.child.spawnargs.slice(1));
+  if (failure !== null) throw new Error(failure);
+  return { ...node, child };
 }
 
 export interface RealCluster {

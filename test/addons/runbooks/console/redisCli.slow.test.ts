@@ -110,8 +110,8 @@ test('unsimulated options and commands are reported as such', () => {
   expect(runCli(newSimulation(), 'redis-master', 'PFADD s a').stdout).toBe(
     'ERR sentinelsim does not simulate PFADD\n\n',
   );
-  expect(runCli(newSimulation(), 'redis-master', 'acl setuser bob on').stdout).toBe(
-    'ERR sentinelsim does not simulate ACL SETUSER\n\n',
+  expect(runCli(newSimulation(), 'redis-master', 'acl getuser bob').stdout).toBe(
+    'ERR sentinelsim does not simulate ACL GETUSER\n\n',
   );
 });
 
