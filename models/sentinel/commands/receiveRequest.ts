@@ -1,6 +1,7 @@
 /** A Sentinel as a server: what clients and other Sentinels may ask (S-CMD-1). */
 
-import { defaultLimits, needsNoAuth, refuseByLimits } from '../../acl/access.ts';
+import { refuseByUser } from '../../redis/refuse.ts';
+import { defaultLimits, needsNoAuth } from '../../acl/access.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';
 import { notWhileSubscribed, unknownCommand } from '../../commandErrors.ts';
 import { errorReply, HELLO_CHANNEL, OK, type Payload, type Reply, type Request } from '../../commands.ts';
@@ -137,7 +138,7 @@ function refuse(state: SentinelState, client: Client, request: Request): Reply |
   }
   const { limits } = client;
   const denial =
-    limits !== null && isKnown(request) && !isLogin(request) ? refuseByLimits(limits, request) : null;
+    limits !== null && isKnown(request) && !isLogin(request) ? refuseByUser(limits, request) : null;
   if (denial !== null) return denial;
   if (!isInSubscribedMode(client) || subscribedMaySend(request)) return null;
   return isKnown(request) ? notWhileSubscribed(request) : unknownCommand(request);

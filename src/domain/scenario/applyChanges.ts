@@ -1,11 +1,11 @@
-import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import { addError, addWarning, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
 import { likelyPasswordsIn, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
 import {
-  applyChange,
+  applyChange, placeOfChange, quotedValueOf,
   type Change,
   inOrderOfApplication,
   isChangeableIn,
@@ -49,8 +49,7 @@ export function applyChanges(
 ): Deployment {
   const problems = rateWarningsOf(changes);
   const result = inOrderOfApplication(changes).reduce((current, requested) => {
-    const { name, value } = requested;
-    const at = fileStart(`--change ${name}=${value}`);
+    const [{ name }, value, at] = [requested, quotedValueOf(requested), placeOfChange(requested)];
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
       reportUnknownSetting(problems, at, name, current);
@@ -66,6 +65,6 @@ export function applyChanges(
   }, deployment);
   throwIfErrors(problems);
   for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
-    addWarning(problems, fileStart(`--change ${change.name}=${change.value}`), message);
+    addWarning(problems, placeOfChange(change), message);
   return problems.length === 0 ? result : { ...result, notes: [...problems, ...result.notes] };
 }

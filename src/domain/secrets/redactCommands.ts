@@ -133,6 +133,11 @@ function redactLine(line: string, redact: Redact, names: CommandNames): string {
   return [...words.slice(0, start), ...redacted.map(quoteRedisString)].join(' ');
 }
 
+/** Redacts the value of `--change user=`, which is a name with its rules. */
+export function redactUserLine(value: string, redact: Redact): string {
+  return redactLine(`ACL SETUSER ${value}`, redact, new Map()).replace(/^\S+ \S+ /, '');
+}
+
 export const redactCliInput = (input: string, redact: Redact, names: CommandNames) =>
   input
     .split('\n')

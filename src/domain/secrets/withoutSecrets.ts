@@ -28,6 +28,7 @@ import {
   redactCliInput,
   redactCommand,
   redactReply,
+  redactUserLine,
 } from './redactCommands.ts';
 import { commandNameReplacer } from './renamedCommands.ts';
 import { reportStoredScripts } from './scriptNotice.ts';
@@ -38,6 +39,8 @@ import { type StoredContainers, storedContainersOf } from './storedContainers.ts
 const isSecretKey = (key: string) => isSecretName(key) || key === 'digests';
 /** The key that holds the ACL rules of a user. */
 const ACL_RULES_KEY = 'rules';
+/** The setting that holds a `user` line, for all servers or for some. */
+const USER_SETTING = /(?:^|\.)user$/i;
 /** The key under which a diagnostic quotes a line of an input file. */
 const QUOTED_LINE_KEY = 'found';
 
@@ -113,6 +116,7 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   const { secret, other, names } = redaction;
   if (isString(value)) {
     if (key === ACL_RULES_KEY) return redactAclRule(value, secret);
+    if (USER_SETTING.test(key) && /\s/.test(value)) return redactUserLine(value, secret);
     return isSecret ? secret(value) : other(value);
   }
   if (value instanceof Map)
@@ -126,11 +130,13 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   const fields = redactAction(value as Record<string, unknown>, secret, names);
   const holdsSecret = (name: string) =>
     isSecret || isSecretKey(name) || (name === 'value' && isSecretSetting(fields, key));
+  const setsUser = isString(fields.name) && USER_SETTING.test(fields.name);
+  const keyOf = (name: string) => (name === 'value' && setsUser ? 'user' : name);
   const entries = Object.entries(fields)
     .filter(([name]) => name !== 'valuesToMask')
     .map(([name, each]) => [
       name,
-      name === QUOTED_LINE_KEY ? '' : redactDeep(each, redaction, name, holdsSecret(name)),
+      name === QUOTED_LINE_KEY ? '' : redactDeep(each, redaction, keyOf(name), holdsSecret(name)),
     ]);
   return Object.fromEntries(entries);
 }

@@ -38,7 +38,12 @@ export interface Change {
   readonly value: string;
 }
 
-export const placeOfChange = ({ name, value }: Change): Position => fileStart(`--change ${name}=${value}`);
+/** The value as a message may quote it. Any word of a malformed `user` line can be a password. */
+export const quotedValueOf = ({ name, value }: Change): string =>
+  canonicalDirective(withoutScope(name)) === 'user' ? '…' : value;
+
+export const placeOfChange = (change: Change): Position =>
+  fileStart(`--change ${change.name}=${quotedValueOf(change)}`);
 
 /** The unit of a bare number. Undefined if the setting is no duration. */
 function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {
@@ -132,7 +137,7 @@ function withUserLine(deployment: Deployment, value: string): ChangeResult {
     if (!isVersionAtLeast(node.server, '6.0')) return refuseChange('users need Redis 6.0', 'requirepass');
     const hasAllChannels = node.config.unmodelled['acl-pubsub-default'] === 'allchannels';
     const user = readUser(name, rules, ruleContextOf(traitsOf(node.server), hasAllChannels));
-    if ('error' in user) return refuseChange(`rule ${user.word + 1} is refused: '${user.error}'`, USER_LINE);
+    if ('error' in user) return refuseChange(`Redis refuses word ${user.word + 2} of the line: '${user.error}'`, USER_LINE);
     redis.push(
       withConfig(node, { ...node.config, users: withUser(node.config.users, user) }, [`user ${name}`]),
     );
