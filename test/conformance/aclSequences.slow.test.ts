@@ -1,6 +1,5 @@
 /** Sends random sequences of ACL commands, logins and restarts to a real node of Redis 7.0 and to the model. */
-import { replyJson } from '../../src/domain/runResult/replyJson.ts';
-import type { RespJson } from '../../src/domain/runResult/runDocument.ts';
+
 import { writeFileSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
@@ -11,6 +10,8 @@ import type { Reply } from '../../models/commands.ts';
 import { LOOPBACK } from '../../models/network/address.ts';
 import { parseRequest } from '../../models/parseRequest.ts';
 import { encodeRequest, ReplyReader } from '../../scripts/record/resp.ts';
+import { replyJson } from '../../src/domain/runResult/replyJson.ts';
+import type { RespJson } from '../../src/domain/runResult/runDocument.ts';
 import { parseScenario } from '../../src/input/load/loadScenario.ts';
 import { createCluster } from '../../src/simulation/run/cluster.ts';
 import { hasProgram } from '../support/programs.ts';
@@ -78,7 +79,13 @@ function simulatedNode({ isSentinel, hasAclFile }: Kind): Node {
   };
   const scenario = parseScenario(JSON.stringify({ name: 'acl', topology, duration: '1s' }), 'acl.yaml');
   const none = { min: 0, max: 0 };
-  const program = { name: 'peer', machine: Number(isSentinel), port: 0, behaviour: peerBehaviour, spec: null };
+  const program = {
+    name: 'peer',
+    machine: Number(isSentinel),
+    port: 0,
+    behaviour: peerBehaviour,
+    spec: null,
+  };
   const { world, processByName } = createCluster(scenario, 1, {
     literalTicks: false,
     extraPrograms: () => [{ ...program, bootUs: none, killTeardownUs: none }],
@@ -115,10 +122,38 @@ function simulatedNode({ isSentinel, hasAclFile }: Kind): Node {
 const oneOf = (...lines: string[]) => fc.constantFrom(...lines.map((line) => line.split(' ')));
 
 const validRule = oneOf(
-  ...['on', 'on', 'off', 'nopass', 'resetpass', 'reset', 'clearselectors', 'ON', '+@all', '-@all', 'allcommands'],
-  ...PASSWORDS.flatMap((each) => [`>${each}`, `>${each}`, `<${each}`, `#${sha256(each)}`, `!${sha256(each)}`]),
+  ...[
+    'on',
+    'on',
+    'off',
+    'nopass',
+    'resetpass',
+    'reset',
+    'clearselectors',
+    'ON',
+    '+@all',
+    '-@all',
+    'allcommands',
+  ],
+  ...PASSWORDS.flatMap((each) => [
+    `>${each}`,
+    `>${each}`,
+    `<${each}`,
+    `#${sha256(each)}`,
+    `!${sha256(each)}`,
+  ]),
   ...['+ping', '-ping', '-subscribe', '+@pubsub', '-@dangerous', '+acl|whoami', '-acl', '+get', '-@write'],
-  ...['~*', 'resetkeys', 'resetkeys ~a*', 'resetkeys %R~a', '~b', '&*', '&b', 'resetchannels', 'resetchannels &a'],
+  ...[
+    '~*',
+    'resetkeys',
+    'resetkeys ~a*',
+    'resetkeys %R~a',
+    '~b',
+    '&*',
+    '&b',
+    'resetchannels',
+    'resetchannels &a',
+  ],
   ...['resetchannels &a*', '(+subscribe &a)', '(+set ~b)', '+sentinel|myid', '-sentinel'],
 );
 const invalidRule = oneOf('one', '+nothing', '-@nothing', '#12', '(+ping', '(nopass)', '+sentinel|nothing');
@@ -130,7 +165,13 @@ function stepsFor({ isSentinel }: Kind) {
   const setUser = fc.tuple(user, rules).map(([name, all]) => ['ACL', 'SETUSER', name, ...all.flat()]);
   const ofKind = isSentinel
     ? oneOf('SENTINEL FLUSHCONFIG', 'SENTINEL CONFIG SET sentinel-pass two')
-    : oneOf('CONFIG REWRITE', 'CONFIG REWRITE', 'CONFIG SET requirepass one', 'CONFIG SET requirepass two', 'CONFIG SET requirepass ');
+    : oneOf(
+        'CONFIG REWRITE',
+        'CONFIG REWRITE',
+        'CONFIG SET requirepass one',
+        'CONFIG SET requirepass two',
+        'CONFIG SET requirepass ',
+      );
   const change = fc.oneof(
     { arbitrary: setUser, weight: 6 },
     fc.array(user, { minLength: 1, maxLength: 2 }).map((names) => ['ACL', 'DELUSER', ...names]),
@@ -140,7 +181,10 @@ function stepsFor({ isSentinel }: Kind) {
   const use = fc.oneof(
     { arbitrary: fc.tuple(user, password).map((login) => ['AUTH', ...login]), weight: 2 },
     password.map((each) => ['AUTH', each]),
-    { arbitrary: oneOf('PING', 'PING', 'ACL WHOAMI', 'SUBSCRIBE a', 'PSUBSCRIBE a*', 'ACL DELUSER app'), weight: 3 },
+    {
+      arbitrary: oneOf('PING', 'PING', 'ACL WHOAMI', 'SUBSCRIBE a', 'PSUBSCRIBE a*', 'ACL DELUSER app'),
+      weight: 3,
+    },
     ...(isSentinel ? [] : [oneOf('GET a', 'SET b 1', 'MULTI', 'EXEC')]),
   );
   // Connection 0 is the administrator's.
@@ -155,7 +199,9 @@ async function transcriptOf(node: Node, steps: readonly (readonly [number, Words
   async function send(index: number, words: Words): Promise<void> {
     if (!connections.has(index)) {
       connections.set(index, node.connect());
-      await connections.get(index)!(index === 0 ? ['AUTH', 'admin', 'admin'] : ['AUTH', USERS[index % 2]!, 'one']);
+      await connections.get(index)!(
+        index === 0 ? ['AUTH', 'admin', 'admin'] : ['AUTH', USERS[index % 2]!, 'one'],
+      );
     }
     const reply = await connections.get(index)!(words);
     lines.push(`${index}: ${words.join(' ')} -> ${JSON.stringify(reply)}`);
@@ -177,17 +223,20 @@ async function transcriptOf(node: Node, steps: readonly (readonly [number, Words
 
 afterEach(stopAllNodes);
 
-describe.runIf(hasProgram('redis-server', 'v=7.0.'))('the replies and logins of Redis 7.0 (R-ACL-1..4)', () => {
-  test.each([
-    { isSentinel: false, hasAclFile: false },
-    { isSentinel: false, hasAclFile: true },
-    { isSentinel: true, hasAclFile: false },
-    { isSentinel: true, hasAclFile: true },
-  ])('%j', async (kind) => {
-    for (const steps of fc.sample(stepsFor(kind), SEQUENCES)) {
-      const real = await transcriptOf(await realNode(kind), steps);
-      await stopAllNodes();
-      expect(await transcriptOf(simulatedNode(kind), steps)).toEqual(real);
-    }
-  });
-});
+describe.runIf(hasProgram('redis-server', 'v=7.0.'))(
+  'the replies and logins of Redis 7.0 (R-ACL-1..4)',
+  () => {
+    test.each([
+      { isSentinel: false, hasAclFile: false },
+      { isSentinel: false, hasAclFile: true },
+      { isSentinel: true, hasAclFile: false },
+      { isSentinel: true, hasAclFile: true },
+    ])('%j', async (kind) => {
+      for (const steps of fc.sample(stepsFor(kind), SEQUENCES)) {
+        const real = await transcriptOf(await realNode(kind), steps);
+        await stopAllNodes();
+        expect(await transcriptOf(simulatedNode(kind), steps)).toEqual(real);
+      }
+    });
+  },
+);

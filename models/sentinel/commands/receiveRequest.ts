@@ -1,6 +1,5 @@
 /** A Sentinel as a server: what clients and other Sentinels may ask (S-CMD-1). */
 
-import { refuseByUser } from '../../redis/refuse.ts';
 import { defaultLimits, needsNoAuth } from '../../acl/access.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';
 import { notWhileSubscribed, unknownCommand } from '../../commandErrors.ts';
@@ -10,6 +9,7 @@ import { replyIn } from '../../connection/protocol.ts';
 import { authenticate, isInSubscribedMode, ping, setClientName } from '../../connection/session.ts';
 import { entryOf, setEntry } from '../../connectionTable.ts';
 import type { ConnectionId, Host } from '../../process.ts';
+import { refuseByUser } from '../../redis/refuse.ts';
 import { refuseByVersion } from '../../redis/syntax/commandChecks.ts';
 import { array, bulk, integer } from '../../replies.ts';
 import { requestWords } from '../../requestWords.ts';

@@ -5,10 +5,12 @@ import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
 import {
-  applyChange, placeOfChange, quotedValueOf,
+  applyChange,
   type Change,
   inOrderOfApplication,
   isChangeableIn,
+  placeOfChange,
+  quotedValueOf,
 } from '../deployment/changes/changes.ts';
 import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';

@@ -69,7 +69,10 @@ describe('login', () => {
 
   test.each(libraries)('restarts %s with the new password, and keeps its record', (like) => {
     const clientAfter = (password: string) => {
-      const timeline = [at(0, SERVERS, 'ACL SETUSER default >new'), { at: '5s', login: { client: 'app', password } }];
+      const timeline = [
+        at(0, SERVERS, 'ACL SETUSER default >new'),
+        { at: '5s', login: { client: 'app', password } },
+      ];
       return run({ redis, sentinel, clients: [{ ...APP, password: 'old', like }], timeline }).clients[0]!;
     };
     const [right, wrong] = [clientAfter('new'), clientAfter('wrong')];
@@ -84,13 +87,18 @@ describe('login', () => {
         redis,
         sentinel: [...sentinel, 'requirepass old'],
         clients: [{ ...APP, like: 'redisson', options: { password: 'old' } }],
-        timeline: [at(0, nodes, 'ACL SETUSER default >new'), { at: '2s', login: { client: 'app', password: 'new' } }],
+        timeline: [
+          at(0, nodes, 'ACL SETUSER default >new'),
+          { at: '2s', login: { client: 'app', password: 'new' } },
+        ],
       }).clients[0]!;
     expect(clientAfter([...SERVERS, '@sentinels']).hasOpenOutage).toBeUndefined();
     expect(clientAfter(SERVERS).hasOpenOutage).toBe(true);
   });
 
   test('needs a client', () => {
-    expect(() => run({ timeline: [{ at: '0s', login: { client: 'r1', password: 'new' } }] })).toThrow('unknown client r1');
+    expect(() => run({ timeline: [{ at: '0s', login: { client: 'r1', password: 'new' } }] })).toThrow(
+      'unknown client r1',
+    );
   });
 });

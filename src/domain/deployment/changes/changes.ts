@@ -137,7 +137,8 @@ function withUserLine(deployment: Deployment, value: string): ChangeResult {
     if (!isVersionAtLeast(node.server, '6.0')) return refuseChange('users need Redis 6.0', 'requirepass');
     const hasAllChannels = node.config.unmodelled['acl-pubsub-default'] === 'allchannels';
     const user = readUser(name, rules, ruleContextOf(traitsOf(node.server), hasAllChannels));
-    if ('error' in user) return refuseChange(`Redis refuses word ${user.word + 2} of the line: '${user.error}'`, USER_LINE);
+    if ('error' in user)
+      return refuseChange(`Redis refuses word ${user.word + 2} of the line: '${user.error}'`, USER_LINE);
     redis.push(
       withConfig(node, { ...node.config, users: withUser(node.config.users, user) }, [`user ${name}`]),
     );
