@@ -181,13 +181,19 @@ function setRule(user: User, written: string, blank: User): Result<User> {
     : { ...user, permissions: [permissions, ...selectors] };
 }
 
-/** A selector may be written in several words. */
-export function joinSelectors(words: readonly string[]): { readonly rule: string; readonly word: number }[] {
+export const isOpenSelector = (rule: string): boolean => rule.startsWith('(') && !rule.endsWith(')');
+
+/** A selector may be written in several words. With `dropsUnclosed`, one that is open when the next begins is ignored. */
+export function joinSelectors(
+  words: readonly string[],
+  dropsUnclosed = false,
+): { readonly rule: string; readonly word: number }[] {
   const rules: { rule: string; word: number }[] = [];
   for (const [word, rule] of words.entries()) {
     const last = rules.at(-1);
-    if (last?.rule.startsWith('(') && !last.rule.endsWith(')')) last.rule += ` ${rule}`;
-    else rules.push({ rule, word });
+    if (last === undefined || !isOpenSelector(last.rule)) rules.push({ rule, word });
+    else if (dropsUnclosed && isOpenSelector(rule)) Object.assign(last, { rule, word });
+    else last.rule += ` ${rule}`;
   }
   return rules;
 }

@@ -8,7 +8,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { sha256 } from '../../models/acl/sha256.ts';
 import type { Reply } from '../../models/commands.ts';
 import { LOOPBACK } from '../../models/network/address.ts';
-import { parseRequest } from '../../models/parseRequest.ts';
+import { parseOutsideRequest } from '../../models/parseRequest.ts';
 import { encodeRequest, ReplyReader } from '../../scripts/record/resp.ts';
 import { replyJson } from '../../src/domain/runResult/replyJson.ts';
 import type { RespJson } from '../../src/domain/runResult/runDocument.ts';
@@ -104,7 +104,7 @@ function simulatedNode({ isSentinel, hasAclFile }: Kind): Node {
         talks.set(connection, talk);
       });
       return (words) => {
-        world.interact(peer, (_, host) => host.send(connection, parseRequest(words)));
+        world.interact(peer, (_, host) => host.send(connection, parseOutsideRequest(words)));
         advance();
         const heard = talk.heard.shift();
         return heard === undefined ? CLOSED : replyJson(heard.message as Reply);
@@ -189,7 +189,9 @@ function stepsFor({ isSentinel }: Kind) {
   );
   // Connection 0 is the administrator's.
   const step = fc.oneof(fc.tuple(fc.constant(0), change), fc.tuple(fc.constantFrom(1, 2), use));
-  return fc.array(step, { minLength: 40, maxLength: 40 });
+  // SUBSCRIBE inside MULTI is not simulated, so a connection has only one of the two.
+  const suits = step.filter(([index, [name]]) => !(index === 1 ? /MULTI/ : /SUBSCRIBE/).test(name!));
+  return fc.array(suits, { minLength: 40, maxLength: 40 });
 }
 
 /** The reply to each step, and then to each login. */

@@ -1,6 +1,6 @@
 /** The ACL command of servers and Sentinels. A change applies to one node, and is not replicated (R-ACL-1). */
 import { limitsOf, mayUseChannels } from '../../acl/access.ts';
-import { type AclContext, joinSelectors, readUser } from '../../acl/rules.ts';
+import { type AclContext, isOpenSelector, joinSelectors, readUser } from '../../acl/rules.ts';
 import { DEFAULT_USER, type User, withUser } from '../../acl/user.ts';
 import { userLine, usersOf, withSavedRules } from '../../acl/userLine.ts';
 import { errorReply, OK, type Reply, type Request } from '../../commands.ts';
@@ -10,7 +10,7 @@ import type { Session } from '../../connection/session.ts';
 import { ANY, runSubcommand, type Subcommands, unsimulated } from '../../connection/subcommands.ts';
 import { bulk, integer, texts } from '../../replies.ts';
 import type { ServerTraits } from '../../serverTraits.ts';
-import { hasNewerCommand } from '../syntax/newerCommands.ts';
+import { hasNewerCommand, isAtLeast } from '../syntax/newerCommands.ts';
 import { predatesCommand } from '../syntax/olderVersions.ts';
 
 const NO_ACL_FILE = errorReply(
@@ -63,14 +63,19 @@ function replaceUsers(endpoint: AclEndpoint, users: readonly User[], closesNamed
 function setUser(endpoint: AclEndpoint, [name = '', ...words]: readonly string[]): Reply {
   const { accounts, ruleContext, traits } = endpoint;
   if (/[\s\0]/.test(name)) return errorReply("ERR Usernames can't contain spaces or null characters");
-  const rules = joinSelectors(words);
+  const rules = joinSelectors(words, !isAtLeast(traits, '7.2'));
   const last = rules.at(-1);
-  if (last?.rule.startsWith('(') && !last.rule.endsWith(')'))
+  if (last !== undefined && isOpenSelector(last.rule))
     return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${words[last.word]}'.`);
   const before = usersOf(accounts).find((user) => user.name === name);
-  const user = readUser(name, words, ruleContext, before);
+  const user = readUser(
+    name,
+    rules.map(({ rule }) => rule),
+    ruleContext,
+    before,
+  );
   if ('error' in user) {
-    const { rule } = rules.find(({ word }) => word === user.word)!;
+    const { rule } = rules[user.word]!;
     if (traits.product === 'valkey' && VALKEY_RULE.test(rule))
       return notSimulated('ACL SETUSER with this rule');
     return errorReply(`ERR Error in ACL SETUSER modifier '${rule}': ${user.error}`);

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 # After Redis's tests/sentinel/tests/03-runtime-reconf.tcl. Not modelled: ACL users (the default user stands for theirs, an
 # unknown one for the credentials that no longer hold) and the file system (so no script that does not exist; the file that
-# cannot be saved is on a full disk). The nodes' files have the password only because it is what operators log in with.
+# cannot be saved is on a full disk).
 name: 03-runtime-reconf
 about: SENTINEL SET while passwords come and go, with bad values, and with a file that cannot be saved
 topology:
   redis:
-    r1: &node [requirepass secret, masterauth secret]
-    r2: &replica [*node, replicaof r1 6379]
+    r1: []
+    r2: &replica [replicaof r1 6379]
     r3: *replica
     r4: *replica
     r5: *replica
@@ -26,7 +26,6 @@ topology:
 settle: 40s
 duration: 60s
 timeline:
-  - { at: -39s, command: [data, CONFIG, SET, masterauth, "", requirepass, ""] }
   # "Sentinels (re)connection following SENTINEL SET mymaster auth-pass"
   - { at: -1s, command: ["@sentinels", SENTINEL, MASTER, mymaster] }
   - { at: -1s, command: ["@sentinels", SENTINEL, REPLICAS, mymaster] }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# After Redis's tests/sentinel/tests/09-acl-support.tcl. Not modelled: ACL SETUSER, DELUSER and WHOAMI. The default user with
+# After Redis's tests/sentinel/tests/09-acl-support.tcl. Left out: ACL SETUSER, DELUSER and WHOAMI. The default user with
 # a password stands for theirs; the links break by wrong credentials instead of by the end of the default user.
 name: 09-acl-support
 about: sentinels lose each other by wrong credentials and find each other again by SENTINEL CONFIG SET

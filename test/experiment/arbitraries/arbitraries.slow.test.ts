@@ -35,9 +35,9 @@ test('generates every timeline action, targeting nodes, host groups and roles', 
   const timelines = fc
     .sample(shortClusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
-  // The deployment has no pods.
+  // The deployment has no pods, and no new password to give to a client.
   const actionNames = Object.keys(actionSchemas()).filter(
-    (name) => !isPodAction(name) && !isOperation(name) && !changesMembership(name),
+    (name) => !isPodAction(name) && !isOperation(name) && !changesMembership(name) && name !== 'login',
   );
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
