@@ -189,8 +189,10 @@ function stepsFor({ isSentinel }: Kind) {
   );
   // Connection 0 is the administrator's.
   const step = fc.oneof(fc.tuple(fc.constant(0), change), fc.tuple(fc.constantFrom(1, 2), use));
-  // SUBSCRIBE inside MULTI is not simulated, so a connection has only one of the two.
-  const suits = step.filter(([index, [name]]) => !(index === 1 ? /MULTI/ : /SUBSCRIBE/).test(name!));
+  // Inside MULTI, SUBSCRIBE is not simulated, and Redis drops the reply to a client that deletes its own user.
+  const suits = step.filter(
+    ([index, words]) => index === 0 || !(index === 1 ? /MULTI/ : /SUBSCRIBE|DELUSER/).test(words.join()),
+  );
   return fc.array(suits, { minLength: 40, maxLength: 40 });
 }
 
