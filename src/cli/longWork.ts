@@ -5,6 +5,7 @@
 import { availableParallelism } from 'node:os';
 import { maxMasterSetting } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
+import { assertTimersFit } from '../domain/scenario/scenarioLimits.ts';
 import { longFaultMs } from '../domain/scenario/timeSpans.ts';
 import { totalCpuMsOf, workloadOf } from '../domain/scenario/workload.ts';
 import { maxOf } from '../util/extremes.ts';
@@ -47,6 +48,7 @@ function roughDuration(ms: number): string {
  * @param runs in all, spread evenly over the scenarios
  * @param workers null for one process per core
  * @param bound `up to ` if the command may need fewer runs
+ * @throws InputError if a timer is too long to simulate
  */
 export function announceLongWork(
   output: Output,
@@ -54,6 +56,17 @@ export function announceLongWork(
   runs: number,
   workers: number | null = null,
   bound: '' | 'up to ' = '',
+): void {
+  for (const scenario of scenarios) assertTimersFit(scenario);
+  announceDuration(output, scenarios, runs, workers, bound);
+}
+
+export function announceDuration(
+  output: Output,
+  scenarios: readonly Scenario[],
+  runs: number,
+  workers: number | null = null,
+  bound = '',
 ): void {
   const cores = Math.min(runs, workers ?? Number.POSITIVE_INFINITY, availableParallelism());
   const ms = totalCpuMsOf(scenarios, runs) / cores;

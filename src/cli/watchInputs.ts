@@ -1,41 +1,47 @@
-/** `--watch`: repeats a command when a file that it read has changed. */
-import { readdirSync, statSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+/** `--watch`: repeats a command when something that it read or looked for has changed. */
+import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { isInputError } from '../util/parsing/diagnostic.ts';
-import { observeReads, type PathAccess } from '../util/parsing/readFiles.ts';
+import { startRecordingPaths } from '../util/parsing/readFiles.ts';
+import { isWithin } from '../util/paths.ts';
+import { fingerprintOf } from '../util/readCache.ts';
+import { type RecordedRead, repeatRead } from '../util/recordedReads.ts';
 import type { CommandHost } from './command.ts';
 import { printDiagnostics, printToStderr } from './printing.ts';
 import { isStdoutClosed } from './standardStreams.ts';
 
 /** Polling also sees a change during a run, a file that an editor replaces, and one on a network mount. */
 const POLL_MS = 150;
-/** A new file of another kind, such as an editor's backup, is no input unless a reader asks for it by name. */
-const INPUT_NAME = /^[^.].*\.(?:conf|ya?ml)$/;
+/** In a large repository, polling takes at most this share of the time. */
+const POLL_SHARE = 0.2;
+/** Hidden files, backups and logs are no input, unless a reader asks for one by name. */
+const SCRATCH_NAME = /^[.#]|~$|\.(?:bak|orig|swp|tmp|log)$/;
 
 interface Read {
   readonly path: string;
-  readonly access: PathAccess;
+  readonly currentState: () => string;
   state: string;
 }
 
-function stateOf(path: string, access: PathAccess): string {
-  try {
-    if (access === 'entries') return String(readdirSync(path).filter((name) => INPUT_NAME.test(name)));
-    const stat = statSync(path);
-    // The time of a folder changes with any file in it.
-    if (stat.isDirectory()) return 'folder';
-    return access === 'kind' ? 'file' : String([stat.ino, stat.size, stat.mtimeMs, stat.mode]);
-  } catch {
-    return 'missing';
-  }
+/** `written` are left out of the folders that contain them. */
+function watched(read: RecordedRead, written: readonly string[]): Read {
+  const { name, args } = read;
+  const path = resolve(String(args[0]));
+  const isInput = (entry: string): boolean =>
+    !SCRATCH_NAME.test(entry) && !written.some((each) => isWithin(each, join(path, entry)));
+  const stateOf = (result: unknown): string => {
+    if (name === 'entries') return String((result as string[]).filter(isInput));
+    // The hint of a failed read names similar files, such as a backup.
+    return fingerprintOf((result as { readonly error?: string }).error ?? result);
+  };
+  return { path, currentState: () => stateOf(repeatRead({ name, args })), state: stateOf(read.result) };
 }
 
 /** Updates the states, and returns the paths whose state was another. */
 function refresh(reads: readonly Read[]): string[] {
   return reads.flatMap((read) => {
     const before = read.state;
-    read.state = stateOf(read.path, read.access);
+    read.state = read.currentState();
     return read.state === before ? [] : read.path;
   });
 }
@@ -43,9 +49,12 @@ function refresh(reads: readonly Read[]): string[] {
 /** Waits until the files are at rest again, so that one edit of several files causes one run. */
 async function nextChanges(reads: readonly Read[], stop: AbortSignal): Promise<string[]> {
   const changed = new Set<string>();
+  let pauseMs = POLL_MS;
   while (!stop.aborted && !isStdoutClosed()) {
-    await setTimeout(POLL_MS);
+    await setTimeout(pauseMs);
+    const startMs = performance.now();
     const latest = refresh(reads);
+    pauseMs = Math.max(POLL_MS, (performance.now() - startMs) / POLL_SHARE);
     if (latest.length === 0 && changed.size > 0) return [...changed];
     for (const path of latest) changed.add(path);
   }
@@ -61,14 +70,9 @@ export async function watchInputs(
   written: readonly string[],
   work: () => unknown,
 ): Promise<void> {
-  const isWritten = ({ path }: Read) =>
-    written.some((each) => join(path, sep).startsWith(join(resolve(each), sep)));
   for (;;) {
-    const reads = new Map<string, Read>();
-    observeReads((name, access) => {
-      const path = resolve(name);
-      if (!reads.has(access + path)) reads.set(access + path, { path, access, state: stateOf(path, access) });
-    });
+    const endRecording = startRecordingPaths();
+    let reads: Read[];
     try {
       await work();
     } catch (error) {
@@ -76,11 +80,11 @@ export async function watchInputs(
       if (!isInputError(error) || error.diagnostics.every(({ at }) => at.file.startsWith('--'))) throw error;
       printDiagnostics(output, error.diagnostics);
     } finally {
-      observeReads(null);
+      reads = endRecording().map((read) => watched(read, written));
     }
-    refresh([...reads.values()].filter(isWritten));
+    refresh(reads.filter(({ path }) => written.some((each) => isWithin(path, each))));
     if (!interrupted.aborted) printToStderr(output, 'Watching for changes. Ctrl-C ends.');
-    const [first, ...others] = await nextChanges([...reads.values()], interrupted);
+    const [first, ...others] = await nextChanges(reads, interrupted);
     if (first === undefined) return;
     if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
     printToStderr(

@@ -48,6 +48,8 @@ export const LIMITS = {
   datasetCount: 1_000_000_000,
   /** The duration of a run, and separately its settling time. */
   simulatedDays: 31,
+  /** The commands wait for a failover, and simulate each retry of the Sentinels until then. */
+  downAfterHours: 2,
   /** Each write adds a key, and a Map of JavaScript holds at most 2^24 of them. */
   writesPerMaster: 16_000_000,
   /** Writes and reads of all clients in one run. */

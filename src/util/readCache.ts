@@ -14,7 +14,7 @@ interface Entry<Result> {
 }
 
 /** Contents are compared, because an edit can keep the size and the time of a file. */
-function fingerprintOf(result: unknown): string {
+export function fingerprintOf(result: unknown): string {
   const { bytes } = Object(result) as { readonly bytes?: Uint8Array };
   if (bytes === undefined) return JSON.stringify([result]);
   return createHash('sha256').update(bytes).digest('base64');

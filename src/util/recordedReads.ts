@@ -8,13 +8,14 @@ export interface RecordedRead {
 }
 
 const readers = new Map<string, (...args: readonly unknown[]) => unknown>();
-const recordings: Map<string, RecordedRead>[] = [];
+const recordings = new Map<Map<string, RecordedRead>, (read: RecordedRead) => boolean>();
 
 /** Of equal reads the first counts, because a file may change during the work. */
 export function addRead(read: RecordedRead): void {
-  if (recordings.length === 0) return;
+  if (recordings.size === 0) return;
   const key = JSON.stringify([read.name, read.args]);
-  for (const recording of recordings) if (!recording.has(key)) recording.set(key, read);
+  for (const [recording, accepts] of recordings)
+    if (!recording.has(key) && accepts(read)) recording.set(key, read);
 }
 
 /** Wrap each function that a loader uses to read files, the clock or the environment. `name` must be unique. */
@@ -41,11 +42,11 @@ let unrepeatableCount = 0;
 export const markAsUnrepeatable = /* @__PURE__ */ recorded('unrepeatable', () => ++unrepeatableCount);
 
 /** Returns the function that ends the recording and gives its reads, in their order. Recordings can be nested. */
-export function startRecording(): () => RecordedRead[] {
+export function startRecording(accepts = (_: RecordedRead): boolean => true): () => RecordedRead[] {
   const recording = new Map<string, RecordedRead>();
-  recordings.push(recording);
+  recordings.set(recording, accepts);
   return () => {
-    recordings.splice(recordings.indexOf(recording), 1);
+    recordings.delete(recording);
     return [...recording.values()];
   };
 }

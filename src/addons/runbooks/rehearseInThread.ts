@@ -50,8 +50,8 @@ function limitExceededError({ file }: RehearsalRequest, reason: string): InputEr
       at: fileStart(file),
       message: `cannot rehearse the document: ${reason}`,
       found: '',
-      expected: 'commands that terminate',
-      hint: 'look for an infinite loop, or a loop that waits for an external change',
+      expected: 'a document that sentinelsim can follow within its limits',
+      hint: 'rehearse its sections one at a time',
     },
   ]);
 }

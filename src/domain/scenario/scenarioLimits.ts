@@ -1,13 +1,16 @@
 /** The limits on one run: its duration, its clients, and the product of the two. */
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
+import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
+import { lineOf } from '../deployment/config/settingOrigin.ts';
 import type { PreparedRun } from './preparedRun.ts';
 import type { Scenario } from './scenario.ts';
 import { settlingUsOf } from './timeSpans.ts';
 import { requestCountOf, workloadOf } from './workload.ts';
 
+const HOUR_MS = 3_600_000;
 const DAY_US = 86_400 * SECOND_US;
 
 export interface ExceededLimit {
@@ -96,6 +99,24 @@ export function assertWithinLimits(prepared: PreparedRun): void {
   if (exceeded === null) return;
   const hint = 'write a scenario that crashes only one of the masters';
   refuse(prepared, prepared.isDeployment && exceeded.key === 'clients' ? { ...exceeded, hint } : exceeded);
+}
+
+/** @throws InputError at the line of a timer whose end no command can wait for. */
+export function assertTimersFit({ deployment }: Scenario): void {
+  const name = 'down-after-milliseconds';
+  for (const node of deployment.sentinels) {
+    const master = node.config.masters.find(
+      ({ downAfterMs }) => downAfterMs > LIMITS.downAfterHours * HOUR_MS,
+    );
+    if (master === undefined) continue;
+    const problems: Problems = [];
+    const reason = `${node.name} waits ${formatNumber(Math.round(master.downAfterMs / HOUR_MS))} hours before a failover`;
+    addLimit(problems, lineOf(node, name, master.name) ?? node.at, `${name} ${master.downAfterMs}`, reason, {
+      expected: atMost(LIMITS.downAfterHours, 'hours'),
+      hint: `try --change ${name}=30s, or run sentinelsim check, which takes any value`,
+    });
+    throw toInputError(problems);
+  }
 }
 
 /** @throws InputError if the scenario exceeds a limit, or if the lab could not hold all its messages. */

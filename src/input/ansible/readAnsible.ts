@@ -13,12 +13,13 @@ import {
   type Problems,
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
+import { markAsUnrepeatable } from '../../util/recordedReads.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
-import { COPY_HINT } from '../waysOut.ts';
+import { BUSY_HINT, COPY_HINT } from '../waysOut.ts';
 import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
 import { type ConfigFile, pathsMatching, wordsOf } from './configFiles.ts';
-import { LimitError, withLimits } from './jinja/limits.ts';
+import { LimitError, TimeLimitError, withLimits } from './jinja/limits.ts';
 import { textOfLines } from './jinja/render.ts';
 import { attempt, Unknown } from './jinja/values.ts';
 import { nodeNameOf, placeNodes } from './placement.ts';
@@ -128,11 +129,9 @@ export function renderWithinLimits(project: Project): Rendering {
     return rendering;
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
-    refuse(
-      error.at,
-      error.message,
-      'look for a loop or a recursion here. In a large project, pass only the playbook for Redis',
-    );
+    if (error instanceof TimeLimitError) markAsUnrepeatable();
+    const hint = error instanceof TimeLimitError ? BUSY_HINT : 'look for a loop or a recursion here';
+    refuse(error.at, error.message, `${hint}. In a large project, pass only the playbook for Redis`);
   }
 }
 

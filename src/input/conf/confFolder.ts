@@ -1,6 +1,6 @@
 /** Reads a folder of redis.conf and sentinel.conf files as a deployment with one node per file. */
 
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { isOnSharedMachine } from '../../domain/deployment/addressResolution.ts';
@@ -105,13 +105,18 @@ function nodeFiles(root: string): readonly ConfFile[] {
     (name) => !name.startsWith('.') && name !== 'node_modules' && isHost(join(root, name)),
   );
   const files = ['', ...folders].flatMap((folder) => filesIn(root, folder));
-  const included = files.flatMap((file) => {
-    const directives = tokensAt(file, 0);
-    return tokensAt(file, 1).filter((_, index) => directives[index]!.toLowerCase() === 'include');
-  });
-  const patterns = included.map((path) => segmentPattern(basename(path.replace(/^["']|["']$/g, ''))));
+  const included = files.flatMap((file) =>
+    (file.words ?? []).flatMap(([directive, word = '']) => {
+      if (directive!.toLowerCase() !== 'include') return [];
+      const path = word.replace(/^["']|["']$/g, '');
+      if (!/[*?[]/.test(path)) return basename(path);
+      return matchesOf(path, file.path).map((each) => resolve(localPathOf(each, file.path)));
+    }),
+  );
   const candidates = files.filter(
-    (file) => kindOf(file) !== null && !patterns.some((pattern) => pattern.test(basename(file.path))),
+    (file) =>
+      kindOf(file) !== null &&
+      ![basename(file.path), resolve(file.path)].some((each) => included.includes(each)),
   );
   const isTemplate = ({ path }: ConfFile) => TEMPLATE.test(basename(path));
   return candidates.filter(
@@ -120,27 +125,41 @@ function nodeFiles(root: string): readonly ConfFile[] {
   );
 }
 
-/**
- * Resolves includes relative to `file`. An absolute path refers to the original machine, so its base name is
- * looked up next to `file`.
- */
+/** An absolute path refers to the original machine, so its last folder is looked up next to `file`, or else its name. */
+function localPathOf(path: string, file: string): string {
+  if (!path.startsWith('/')) return join(dirname(file), path);
+  const inFolder = join(dirname(file), basename(dirname(path)), basename(path));
+  const hasFolder = pathKind(dirname(inFolder)) === 'folder';
+  const isThere = /[*?[]/.test(path) ? hasFolder : pathKind(inFolder) === 'file';
+  const beside = join(dirname(file), basename(path));
+  return isThere && pathKind(beside) === 'missing' ? inFolder : beside;
+}
+
+/** Returns the pattern itself if the files of its folder are unknown. */
+function matchesOf(pattern: string, file: string): string[] {
+  const folder = dirname(localPathOf(pattern, file));
+  const matcher = segmentPattern(basename(pattern));
+  const names = listFolder(folder).filter((name) => matcher.test(name));
+  // A pattern that would include the file itself is meant for another folder.
+  const isOtherFolder =
+    pattern.startsWith('/') &&
+    folder === dirname(file) &&
+    (names.length === 0 || names.includes(basename(file)));
+  if (isOtherFolder || pathKind(folder) !== 'folder') return [pattern];
+  return names.map((name) => relative(dirname(file), join(folder, name)));
+}
+
 function viewFrom(file: string): FileView {
-  const folder = dirname(file);
-  const localPath = (path: string) => join(folder, path.startsWith('/') ? basename(path) : path);
   return {
     open: (path) => {
       if (path === file) return readVerbatim(file);
-      if (pathKind(localPath(path)) !== 'missing') return readVerbatim(localPath(path));
+      const local = localPathOf(path, file);
+      if (pathKind(local) !== 'missing') return readVerbatim(local);
       const error = `the included file ${path} is not next to this one`;
-      return { error, hint: `copy it from the server to ${localPath(path)}`, isUnknown: true };
+      const target = /[*?[]/.test(path) ? join(dirname(file), basename(dirname(path)), sep) : local;
+      return { error, hint: `copy it from the server to ${target}`, isUnknown: true };
     },
-    expand: (pattern) => {
-      const matches = segmentPattern(basename(pattern));
-      const within = dirname(localPath(pattern));
-      return listFolder(within)
-        .filter((name) => matches.test(name))
-        .map((name) => join(dirname(pattern), name));
-    },
+    expand: (pattern) => matchesOf(pattern, file),
   };
 }
 

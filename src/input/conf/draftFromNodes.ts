@@ -3,6 +3,7 @@
  * reach each other.
  */
 
+import { isIP } from 'node:net';
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
 import { bindAddressOf } from '../../domain/deployment/config/bindDirective.ts';
@@ -83,11 +84,26 @@ function statedAddressesOf({ place, places }: DescribedNode): StatedAddresses {
   return { ...place, announced, bound: bindsIt ? announced : bindAddressOf(line) };
 }
 
+function addressInName(name: string): string | null {
+  return isIP(name) === 0 ? (/(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?!\.?\d)/.exec(name)?.[0] ?? null) : name;
+}
+
+/** The names of the folders give the addresses that no `bind` states, unless the files use none of them. */
+function withFolderAddresses(stated: readonly StatedAddresses[]): readonly StatedAddresses[] {
+  const used = stated.flatMap(({ mentions }) => mentions.map(({ host }) => host.toLowerCase()));
+  if (!stated.some(({ folder }) => used.includes(addressInName(folder.toLowerCase()) ?? ' '))) return stated;
+  return stated.map((node) => {
+    const isBound = stated.some(({ folder, bound }) => folder === node.folder && bound !== null);
+    return isBound ? node : { ...node, bound: addressInName(node.folder) };
+  });
+}
+
 function withOwnAddresses(nodes: readonly DescribedNode[], hosts: Hosts): DescribedNode[] {
-  const stated = nodes.map((node) => {
+  const inFiles = nodes.map((node) => {
     const host = hosts.get(node.place.name) ?? hosts.get(node.place.folder);
     return host === undefined ? statedAddressesOf(node) : { ...node.place, bound: host, announced: null };
   });
+  const stated = withFolderAddresses(inFiles);
   return nodes.map((node, index) => ({
     ...node,
     place: { ...node.place, ...locate(stated[index]!, stated) },

@@ -146,7 +146,7 @@ function isKnown({ machines, aliases }: PlacementState, { host, port }: HostRefe
     aliases.has(host) ||
     machines.some(
       (machine) =>
-        machine.nodes.some(({ name, folder }) => name === host || folder === host) ||
+        (isIP(host) === 0 && machine.nodes.some(({ name, folder }) => name === host || folder === host)) ||
         (machine.host === host && nodeAt(machine, port) !== undefined),
     )
   );

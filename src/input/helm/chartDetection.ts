@@ -5,6 +5,7 @@ import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
+  addLimit,
   addNote,
   addWarning,
   CHOICE_RULE,
@@ -74,6 +75,7 @@ export interface DeclaredChart {
   readonly name: string;
   readonly isBitnami: boolean;
   readonly version: YamlNode | undefined;
+  readonly conditions?: readonly string[];
 }
 
 /** The templates of an application only name the Sentinels that it connects to. */
@@ -102,15 +104,24 @@ export function isBesideOtherChart(file: string): boolean {
   );
 }
 
-/** Helm installs the version in Chart.lock, not the newest of a range. */
+/** A chart with `apiVersion: v1` lists them in requirements.yaml. */
+export function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
+  return ['Chart', 'requirements'].flatMap((name) => {
+    const opened = readText(join(chart, `${name}.${ending}`));
+    if ('error' in opened) return [];
+    return itemsOf(child(readYaml(opened.text, opened.file, []) ?? undefined, 'dependencies'));
+  });
+}
+
+/** Helm installs the version in the lock file, not the newest of a range. */
 function lockedVersion(file: string, name: string | undefined): YamlNode | undefined {
-  const opened = readText(join(dirname(file), 'Chart.lock'));
-  const root = 'text' in opened ? readYaml(opened.text, opened.file, []) : null;
-  const locked = itemsOf(child(root ?? undefined, 'dependencies')).filter(
-    (each) => childText(each, 'name') === name,
-  );
+  const locked = dependenciesIn(dirname(file), 'lock').filter((each) => childText(each, 'name') === name);
   return locked.length === 1 ? child(locked[0], 'version') : undefined;
 }
+
+/** The paths of the values that turn a dependency on. Helm reads them itself, and takes the first that is set. */
+const conditionsOf = (dependency: YamlNode): string[] =>
+  childText(dependency, 'condition')?.match(/[^\s,]+/g) ?? [];
 
 /** What the Chart.yaml beside the file says of the chart. Null without one. */
 function declaredChart(file: string, key: string | null): DeclaredChart | null {
@@ -124,7 +135,7 @@ function declaredChart(file: string, key: string | null): DeclaredChart | null {
       isBitnami: /bitnami|broadcom/i.test(opened.text),
       version: child(root, 'version'),
     };
-  const dependency = itemsOf(child(root, 'dependencies')).find(
+  const dependency = dependenciesIn(dirname(file), 'yaml').find(
     (each) => (childText(each, 'alias') ?? childText(each, 'name')) === key,
   );
   if (dependency === undefined) return null;
@@ -132,6 +143,7 @@ function declaredChart(file: string, key: string | null): DeclaredChart | null {
     name: childText(dependency, 'name')!,
     isBitnami: /bitnami/i.test(childText(dependency, 'repository') ?? ''),
     version: lockedVersion(file, childText(dependency, 'name')) ?? child(dependency, 'version'),
+    conditions: conditionsOf(dependency),
   };
 }
 
@@ -175,6 +187,20 @@ export function rejectOtherValues(file: string): void {
   refuse(fileStart(file), 'they set no Sentinel value of a known chart', folder);
 }
 
+/** @throws InputError if the condition of the dependency is false, so that Helm installs nothing of it. */
+function rejectDisabled(root: YamlNode, declared: DeclaredChart | null): void {
+  for (const path of declared?.conditions ?? []) {
+    const node = nodeAt(root, path);
+    if (node?.kind !== 'scalar' || typeof node.value !== 'boolean') continue;
+    if (node.value) return;
+    const problems: Problems = [];
+    addLimit(problems, node.at, 'these values', `${path} is false, so Helm leaves out ${declared!.name}`, {
+      hint: `add a values file that sets ${path}: true with -f`,
+    });
+    throw toInputError(problems);
+  }
+}
+
 /** @throws InputError if the values belong to another chart. */
 export function identifyChart(
   root: YamlNode,
@@ -186,6 +212,7 @@ export function identifyChart(
   const declared = released ?? declaredChart(file, key);
   if (declared !== null && !isSimulated(declared))
     refuse(fileStart(file), `the chart ${declared.name} is not Bitnami's`, dirname(file));
+  rejectDisabled(root, declared);
   const has = (chart: typeof REDIS_CHART, path: string) => valueAt({ chart, values }, path) !== undefined;
   const image = textOf(nodeAt(values, 'image.repository'));
   const isValkey =
@@ -196,7 +223,10 @@ export function identifyChart(
   const title = `bitnami/${chart.product} ${chart.version}`;
   const isCertain =
     declared !== null || /bitnami/.test(image) || DISTINCTIVE_VALUES.some((path) => has(chart, path));
-  const known = TOP_LEVEL_KEYS.map((each) => keyIn(chart, each));
+  const switches = (declared?.conditions ?? []).flatMap((path) =>
+    path.startsWith(`${key}.`) ? path.split('.')[1]! : [],
+  );
+  const known = [...TOP_LEVEL_KEYS.map((each) => keyIn(chart, each)), ...switches];
   const unknown = entriesOf(values).filter(([name]) => !known.includes(name) && !name.startsWith('x-'));
   const foreign =
     FOREIGN_VALUES.find((path) => nodeAt(values, path) !== undefined) ??

@@ -45,6 +45,7 @@ function someValuesIn(file: string, test: (root: YamlNode) => boolean): boolean 
 
 /** Whether files that are given together are values of a chart. Any of them may be the one that mentions Sentinel. */
 export function areHelmValues(files: readonly string[]): boolean {
+  if (basename(files[0]!) === 'Chart.yaml') return false;
   const first = readText(files[0]!);
   const isScenarioOrCompose = 'text' in first && /^(?:services|topology|timeline) *:/m.test(first.text);
   return (

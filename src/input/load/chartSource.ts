@@ -34,7 +34,9 @@ import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
 import { listRepository } from './repositoryFiles.ts';
 
-const MAX_NAME_WORDS = 3;
+const MAX_NAME_WORDS = 6;
+/** Helm's limit. */
+const MAX_RELEASE_LENGTH = 53;
 const MAX_TRIED_VALUES = 5;
 const NO_FURTHER_VALUES = /^(?:(?:templates|charts|crds|tests)[/\\]|(?:Chart|values)\.yaml$)/;
 const VALUES_FILE = /values.*\.ya?ml$/i;
@@ -77,8 +79,12 @@ function rejectValueSettings({ set = [] }: LoadOptions): void {
 function releaseOf(chart: string, valuesFiles: readonly string[], { set = [] }: LoadOptions): ChartRelease {
   const given = new Map(set.map(({ key, value }) => [key, value]));
   const file = join(chart, 'Chart.yaml');
-  const chartName = childText(readYaml(requireText(file), file, []) ?? undefined, 'name') ?? 'redis';
-  const name = given.get('release') ?? chartName.toLowerCase().replace(/[^a-z\d]+/g, '-');
+  const chartName = childText(readYaml(requireText(file), file, []) ?? undefined, 'name') ?? '';
+  const words = chartName
+    .slice(0, MAX_RELEASE_LENGTH)
+    .toLowerCase()
+    .match(/[a-z\d]+/g);
+  const name = given.get('release') ?? words?.join('-') ?? 'redis';
   return {
     chart,
     name,

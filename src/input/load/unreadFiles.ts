@@ -2,6 +2,8 @@
 
 import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../../models/network/address.ts';
+import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import { filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addNote, CHOICE_RULE, fileStart, hasErrors } from '../../util/parsing/problems.ts';
@@ -59,9 +61,20 @@ function namesNode({ text }: SetupFile, { draft, containers }: DeploymentSource)
     ...draft.addresses.values(),
   ];
   const ports = draft.redis.map(({ node }) => String(node.config.port));
+  // On the host's network, each name and address of the machine leads to these.
+  const hostPorts = draft.redis.flatMap(({ node }) =>
+    machineOf(node.name, draft.wiring) === HOST_NETWORK ? String(node.config.port) : [],
+  );
   return [...text.matchAll(/(?<![\w.-])([\w.-]+)[: ]+(\d{4,5})\b/g)].some(
     ([, host = '', port = '']) =>
-      ports.includes(port) && (leadsBack(host) ? !containers : names.includes(host)),
+      hostPorts.includes(port) ||
+      (ports.includes(port) && (leadsBack(host) ? !containers : names.includes(host))),
+  );
+}
+
+function usesPublishedPort({ text }: SetupFile, { draft }: DeploymentSource): boolean {
+  return [...text.matchAll(/-cli\b.* -p *(\d+)/g)].some(([, port]) =>
+    draft.wiring.localhostPorts?.has(Number(port)),
   );
 }
 
@@ -109,7 +122,8 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
     if (isStored && isManifestText(file.text)) continue;
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
-    const mayNameNodes = VARIABLE_MASTER.test(file.text) || namesNode(file, source);
+    const mayNameNodes =
+      VARIABLE_MASTER.test(file.text) || namesNode(file, source) || usesPublishedPort(file, source);
     const mayAddNodes = role === 'script' && mayNameNodes && addsMissingNodes(file.text, draft);
     const isForNodes = concernsNodes(file, source);
     if (owners.length === 0 && (mayAddNodes || isForNodes))

@@ -73,7 +73,7 @@ class Watchdog {
   }
 }
 
-/** Records the worker's reads in this thread, and repeats them, so that `--watch` and `--baseline` learn of the files. */
+/** Records the worker's reads in this thread, and repeats them, so that no output replaces one of the files. */
 function adoptReads(reads: readonly RecordedRead[]): void {
   for (const read of reads) {
     addRead(read);

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { firstReadOf, rememberRead } from '../firstReads.ts';
 import { LIMITS } from '../limits.ts';
-import { recorded } from '../recordedReads.ts';
+import { type RecordedRead, recorded, startRecording } from '../recordedReads.ts';
 import { encodeVerbatim } from '../text/rawBytes.ts';
 import { decodeForEditing, decodeText, decodeVerbatim, type EditableText } from './decodeText.ts';
 import type { Position } from './diagnostic.ts';
@@ -100,16 +100,7 @@ export function withFileOverrides<Result>(
   }
 }
 
-/** How much of a path a reader looks at. */
-export type PathAccess = 'content' | 'entries' | 'kind';
-
-let onAccess: ((path: string, access: PathAccess) => void) | null = null;
 let isTracking = true;
-
-/** The listener is called before each access to the disk. */
-export function observeReads(listener: typeof onAccess): void {
-  onAccess = listener;
-}
 
 export const isTrackingReads = (): boolean => isTracking;
 
@@ -118,7 +109,7 @@ export function setTrackingReads(isTracked: boolean): void {
   isTracking = isTracked;
 }
 
-/** For a look at files that are no input: no listener hears of them, and an output may replace them. */
+/** For a look at files that are no input: a baseline needs no copy of them, and an output may replace them. */
 export function withoutTrackingReads(look: () => void): void {
   isTracking = false;
   try {
@@ -126,6 +117,15 @@ export function withoutTrackingReads(look: () => void): void {
   } finally {
     isTracking = true;
   }
+}
+
+const PATH_READS = ['content', 'entries', 'kind', 'mode', 'real-path', 'source-files'];
+
+/** Like `startRecording`, for the reads that reach the disk. The first argument of each is its path. */
+export function startRecordingPaths(): () => RecordedRead[] {
+  return startRecording(
+    ({ name, args }) => PATH_READS.includes(name) && overrideOf(String(args[0])) === undefined,
+  );
 }
 
 /** 0 if the path does not exist. */
@@ -143,17 +143,14 @@ export const isWorldWritable = (path: string): boolean => (modeOf(path) & 0o002)
 /** Whether the file has an execute bit. Always true on Windows, which has no such bit. */
 export const isExecutable = (path: string): boolean => sep === '\\' || (modeOf(path) & 0o111) !== 0;
 
-const readEntries = recorded('entries', (folder: string, isTracked: boolean): readonly string[] => {
-  if (isTracked) onAccess?.(folder, 'entries');
+/** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
+export const listFolder = recorded('entries', (folder: string): readonly string[] => {
   try {
     return readdirSync(folder).sort();
   } catch {
     return [];
   }
 });
-
-/** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
-export const listFolder = (folder: string): readonly string[] => readEntries(folder, isTracking);
 
 /** Resolves a path that appears in a file of `folder`. */
 export function pathFrom(folder: string, path: string): string {
@@ -162,9 +159,9 @@ export function pathFrom(folder: string, path: string): string {
 
 type PathKind = 'file' | 'folder' | 'other' | 'missing';
 
-const readKind = recorded('kind', (path: string, isTracked: boolean): PathKind => {
+/** Returns the type of file system entry at a path. */
+export const pathKind = recorded('kind', (path: string): PathKind => {
   if (overrideOf(path) !== undefined) return 'file';
-  if (isTracked) onAccess?.(path, 'kind');
   try {
     const stat = statSync(path);
     if (stat.isDirectory()) return 'folder';
@@ -173,9 +170,6 @@ const readKind = recorded('kind', (path: string, isTracked: boolean): PathKind =
     return 'missing';
   }
 });
-
-/** Returns the type of file system entry at a path. */
-export const pathKind = (path: string): PathKind => readKind(path, isTracking);
 
 /** Reads the bytes of a file that is not in a known binary format. */
 export function readTextBytes(file: string, maxBytes: number = LIMITS.configFileBytes): BytesReadResult {
@@ -237,7 +231,6 @@ const readContent = recorded(
     if (text !== undefined) return { bytes: encodeVerbatim(text) };
     const bytes = firstReadOf(file);
     if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
-    if (isTracked) onAccess?.(file, 'content');
     try {
       const stat = statSync(file);
       if (stat.isDirectory()) return cannotRead('Is a directory', 'pass a file');
@@ -253,14 +246,14 @@ const readContent = recorded(
       const content = readFileSync(file);
       return { bytes: isTracked ? rememberRead(file, content) : content };
     } catch (error) {
-      return cannotRead(errnoMessage(error), similarFileHint(file, isTracked));
+      return cannotRead(errnoMessage(error), similarFileHint(file));
     }
   },
 );
 
 /** Suggests a file in the same folder whose name differs only in case or extension. */
-function similarFileHint(file: string, isTracked: boolean): string {
-  const names = readEntries(dirname(file), isTracked).filter((name) => name !== basename(file));
+function similarFileHint(file: string): string {
+  const names = listFolder(dirname(file)).filter((name) => name !== basename(file));
   const wanted = basename(file).toLowerCase();
   const near = names.find((name) => name.toLowerCase() === wanted || sameStem(name, wanted));
   return near === undefined ? '' : `did you mean ${join(dirname(file), near)}?`;

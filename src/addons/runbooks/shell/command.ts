@@ -8,7 +8,7 @@ import { createInterface, type Interface } from 'node:readline';
 import { Readable } from 'node:stream';
 import type { CommandHost } from '../../../cli/command.ts';
 import { footerLines } from '../../../cli/footer.ts';
-import { announceLongWork } from '../../../cli/longWork.ts';
+import { announceDuration } from '../../../cli/longWork.ts';
 import { type Output, printChunk } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -51,7 +51,7 @@ export async function shellCommand(
     paint: createPaint(output.colour),
     save: (host, file) => saveSession(host, prepared, file, seed),
     commands: BUILTIN_COMMANDS,
-    onWait: (scenario) => announceLongWork(output, [scenario], 1),
+    onWait: (scenario) => announceDuration(output, [scenario], 1),
     ...(drill === null ? {} : { drill }),
   });
   await printChunk(output, greeting(session, drill !== null));

@@ -10,10 +10,10 @@ import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { resolveExample } from '../../../util/parsing/examples.ts';
 import {
   currentFileOverrides,
-  observeReads,
   pathKind,
   readText,
   setFileOverrides,
+  startRecordingPaths,
 } from '../../../util/parsing/readFiles.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf, folderOf } from './changedLines.ts';
@@ -51,11 +51,15 @@ function loadWithFiles(target: string, reading: LoadOptions): LoadedTarget {
   const files = new Set<string>();
   const load = (path: string, options: PreparedRun['reading']): PreparedRun => {
     files.clear();
-    observeReads((file, access) => access === 'content' && files.add(file));
+    const endRecording = startRecordingPaths();
     try {
       return prepareDespiteFailedStarts(path, options ?? {});
     } finally {
-      observeReads(null);
+      for (const {
+        name,
+        args: [file, , isTracked],
+      } of endRecording())
+        if (name === 'content' && isTracked) files.add(String(file));
     }
   };
   const base = load(target, reading);

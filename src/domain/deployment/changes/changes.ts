@@ -22,7 +22,14 @@ import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 import { narrowedTo, nodesInScope, scopeOf, withoutScope } from '../changeScope.ts';
 import { splitWords } from '../config/confFile.ts';
 import type { MasterSettingName } from '../config/masterSettings.ts';
-import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from '../config/sentinelMasters.ts';
+import {
+  atoi,
+  type DraftSentinel,
+  INT_RANGE,
+  MASTER_DIRECTIVES,
+  setForMaster,
+  wrapText,
+} from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
@@ -74,6 +81,7 @@ function withConfig<Node extends RedisNode | SentinelNode>(
 
 /** Sets a per-master directive for every master of every Sentinel. */
 function withMasterDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
+  if (name in SETTINGS && wrapText(value) !== '') return refuseChange(wrapText(value), INT_RANGE);
   const sentinels: SentinelNode[] = [];
   for (const node of deployment.sentinels) {
     const masters = node.config.masters.map((master) => ({ ...master }));
@@ -96,6 +104,7 @@ function withMasterDirective(deployment: Deployment, { name, value }: Change): C
 
 function withQuorum(deployment: Deployment, value: string): ChangeResult {
   if (!/^[-+]?\d+$/.test(value)) return refuseChange('the quorum is not a whole number', '1 or more');
+  if (wrapText(value) !== '') return refuseChange(wrapText(value), INT_RANGE);
   const quorum = atoi(value);
   if (quorum <= 0)
     return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');

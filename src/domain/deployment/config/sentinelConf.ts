@@ -9,7 +9,7 @@ import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts
 import { defaultSentinelConfig, type SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { tlsOf } from '../../../../models/tls.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addRefusal, type Problems } from '../../../util/parsing/problems.ts';
+import { addRefusal, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
@@ -26,10 +26,12 @@ import {
   applyMonitor,
   type DirectiveRefusal,
   type DraftSentinel,
+  INT_RANGE,
   NO_SUCH_MASTER,
   setForMaster,
   UNKNOWN_STATEMENT,
   UNRESOLVED,
+  wrapText,
 } from './sentinelMasters.ts';
 
 /**
@@ -39,6 +41,7 @@ import {
 export type SentinelDirectiveLines = Map<string, ConfLine>;
 
 const REMOVED_DIRECTIVE = 'can-failover';
+const WRAP_HINT = `use ${INT_RANGE}`;
 const RESOLVE_HINT = 'add the line: sentinel resolve-hostnames yes';
 
 function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
@@ -101,8 +104,23 @@ function reportRefusal(
     found: refusal.error === UNRESOLVED ? line.text : withoutValues(line, masters),
     source: line.text,
     expected: refusal.expected ?? '',
-    hint: hintFor(line, refusal.error, draft),
+    hint:
+      wrapText(word.text) === ''
+        ? hintFor(line, refusal.error, draft)
+        : `${wrapText(word.text)}; ${WRAP_HINT}`,
     rule,
+  });
+}
+
+/** The directives that end with a number of 32 bits. */
+const ENDS_WITH_INT = /^(?:monitor|announce-port|parallel-syncs|failover-timeout|.*down-after-.*)$/i;
+
+function warnOfWrappedNumber({ at, words }: ConfLine, problems: Problems): void {
+  const { text, column } = words.at(-1)!;
+  if (!ENDS_WITH_INT.test(words[1]!.text) || wrapText(text) === '') return;
+  addWarning(problems, { ...at, column }, wrapText(text), {
+    hint: WRAP_HINT,
+    rule: 'setting-without-effect',
   });
 }
 
@@ -141,7 +159,7 @@ function applyPass(
       if (pass === 'monitor' && words[1] !== undefined) refused.add(words[1]);
       const isFollowUp = pass === 'other' && refusal.error === NO_SUCH_MASTER && refused.has(words[1]!);
       if (!isFollowUp) reportRefusal(line, refusal, draft, problems, version);
-    }
+    } else warnOfWrappedNumber(line, problems);
     // Record a master even if its hostname does not resolve, so that later checks can find its line.
     if (pass === 'monitor' && draft.masters.some(({ name }) => name === words[1]))
       directiveLines.set(words[1]!, line);

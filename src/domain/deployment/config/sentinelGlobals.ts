@@ -3,6 +3,7 @@ import {
   atoi,
   type DirectiveRefusal,
   type DraftSentinel,
+  epochOf,
   MASTER_DIRECTIVES,
   UNKNOWN_STATEMENT,
 } from './sentinelMasters.ts';
@@ -47,7 +48,7 @@ export const GLOBAL_DIRECTIVES: ReadonlyMap<string, Setter> = new Map([
   ['sentinel-pass', anyValueSetter((draft, value) => (draft.sentinelPass = value))],
   [
     'current-epoch',
-    anyValueSetter((draft, value) => (draft.currentEpoch = Math.max(draft.currentEpoch, atoi(value)))),
+    anyValueSetter((draft, value) => (draft.currentEpoch = Math.max(draft.currentEpoch, epochOf(value)))),
   ],
   ['myid', setMyId],
   ['deny-scripts-reconfig', yesNoSetter('denyScriptsReconfig', 'deny-scripts-reconfig options')],

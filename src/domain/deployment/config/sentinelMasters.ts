@@ -34,10 +34,26 @@ export const NO_SUCH_MASTER = 'No such master with specified name.';
 export const UNRESOLVED = "Can't resolve instance hostname.";
 export const UNKNOWN_STATEMENT = 'Unrecognized sentinel configuration statement.';
 
-/** Parses the leading digits of a string like C's `atoi`; 0 if there are none. */
+const LONG_MAX = 2n ** 63n - 1n;
+const INT_MAX = 2 ** 31 - 1;
+
+/** The leading digits of a string; 0 if there are none. Epochs have 64 bits. */
+export const epochOf = (text: string): number => Number(/^\s*([+-]?[0-9]{1,15})/.exec(text)?.[1] ?? 0) || 0;
+
+/** Like `atoi` of glibc, which stops at the limits of 64 bits and then keeps the lower 32. */
 export function atoi(text: string): number {
-  return Number(/^\s*([+-]?[0-9]{1,15})/.exec(text)?.[1] ?? 0) || 0;
+  const number = BigInt(/^\s*([+-]?[0-9]{1,99})/.exec(text)?.[1] ?? 0);
+  if (number > LONG_MAX) return -1;
+  return number < -LONG_MAX ? 0 : Number(BigInt.asIntN(32, number));
 }
+
+/** What Sentinel makes of a number beyond 32 bits. Empty for other texts. */
+export function wrapText(text: string): string {
+  if (!(Math.abs(Number.parseInt(text, 10)) > INT_MAX)) return '';
+  return `Sentinel keeps only 32 bits of this number, and reads it as ${atoi(text)}`;
+}
+
+export const INT_RANGE = `a number of at most ${INT_MAX}`;
 
 /** Validates a host and port with Sentinel's error messages. `word` is the index of the host in the line. */
 function checkAddress(
@@ -98,7 +114,7 @@ function settingDirective(field: MasterField): MasterDirective {
     usage: `<name> <${USAGE_BY_TYPE[type]}>`,
     args: [1],
     set(master, [text], draft) {
-      const number = atoi(text!);
+      const number = type === 'epoch' ? epochOf(text!) : atoi(text!);
       if (type === 'positive time' && number <= 0)
         return { error: 'negative or zero time parameter.', word: 3, expected: 'milliseconds, 1 or more' };
       if (type === 'time' && number < 0)

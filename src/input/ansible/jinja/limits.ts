@@ -18,6 +18,9 @@ export class LimitError extends Error {
   readonly at: Position = position;
 }
 
+/** Unlike a count of steps, it depends on the machine. */
+export class TimeLimitError extends LimitError {}
+
 /** Sets the position that a `LimitError` cites. */
 export function setPosition(at: Position): void {
   position = at;
@@ -66,7 +69,7 @@ function withTimeout<Result>(timeoutMs: number, subject: string, work: () => Res
   } catch (error) {
     if (error instanceof RangeError) throw new LimitError('a value is too large or nested too deeply');
     if ((error as { code?: string }).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT')
-      throw new LimitError(`${subject} takes too long`);
+      throw new TimeLimitError(`${subject} takes over ${timeoutMs / 1000} s`);
     throw error;
   }
 }

@@ -20,28 +20,62 @@ const ERROR_WORDS = new Set(
     /\s+/,
   ),
 );
+/** Fixed messages of Helm and Go. Their words are repeated only if the error has the message, because one alone may be a password. */
+const FIXED_MESSAGES = [
+  /release name check failed|must match regex \S+ and the length must not be longer than \d+/,
+  /chart\.metadata\.\w+|must be application or library|unsupported chart version|invalid (?:semantic|kube) version/,
+  /has disallowed characters in the alias|more than one dependency|must not contain empty or null nodes/,
+  /double-star \(\*\*\) syntax is not supported|error unpacking subchart|does not appear to be a \w+ archive/,
+  /maximum file size \d+|maximum size \d+|is not a method but has arguments|is not a field of struct/,
+  /error calling \w+|wrong number of args for \w+: want (?:at least )?\d+ got \d+|with template "gotpl"/,
+  /runtime error|integer divide by zero|bounds out of range|invalid memory address or nil pointer dereference/,
+  /bad character U\+00[2-7]\w '\W'|unexpected "\W{1,2}" in|comment ends before closing delimiter|expected integer/,
+  /unexpected end of JSON input|into Go (?:struct field [\w.]+|value) of type \S+|unexpected \{\{(?:end|else)\}\}/,
+  /(?:expected|got|type) (?:\[\]|\*|map\[string\])+[\w.]+|non-function|could not find expected '\W'|',' or '\W'/,
+].map(({ source }) => new RegExp(source, 'gi'));
+const VERSION = /^(?:[<>=~^]*v?\d+\.[\dx]+(?:\.[\dxy]+)?(?:-0)?|[<>=|]{1,2})$/;
 /** A path of values or fields, such as `.Values.auth.password`. */
 const FIELD_PATH = /^(?:\$\w*|\{\})?(?:\.[A-Za-z_]\w*)+$/;
 
-/** `templates` is their text. It holds the messages of `required` and `fail`, without the values that are put in. */
-export function quotedHelmMessage(message: string, templates: string): string {
+/** The words that a template uses as a name. One that stands alone between the braces may be a value. */
+function isNameIn(templates: string, word: string, previous = ''): boolean {
+  if (FIELD_PATH.test(word)) return templates.includes(word.replace('{}', ''));
+  if (previous === 'field') return templates.includes(`.${word}`);
+  if (previous === 'variable') return /^\$\w+$/.test(word);
+  const uses = [`include "${word}"`, `template "${word}"`];
+  if (/^[a-z][A-Za-z\d]*$/.test(word) && /^(?:function|at)$/.test(previous))
+    uses.push(`| ${word} `, `|${word} `, `${word} .`, `${word} $`, `{{ ${word} "`);
+  return uses.some((use) => templates.includes(use));
+}
+
+/**
+ * `templates` is their text. It holds the messages of `required` and `fail`, without the values that are put in.
+ * `names` are those that Helm was given: of the release, the chart and the files.
+ */
+export function quotedHelmMessage(message: string, templates: string, names: readonly string[] = []): string {
   const isAuthored = message.startsWith('execution error at');
-  const tokens = message
+  const line = message
     .replace(/^(?:template: |execution error at )?\(?\S+\/templates\/\S+\s|executing "[^"]*" /g, '')
     .replace(/ (?:on|at|parse) \(?\S*\/\S+:(?=\s)/, (place) => (place.startsWith(' parse') ? ' parse:' : ':'))
+    .replace(/template: \S+\/templates\/\S+\s/g, '')
     .trim()
-    .split(/\s+/);
+    .replace(/\s+/g, ' ');
+  const tokens = line.split(' ');
+  const wordOf = (token: string): string => token.replace(/^["'<({]+(?!\})|["'>),:;]+$|\}\}>:$/g, '');
+  const fixed = FIXED_MESSAGES.flatMap((each) => line.match(each) ?? []).flatMap((each) => each.split(' '));
+  const known = new Set([...fixed, ...names].map(wordOf));
   const written = templates.replace(/\\n|\s+/g, ' ').replaceAll('\\"', '"');
   const isWritten = (token: string, index: number): boolean =>
     [`${tokens[index - 1]} ${token}`, `${token} ${tokens[index + 1]}`, `${token} %`, `fail "${token}"`].some(
       (pair) => written.includes(pair),
     );
   const shown = tokens.map((token, index) => {
-    const word = token.replace(/^["'<(]+|["'>),:;]+$/g, '');
-    if (ERROR_WORDS.has(word.toLowerCase()) || (isAuthored && isWritten(token, index))) return token;
+    const word = wordOf(token);
+    if (ERROR_WORDS.has(word.toLowerCase()) || known.has(word)) return token;
+    if (isAuthored && isWritten(token, index)) return token;
     if (tokens[index - 1] === 'line' && /^\d+$/.test(word)) return token;
-    const isName = FIELD_PATH.test(word) && written.includes(word.replace('{}', ''));
-    return isName || written.includes(`include "${word}"`) ? token : MASK;
+    if (VERSION.test(word) && /version/i.test(line)) return token;
+    return isNameIn(written, word, tokens[index - 1]) ? token : MASK;
   });
   const text = shown.filter((token, index) => token !== MASK || shown[index - 1] !== MASK).join(' ');
   return `${maskPasswordWords(text)} `.slice(0, MAX_LENGTH).replace(/ ?\S*$/, '');

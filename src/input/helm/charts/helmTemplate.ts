@@ -7,9 +7,10 @@ import { basename, join, resolve } from 'node:path';
 import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
-import { currentFileOverrides } from '../../../util/parsing/readFiles.ts';
+import { currentFileOverrides, listFolder, readText } from '../../../util/parsing/readFiles.ts';
 import { markAsUnrepeatable } from '../../../util/recordedReads.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { BUSY_HINT } from '../../waysOut.ts';
 import { CLUSTER_APIS } from './clusterApis.ts';
 import { quotedHelmMessage } from './helmMessage.ts';
 
@@ -19,6 +20,8 @@ const MEMORY_LIMIT_BYTES = 2 ** 30;
 /** Node cannot limit the memory of a child process itself. */
 const PRLIMIT = '/usr/bin/prlimit';
 const NOT_FOUND_STATUS = 127;
+/** A `fail` and the condition around it. */
+const CONDITION_LINES = 3;
 
 export function refuseChart(at: Position, reason: string, hint: string): never {
   const problems: Problems = [];
@@ -61,7 +64,21 @@ function runHelm(release: ChartRelease): SpawnSyncReturns<string> {
   });
 }
 
-function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, templates: string): never {
+/** What we chose for the rendering, if the error or the lines before it depend on that. */
+function hintAtChoice(release: ChartRelease, text: string, at: Position): string | undefined {
+  const opened = readText(at.file);
+  const before = 'text' in opened ? opened.text.split('\n').slice(0, at.line).slice(-CONDITION_LINES) : [];
+  const context = [text, ...(text.startsWith('execution error') ? before : [])].join('\n');
+  if (/kubeVersion|kube version/i.test(context))
+    return 'give the version of your cluster, as with --set kube-version=1.30';
+  if (release.apiVersions === undefined && context.includes('APIVersions'))
+    return 'list the APIs of your cluster with --set api-versions=A,B';
+  if (!/release name|\.Release\.Name/i.test(context)) return undefined;
+  return `it was rendered as with --set release=${release.name} --set namespace=${release.namespace}; give the names of your release`;
+}
+
+function refuseForMessage(release: ChartRelease, stderr: string, templates: string): never {
+  const { chart, valuesFiles, name, namespace } = release;
   const start = fileStart(join(chart, 'Chart.yaml'));
   if (stderr.includes('unknown flag'))
     refuseChart(start, 'this helm is too old', 'install Helm 3.16 or newer');
@@ -82,17 +99,19 @@ function refuseForMessage({ chart, valuesFiles }: ChartRelease, stderr: string, 
   const values = [...valuesFiles, join(chart, 'values.yaml')].find(
     (file) => text.includes(resolve(file)) || text.includes(`load ${basename(file)}`),
   );
-  const isOwnSyntax = text.startsWith('cannot load Chart.yaml');
+  const isOwnSyntax = /^(?:cannot load Chart\.yaml|validation:|unsupported chart version)/.test(text);
   let hint = isOwnSyntax ? 'correct this file' : 'add your values files with -f, or correct this';
   if (text.includes('larger than the maximum')) hint = 'list what is no part of the chart in .helmignore';
   if (text.includes('unknown anchor')) hint = 'put a value that begins with * in quotes';
   if (text.includes('UTF-16')) hint = 'save the file as UTF-8';
   const place = at || (values === undefined ? start : fileStart(values));
   const yamlLine = isOwnSyntax ? Number(/yaml: line (\d+)/.exec(text)?.[1] ?? 1) : place.line;
+  const files = [...valuesFiles.map((file) => resolve(file)), ...listFolder(join(chart, 'charts'))];
+  const names = [name, namespace, ...files, ...listFolder(chart)];
   refuseChart(
     { ...place, line: yamlLine },
-    `helm template fails: ${quotedHelmMessage(text, templates)}`,
-    hint,
+    `helm template fails: ${quotedHelmMessage(text, templates, names)}`,
+    hintAtChoice(release, text, place) ?? hint,
   );
 }
 
@@ -108,11 +127,11 @@ export function helmTemplate(release: ChartRelease, templates: () => string): st
   const pipe = 'pipe the output of helm template into sentinelsim check -';
   if (code === 'ENOENT' || status === NOT_FOUND_STATUS)
     refuseChart(at, 'it needs helm, which is not on the PATH', `install Helm 3.16 or newer, or ${pipe}`);
-  const hint = `look for a loop in the templates, or ${pipe}`;
   if (code === 'ETIMEDOUT') {
     markAsUnrepeatable();
-    refuseChart(at, `helm template takes over ${TIME_LIMIT_SEC} s`, hint);
+    refuseChart(at, `helm template takes over ${TIME_LIMIT_SEC} s`, `${BUSY_HINT}, or ${pipe}`);
   }
+  const hint = `look for a loop in the templates, or ${pipe}`;
   if (code === 'ENOBUFS') refuseChart(at, `helm template writes over ${OUTPUT_LIMIT_MIB} MiB`, hint);
   if (/^(?:fatal error|runtime).*(?:memory|stack|pthread_create)/m.test(stderr))
     refuseChart(at, 'helm template runs out of memory', hint);

@@ -4,22 +4,15 @@
  */
 
 import { join } from 'node:path';
-import { listFolder, pathFrom, readText } from '../../../util/parsing/readFiles.ts';
-import { child, childText, itemsOf, readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { listFolder, pathFrom } from '../../../util/parsing/readFiles.ts';
+import { childText, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isWithin } from '../../../util/paths.ts';
+import { dependenciesIn } from '../chartDetection.ts';
 import { filesOf } from './chartFiles.ts';
 import { bytesOf, unpack } from './chartTemplates.ts';
 import { buildHint, refuseChart } from './helmTemplate.ts';
 
 const EXACT_VERSION = /^v?(\d+\.\d+\.\d+(?:[-+]\S+)?)$/;
-
-function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
-  return ['Chart', 'requirements'].flatMap((name) => {
-    const opened = readText(join(chart, `${name}.${ending}`));
-    if ('error' in opened) return [];
-    return itemsOf(child(readYaml(opened.text, opened.file, []) ?? undefined, 'dependencies'));
-  });
-}
 
 /** Helm packs values and templates unchanged, but for a byte order mark. */
 function isPackedFrom(archive: string, source: string): boolean {
