@@ -51,7 +51,7 @@ function limitExceededError({ file }: RehearsalRequest, reason: string): InputEr
       message: `cannot rehearse the document: ${reason}`,
       found: '',
       expected: 'a document that sentinelsim can follow within its limits',
-      hint: 'rehearse its sections one at a time',
+      hint: 'split it, and rehearse each part',
     },
   ]);
 }

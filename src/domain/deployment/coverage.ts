@@ -48,3 +48,4 @@ export function addNotChecked(problems: Problems, at: Position, item: string, me
 /** The item of a script that is simulated only in part. */
 export const SCRIPT_ITEM = 'script';
 export const PLACEHOLDER_ITEM = 'placeholder';
+export const ADDRESS_ITEM = 'address';

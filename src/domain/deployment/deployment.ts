@@ -159,6 +159,11 @@ export interface Wiring {
    * start. Those of one inner list started together.
    */
   readonly dynamicAddresses?: ReadonlyMap<string, readonly (readonly string[])[]>;
+  /**
+   * Maps each address or name that sentinelsim chose to what advice says in its place. One that the files happen to
+   * contain stands for itself. Never stored.
+   */
+  readonly invented?: ReadonlyMap<string, string>;
 }
 
 /** How a node runs if only its config file is known. systemd waits 90 s for a service to stop. */

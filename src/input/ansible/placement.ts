@@ -5,6 +5,7 @@ import { leadsBack } from '../../../models/network/address.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addressPlaceholder } from '../../domain/deployment/inventedValues.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { COPY_HINT } from '../waysOut.ts';
@@ -122,9 +123,9 @@ export function placeNodes(
     shared.set(labelOf(machine), nodes);
   }
   refuseUnknownMasters(rendering, ofServers);
-  const unaddressed = machines.find(
-    ({ isAddressInvented, address }) => isAddressInvented && [...addresses.values()].includes(address),
-  );
+  const withoutAddress = machines.filter(({ isAddressInvented }) => isAddressInvented);
+  const invented = new Map(withoutAddress.map(({ address, label }) => [address, addressPlaceholder(label)]));
+  const unaddressed = withoutAddress.find(({ address }) => [...addresses.values()].includes(address));
   if (unaddressed !== undefined)
     addNote(
       problems,
@@ -132,5 +133,5 @@ export function placeNodes(
       'hosts without an IP address in the inventory get one from 10.254.0.0/16',
       { hint: `give the real ones with --hosts ${unaddressed.label}=ADDRESS,...` },
     );
-  return { aliases, addresses, wiring: { ...FLAT_NETWORK, shared } };
+  return { aliases, addresses, wiring: { ...FLAT_NETWORK, shared, ...(invented.size > 0 && { invented }) } };
 }

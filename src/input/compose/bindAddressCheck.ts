@@ -18,7 +18,7 @@ const DEFAULT_POOLS = ['172.16.0.0/12', '192.168.0.0/16'];
  * Whether Docker could assign the address on a default subnet. Those subnets are /20 or larger and a small
  * project uses only the first 256 addresses, so the third octet is a multiple of 16.
  */
-function mayBeAssigned(address: string): boolean {
+export function mayBeAssigned(address: string): boolean {
   return DEFAULT_POOLS.some((pool) => isInSubnet(address, pool)) && Number(address.split('.')[2]) % 16 === 0;
 }
 

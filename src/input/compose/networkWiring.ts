@@ -4,6 +4,7 @@ import { leadsBack } from '../../../models/network/address.ts';
 import { type Listener, listensOn, portsOf } from '../../../models/tls.ts';
 import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addressPlaceholder } from '../../domain/deployment/inventedValues.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { groupBy } from '../../util/sorted.ts';
@@ -178,6 +179,18 @@ function addressesOf(
   return addresses;
 }
 
+function inventedAddressesOf(placed: readonly PlacedNode[], written: readonly string[]): Map<string, string> {
+  return new Map(
+    placed.flatMap(({ instance: { name, addresses } }) =>
+      [...addresses.values()]
+        .filter(({ isFixed }) => !isFixed)
+        .map(
+          ({ address }) => [address, written.includes(address) ? address : addressPlaceholder(name)] as const,
+        ),
+    ),
+  );
+}
+
 /**
  * A simulated container has one address: that on the network with the most nodes. A swarm does not hand out the
  * lowest free address, so overlay networks are left out.
@@ -285,10 +298,17 @@ export function wiringOf(
   // Connections through the Docker host appear to come from the gateway, so published ports are reachable at
   // that address too.
   const dockerHostAddresses = dockerHostNames.length === 0 ? [] : [...new Set([...dockerHostNames, gateway])];
+  const invented = inventedAddressesOf(
+    placed,
+    [...known].filter((host) => hosts.has(host) && isHardCoded(host, files)),
+  );
+  if (dockerHostNames.length > 0 && !hosts.has(gateway))
+    invented.set(gateway, addressPlaceholder('the Docker host'));
   return {
     aliases,
     addresses,
     wiring: {
+      ...(invented.size > 0 && { invented }),
       shared: sharedMachines(placed),
       ...publishedEndpoints(dockerHostAddresses, placed),
       ...localhostPortsOf(project, placed),

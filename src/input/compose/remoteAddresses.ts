@@ -2,7 +2,7 @@
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { PlacedNode } from './networkWiring.ts';
 
-const PRIVATE_ADDRESS = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
+export const PRIVATE_ADDRESS = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 /** Matches the gateway of a default Docker network, through which containers reach the host. */
 const GATEWAY = /^172\.(?:1[7-9]|2\d|3[01])\.\d+\.1$/;
 

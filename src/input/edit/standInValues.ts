@@ -31,13 +31,9 @@ const templateValuesOf = memoize(({ problems }: LintContext): readonly string[] 
 /** The assumed words in the nodes' settings and commands, from which a repair could copy them. */
 const standInWordsOf = memoize((context: LintContext): readonly string[] => {
   const origins = [...(context.compose?.origins.values() ?? [])];
-  const dynamicAddresses = origins
-    .flatMap(({ instance }) => [...instance.addresses.values()])
-    .flatMap(({ address, isFixed }) => (isFixed ? [] : address));
+  const invented = context.draft.wiring.invented?.keys() ?? [];
   const assumed = new Set(
-    [...templateValuesOf(context), ...dynamicAddresses, MISSING_SECRET_VALUE, GENERATED_PASSWORD].flatMap(
-      wordsOf,
-    ),
+    [...templateValuesOf(context), ...invented, MISSING_SECRET_VALUE, GENERATED_PASSWORD].flatMap(wordsOf),
   );
   const used = [
     ...nodeDraftsOf(context).flatMap(({ node }) => [...settingsOfNode(node)].flat()),

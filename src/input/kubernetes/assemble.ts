@@ -3,6 +3,7 @@
 import { listensOn } from '../../../models/tls.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addressPlaceholder } from '../../domain/deployment/inventedValues.ts';
 import type { ContainerSetup, Volume } from '../../domain/deployment/platforms/containerSetup.ts';
 import {
   DEFAULT_KUBERNETES_TIMING,
@@ -147,9 +148,15 @@ function containerSetupOf(pods: readonly StartedPod[]): ContainerSetup {
 function addressingOf(
   all: readonly StartedPod[],
   network: PodNetwork,
+  { objects }: Manifests,
 ): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
+  const statedIps = objects.map(({ root }) => textAt(root, 'spec', 'clusterIP'));
   const pods = all.filter(({ nodes }) => nodes.length > 0);
   const podAt = new Map(pods.map(({ pod }) => [pod.address, pod.name]));
+  const invented = new Map([...podAt].map(([address, pod]) => [address, addressPlaceholder(pod)]));
+  for (const { name, clusterIp } of network.services)
+    if (clusterIp !== null && !statedIps.includes(clusterIp))
+      invented.set(clusterIp, addressPlaceholder(`the Service ${name}`));
   const aliases = new Map<string, string>();
   const published = new Map<string, string>();
   const publishedTls: string[] = [];
@@ -186,6 +193,7 @@ function addressingOf(
     ),
     wiring: {
       ...FLAT_NETWORK,
+      invented,
       published,
       ...(publishedTls.length > 0 && { publishedTls }),
       shared: new Map(
@@ -241,7 +249,7 @@ export function assembleDraft(
     file,
     redis: drafts.filter((draft): draft is RedisDraft => draft.node.kind === 'redis'),
     sentinels: drafts.filter((draft): draft is SentinelDraft => draft.node.kind === 'sentinel'),
-    ...addressingOf(pods, network),
+    ...addressingOf(pods, network, manifests),
     unknownNames: checkHostnames(pods, network, problems),
     containerSetup: containerSetupOf(pods),
     kubernetes,

@@ -1,6 +1,7 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
+import { withoutInvented } from '../../domain/deployment/inventedValues.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { decapitalizeWord, withoutFullStop } from '../../util/text/format.ts';
@@ -108,6 +109,8 @@ export function findAll(
   isProven: Proof = () => false,
 ): LintFinding[] {
   const servers = context.draft.redis.map(({ node }) => node.server);
+  const asPrinted = (advice: string): string =>
+    withoutInvented(withCompatibleDirectiveNames(servers, advice), context.draft.wiring);
   const proven = new Set<object>();
   const holds = (hit: Hit | SimulatedHit) => {
     if (!('needsProof' in hit)) return true;
@@ -135,14 +138,14 @@ export function findAll(
       severity,
       statement: hit.message,
       message: fullMessageOf(hit),
-      fixWithoutRemark: withCompatibleDirectiveNames(servers, fix),
-      remark: hit.remark && withCompatibleDirectiveNames(servers, hit.remark),
+      fixWithoutRemark: asPrinted(fix),
+      remark: hit.remark && asPrinted(hit.remark),
       fault,
       repairs,
       isFixedByRepairs: edit !== undefined,
       repeats: [],
       advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
-      fix: withCompatibleDirectiveNames(servers, hit.remark ? `${fix} ${hit.remark}` : fix),
+      fix: asPrinted(hit.remark ? `${fix} ${hit.remark}` : fix),
     };
   };
   return rules

@@ -1,6 +1,6 @@
 /** No rule reports what an unread file, an unknown image or an unknown value may refute. */
 
-import { PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
+import { ADDRESS_ITEM, PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
 import { type Diagnostic, isSameLine } from '../../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 
@@ -25,6 +25,8 @@ const RULES_OF_LINES =
 
 function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {
   if (notChecked === PLACEHOLDER_ITEM && RULES_OF_LINES.test(rule)) return true;
+  if (notChecked === ADDRESS_ITEM)
+    return /^(?:master-not-found|replica-unusable|no-replica|failover-test-fails)$/.test(rule);
   if (code === 'unknown-roles' && RULES_OF_SENTINEL_COUNT.test(rule)) return notChecked !== 'replicaof';
   if (code === 'unknown-roles') return RULES_OF_ROLES.test(rule);
   if (code !== 'unknown-value') return false;

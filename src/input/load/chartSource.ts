@@ -3,6 +3,7 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { ChartRelease } from '../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Wiring } from '../../domain/deployment/deployment.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { isInputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -167,6 +168,24 @@ function needsItsName(release: ChartRelease, draft: DeploymentDraft, options: Lo
   return !worksUnderOtherName.get(rendering);
 }
 
+/** Marks the hostnames that contain our name of the release, which a Fix of an unknown name may suggest. */
+function withReleaseMarked({ wiring, unknownNames }: DeploymentDraft, release: ChartRelease): Wiring {
+  if (release.isNameGiven || !unknownNames?.size) return wiring;
+  const [own, others] = [release.name, OTHER_RELEASE].map(
+    (name) =>
+      parseManifests(unlessInputError(() => renderVariant(release, { name })) ?? [], release.namespace, [])
+        .objects,
+  );
+  const names = own!.flatMap(({ name }, index) => {
+    const other = others![index]?.name ?? name;
+    // A name of one word may also be a word of the advice, such as `redis`.
+    return other === name || !name.includes('-')
+      ? []
+      : [[name, other.replace(OTHER_RELEASE, '<release>')] as const];
+  });
+  return { ...wiring, invented: new Map([...(wiring.invented ?? []), ...names]) };
+}
+
 function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
   const isRead = (name: string): boolean =>
     name === 'values.yaml' || valuesFiles.some((file) => resolve(file) === resolve(chart, name));
@@ -264,6 +283,7 @@ export function readChart(chart: string, path: string, options: LoadOptions): De
   reportAssumptions(release, draft, problems);
   const rendered = {
     ...draft,
+    wiring: withReleaseMarked(draft, release),
     renderedBy: 'Helm' as const,
     release,
     problems: [...problems, ...draft.problems],

@@ -59,6 +59,7 @@ import type { DeploymentSource } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { cachedLoad } from './loadCache.ts';
 import { reportOutsideSetup } from './outsideSetup.ts';
+import { reportPossibleAddress } from './possibleAddresses.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import { readTarget } from './readTarget.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
@@ -84,6 +85,7 @@ export function readDeploymentSource(
   rememberOptionValues(set);
   reportUnknownStarts(source);
   reportOutsideSetup(path, source);
+  reportPossibleAddress(source);
   reportUnreadFiles(path, source, options);
   if (source.compose === undefined) {
     source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));

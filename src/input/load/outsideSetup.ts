@@ -19,6 +19,7 @@ import { COPY_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { DOCUMENT, INSTALLS_SENTINEL, type TextFile, textFilesIn } from './sentinelMentions.ts';
 import { hasPlaceholder, templateLimitAt } from './setupFiles.ts';
+import { reportTemplates } from './templateFiles.ts';
 import { isUnreadBy } from './unreadFiles.ts';
 
 /** Nobody expects Redis, Docker or Kubernetes to fill these in. */
@@ -136,5 +137,7 @@ export function reportOutsideSetup(path: string, source: DeploymentSource): void
   withoutTrackingReads(() => {
     reportPlaceholder(source, files);
     reportSentinelSetup(source, files);
+    if (!source.draft.problems.some(({ notChecked }) => notChecked === PLACEHOLDER_ITEM))
+      reportTemplates(source, isUnreadBy(source));
   });
 }

@@ -21,6 +21,7 @@ import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { templateLimitAt } from './setupFiles.ts';
+import { templateLimitFor } from './templateFiles.ts';
 
 function asFound(chart: string): FoundDeployment {
   return { path: chart, overrides: [], summary: 'a Helm chart', parts: [], isPartial: false };
@@ -96,7 +97,9 @@ function asTemplateLimit(error: InputError): InputError {
     ({ at, severity, rule }) =>
       severity === 'error' && rule !== UNSUPPORTED_RULE && /(?:^|[:-] +)\{[{%]/.test(readLineAt(at)),
   );
-  return inTemplate === undefined ? error : new InputError([templateLimitAt(inTemplate.at)]);
+  const limit =
+    inTemplate === undefined ? templateLimitFor(error.diagnostics[0]!) : templateLimitAt(inTemplate.at);
+  return limit === null ? error : new InputError([limit]);
 }
 
 /** `plain` is what the other readers make of the path. */

@@ -10,6 +10,7 @@ import { addWarning } from '../../../util/parsing/problems.ts';
 import { type HostPort, isPublished, machineOf } from '../addressResolution.ts';
 import { FLAT_NETWORK, type RedisNode } from '../deployment.ts';
 import { type DeploymentDraft, findNodeName } from '../deploymentDraft.ts';
+import { withoutInvented } from '../inventedValues.ts';
 
 /** A configuration line that refers to a host and port. */
 export interface ServerReference {
@@ -48,7 +49,7 @@ export function findReferencedServer(
   if (!listensOn(server.config, endpoint.port) && !isPublished(server.name, endpoint.port, draft.wiring)) {
     addWarning(draft.problems, portAt, `${server.name} listens on port ${port}, not on ${endpoint.port}`, {
       found: line,
-      hint: `use ${endpoint.host} ${port}`,
+      hint: withoutInvented(`use ${endpoint.host} ${port}`, draft.wiring),
       rule: draft.sentinels.some(({ node }) => node.name === from) ? 'master-not-found' : 'replica-unusable',
     });
   }
@@ -62,12 +63,13 @@ function lacksCommonNetwork(draft: DeploymentDraft, { from, endpoint }: ServerRe
 }
 
 /**
- * The IP address that the simulator assumes for the Docker host, to suggest in place of `named`. Undefined
+ * The IP address that the files use for the Docker host, to suggest in place of `named`. Undefined
  * unless `named` is a different IP address.
  */
 function findOtherHostAddress({ wiring }: DeploymentDraft, named: string): string | undefined {
   const hosts = [...wiring.published.keys()].map((hostPort) => hostPort.slice(0, hostPort.lastIndexOf(':')));
-  return isNumeric(named) && !hosts.includes(named) ? hosts.find(isNumeric) : undefined;
+  if (!isNumeric(named) || hosts.includes(named)) return undefined;
+  return hosts.find((host) => isNumeric(host) && !wiring.invented?.has(host));
 }
 
 /**
@@ -83,7 +85,7 @@ export function explainUnreachable(
   const { host, port } = endpoint;
   if (host === '') return { why: 'the hostname is empty', hint: 'check this line for an unset variable' };
   const unknown = draft.unknownNames?.get(`${from} ${host}`);
-  if (unknown !== undefined) return unknown;
+  if (unknown !== undefined) return { ...unknown, hint: withoutInvented(unknown.hint, draft.wiring) };
   if (isLoopback(host)) {
     const own =
       machineOf(from, draft.wiring) === HOST_NETWORK ? 'the host' : `${from}'s own loopback address`;

@@ -1,0 +1,55 @@
+/** A master's address that no node has in the simulation may be right where Docker or Kubernetes chose others. */
+
+import { isIP } from 'node:net';
+import { leadsBack } from '../../../models/network/address.ts';
+import { ADDRESS_ITEM } from '../../domain/deployment/coverage.ts';
+import { findNodeName } from '../../domain/deployment/deploymentDraft.ts';
+import { addNote } from '../../util/parsing/problems.ts';
+import { mayBeAssigned } from '../compose/bindAddressCheck.ts';
+import { PRIVATE_ADDRESS } from '../compose/remoteAddresses.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
+
+/** What we chose and how to state it. Null if no other choice gives a server this address. */
+function choiceBehind(host: string, { draft, compose }: DeploymentSource): string | null {
+  if (compose === undefined) {
+    const clusterIp = draft.kubernetes?.services.find((each) =>
+      draft.wiring.invented?.has(each.clusterIp ?? ''),
+    );
+    if (clusterIp === undefined || !PRIVATE_ADDRESS.test(host)) return null;
+    return `the Service ${clusterIp.name} was given ${clusterIp.clusterIp}. State the real addresses with clusterIP`;
+  }
+  const { networks, services } = compose.project;
+  const last = Number(host.split('.')[3]);
+  const isAmongFirst = last > 1 && last <= services.reduce((sum, { count }) => sum + count, 1);
+  for (const { node } of draft.redis)
+    for (const [name, { address, isFixed }] of compose.nodes.origins.get(node.name)?.instance.addresses ??
+      []) {
+      const { subnet, isExternal, isOverlay } = networks.get(name)!;
+      const fits = isExternal || isOverlay ? PRIVATE_ADDRESS.test(host) : mayBeAssigned(host) && isAmongFirst;
+      if (!isFixed && subnet === null && fits)
+        return `${node.name} was given ${address}. State the real addresses with subnet and ipv4_address`;
+    }
+  return null;
+}
+
+export function reportPossibleAddress(source: DeploymentSource): void {
+  const { draft } = source;
+  const references = [
+    ...draft.sentinels.flatMap(({ node, places }) =>
+      node.config.masters.map((to) => ({ node, to, line: places.get(to.name) })),
+    ),
+    ...draft.redis.flatMap(({ node, places }) =>
+      node.config.replicaof === null
+        ? []
+        : { node, to: node.config.replicaof, line: places.get('replicaof') },
+    ),
+  ].filter(({ to }) => isIP(to.host) === 4 && !leadsBack(to.host));
+  const [first] = references;
+  // Under no choice does the master have two addresses.
+  if (first === undefined || references.some(({ to }) => to.host !== first.to.host)) return;
+  const { node, to, line } = first;
+  const choice = findNodeName(draft, to, node.name) === null ? choiceBehind(to.host, source) : null;
+  if (choice === null) return;
+  const message = `the files do not say which address the master gets, and it may be ${to.host}. In the simulation, ${choice}`;
+  addNote(draft.problems, line?.at ?? node.at, message, { notChecked: ADDRESS_ITEM, code: 'unknown-roles' });
+}
