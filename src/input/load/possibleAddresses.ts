@@ -10,13 +10,11 @@ import { PRIVATE_ADDRESS } from '../compose/remoteAddresses.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 
 /** What we chose and how to state it. Null if no other choice gives a server this address. */
-function choiceBehind(host: string, { draft, compose }: DeploymentSource): string | null {
+function choiceBehind(host: string, { draft, compose, containers }: DeploymentSource): string | null {
   if (compose === undefined) {
-    const clusterIp = draft.kubernetes?.services.find((each) =>
-      draft.wiring.invented?.has(each.clusterIp ?? ''),
-    );
-    if (clusterIp === undefined || !PRIVATE_ADDRESS.test(host)) return null;
-    return `the Service ${clusterIp.name} was given ${clusterIp.clusterIp}. State the real addresses with clusterIP`;
+    const clusterIp = [...draft.aliases.keys()].find((each) => isIP(each) && draft.wiring.invented?.has(each));
+    if (!containers || clusterIp === undefined || !PRIVATE_ADDRESS.test(host)) return null;
+    return `a Service was given ${clusterIp}. State the real addresses with clusterIP`;
   }
   const { networks, services } = compose.project;
   const last = Number(host.split('.')[3]);
