@@ -2,6 +2,7 @@
 
 import { draftWithServer } from '../../domain/deployment/changes/serverChange.ts';
 import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { FILE_RULES } from '../../input/lint/allRules.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
@@ -15,8 +16,14 @@ export function withVersionMarks(
   context: LintContext,
 ): readonly LintFinding[] {
   const { draft, boxes, compose } = context;
-  if (draft.isTopology || draft.redis.some(({ node }) => node.server !== undefined)) return findings;
-  const others = OTHER_VERSIONS.map((version) => {
+  if (draft.isTopology || draft.redis.some(({ node }) => node.server && !node.server.isGuess))
+    return findings;
+  // A version that was guessed from a directive is the first that has it.
+  const guess = draft.redis[0]?.node.server;
+  const plausible = OTHER_VERSIONS.filter(
+    (version) => guess === undefined || !isVersionAtLeast(guess, version),
+  );
+  const others = plausible.map((version) => {
     const changed = draftWithServer(draft, [{ name: 'server', value: `redis:${version}` }]);
     return { ...context, ...createLintContext(changed, boxes, compose), problems: context.problems, version };
   });
@@ -25,7 +32,7 @@ export function withVersionMarks(
     if (!FILE_RULES.includes(rule)) return finding;
     const other = others.find((each) => rule.find(each).every((hit) => lineText(hit.at) !== lineText(at)));
     if (other === undefined) return finding;
-    const mark = `This assumes ${formatVersion(SIMULATED_VERSION)}, and does not hold with --change server=redis:${other.version}.`;
+    const mark = `This assumes ${formatVersion(guess ?? SIMULATED_VERSION)}, and does not hold with --change server=redis:${other.version}.`;
     return { ...finding, message: `${message} ${mark}` };
   });
 }

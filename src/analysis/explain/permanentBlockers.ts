@@ -158,7 +158,7 @@ function blockerOf(
 function monitorLineFix({ deployment, group, sentinels, record }: Subject): string {
   const root = replicationRootsOf(deployment).get(group.master);
   const master = deployment.redis.find(({ name }) => name === root)!;
-  return `Use ${suggestMonitorLine(sentinels[0]!, record, master, deployment).advice}.`;
+  return `Use ${suggestMonitorLine(sentinels[0]!, record, master, [...deployment.redis, ...sentinels], deployment).advice}.`;
 }
 
 /** Null unless all Sentinels monitor an address without a server. `host` is the master in the run's events. */

@@ -49,3 +49,4 @@ export function addNotChecked(problems: Problems, at: Position, item: string, me
 export const SCRIPT_ITEM = 'script';
 export const PLACEHOLDER_ITEM = 'placeholder';
 export const ADDRESS_ITEM = 'address';
+export const INCLUDE_ITEM = 'include';

@@ -1,7 +1,6 @@
 /** The limits on one run: its duration, its clients, and the product of the two. */
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { lineOf } from '../deployment/config/settingOrigin.ts';
@@ -109,13 +108,11 @@ export function assertTimersFit({ deployment }: Scenario): void {
       ({ downAfterMs }) => downAfterMs > LIMITS.downAfterHours * HOUR_MS,
     );
     if (master === undefined) continue;
-    const problems: Problems = [];
-    const reason = `${node.name} waits ${formatNumber(Math.round(master.downAfterMs / HOUR_MS))} hours before a failover`;
-    addLimit(problems, lineOf(node, name, master.name) ?? node.at, `${name} ${master.downAfterMs}`, reason, {
-      expected: atMost(LIMITS.downAfterHours, 'hours'),
-      hint: `try --change ${name}=30s, or run sentinelsim check, which takes any value`,
-    });
-    throw toInputError(problems);
+    const at = lineOf(node, name, master.name) ?? node.at;
+    const message = `${name} ${master.downAfterMs} of ${node.name} is too long to simulate`;
+    const expected = atMost(LIMITS.downAfterHours, 'hours');
+    const hint = `add --change ${name}=30s, or use sentinelsim check, which takes any value`;
+    throw new InputError([{ severity: 'error', at, message, found: '', expected, hint }]);
   }
 }
 

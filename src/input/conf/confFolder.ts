@@ -157,7 +157,11 @@ function viewFrom(file: string): FileView {
       if (pathKind(local) !== 'missing') return readVerbatim(local);
       const error = `the included file ${path} is not next to this one`;
       const target = /[*?[]/.test(path) ? join(dirname(file), basename(dirname(path)), sep) : local;
-      return { error, hint: `copy it from the server to ${target}`, isUnknown: true };
+      return {
+        error,
+        hint: `copy ${target === local ? 'it' : 'them'} from the server to ${target}`,
+        isUnknown: true,
+      };
     },
     expand: (pattern) => matchesOf(pattern, file),
   };

@@ -1,7 +1,7 @@
 /** Finds what another tool does to the nodes before or after their start, so that it is not called the user's error. */
 
 import { basename, dirname } from 'node:path';
-import { PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
+import { INCLUDE_ITEM, PLACEHOLDER_ITEM } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { lazy } from '../../util/memoize.ts';
 import { type Position, positionAt } from '../../util/parsing/diagnostic.ts';
@@ -18,7 +18,7 @@ import { readLineAt } from '../lint/sourceLine.ts';
 import { COPY_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { DOCUMENT, INSTALLS_SENTINEL, type TextFile, textFilesIn } from './sentinelMentions.ts';
-import { hasPlaceholder, templateLimitAt } from './setupFiles.ts';
+import { hasPlaceholder, lacksRoles, templateLimitAt } from './setupFiles.ts';
 import { reportTemplates } from './templateFiles.ts';
 import { isUnreadBy } from './unreadFiles.ts';
 
@@ -129,9 +129,17 @@ function reportSentinelSetup(source: DeploymentSource, files: () => TextFile[]):
   });
 }
 
+/** The unknown files of an `include` pattern may have the lines that assign the roles. */
+function markUnknownIncludes({ draft }: DeploymentSource): void {
+  const { problems } = draft;
+  const index = problems.findIndex(({ notChecked }) => notChecked === INCLUDE_ITEM);
+  if (index >= 0 && lacksRoles(draft)) problems[index] = { ...problems[index]!, code: 'unknown-roles' };
+}
+
 export function reportOutsideSetup(path: string, source: DeploymentSource): void {
   // The readers of templates know what they have filled in.
   if (isStream(path) || source.draft.renderedBy !== undefined) return;
+  markUnknownIncludes(source);
   const root = pathKind(path) === 'folder' ? path : dirname(path);
   const files = codeFilesIn(root);
   withoutTrackingReads(() => {

@@ -97,6 +97,10 @@ export function addsMissingNodes(script: string, { redis, sentinels }: Deploymen
   return ADDS_REPLICA.test(script) && redis.every(({ node }) => node.config.replicaof === null);
 }
 
+export const lacksRoles = ({ redis, sentinels }: DeploymentDraft): boolean =>
+  sentinels.every(({ node }) => node.config.masters.length === 0) ||
+  redis.every(({ node }) => node.config.replicaof === null);
+
 export function setupFileAt(file: string): SetupFile[] {
   const kinds = KINDS.filter(({ name }) => name.test(basename(file)) && !file.endsWith('.md'));
   const opened = kinds.length === 0 ? null : readText(file);

@@ -10,6 +10,7 @@ import { findStartupHintFiles } from '../compose/projectHints.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { DOCUMENT, type TextFile } from './sentinelMentions.ts';
+import { lacksRoles } from './setupFiles.ts';
 
 const TEMPLATE_NAME = /(?:^|[-_.])(?:template|tmpl|tpl|skel|skeleton)(?:[-_.]|$)/i;
 const OUTPUT = String.raw`>>? *["']?(?!/dev/)[\w$./]`;
@@ -78,15 +79,12 @@ export function reportTemplates(
 ): void {
   const { redis, sentinels, problems } = draft;
   const files = new Set(compose?.project.files ?? [...redis, ...sentinels].map(({ node }) => node.at.file));
-  const lacksRoles =
-    sentinels.every(({ node }) => node.config.masters.length === 0) ||
-    redis.every(({ node }) => node.config.replicaof === null);
   for (const file of files) {
     const evidence = evidenceFor(file, isUnread);
     if (evidence === null) continue;
     const errors = problems.filter(({ severity, at }) => severity === 'error' && at.file === file);
     const message = `${evidence}, and what is added to it is unknown`;
-    const mayRefute = (errors.length > 0 || lacksRoles) && !errors.some(holdsWhenFilled);
+    const mayRefute = (errors.length > 0 || lacksRoles(draft)) && !errors.some(holdsWhenFilled);
     addNote(problems, errors[0]?.at ?? fileStart(file), message, {
       hint: GENERATED_HINT,
       ...(mayRefute ? { notChecked: PLACEHOLDER_ITEM, code: 'unknown-roles' } : { notChecked: 'setup-file' }),

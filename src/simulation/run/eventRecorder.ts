@@ -217,7 +217,9 @@ function resolveEndpoint(
   const colon = word.lastIndexOf(':');
   if (colon > 0) {
     const node = nodeAt(word.slice(0, colon), Number(word.slice(colon + 1)), from, atUs);
-    return node === undefined ? word : `${node}${word.slice(colon)}`;
+    if (node !== undefined) return `${node}${word.slice(colon)}`;
+    // Only an IPv6 address has further colons.
+    if (word.indexOf(':') === colon) return word;
   }
   const port = Number(words[index + 1] === 'port' ? words[index + 2] : words[index + 1]);
   return Number.isNaN(port) ? word : (nodeAt(word, port, from, atUs) ?? word);

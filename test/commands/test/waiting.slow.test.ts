@@ -58,6 +58,22 @@ test('--watch outlasts bad input, and says how the figures moved', async () => {
   expect(seen.stdout.match(/^PASS/gm)).toHaveLength(2);
 });
 
+test('--watch sees a new file of any name in a folder that the load has listed', async () => {
+  const folder = writeFleet(1);
+  const { seen, until, interrupt } = start(folder, '--watch', '--runs', '1');
+  await until('stderr', /Watching/);
+  writeFileSync(join(folder, 'Vagrantfile'), 'redis-cli -p 26379 sentinel monitor m2 127.0.0.1 6379 2\n');
+  await until('stdout', /Vagrantfile/);
+  await until('stderr', /Watching.*Watching/s);
+  expect(await interrupt()).toBe(130);
+  expect(seen.stderr.match(/changed\./g)).toHaveLength(1);
+});
+
+test('a down-after that is too long to simulate is refused before the first run', async () => {
+  const { until } = start(writeFleet(1), '--change', 'down-after-milliseconds=24h');
+  await until('stderr', /too long to simulate/);
+});
+
 test.each([
   [[], 1],
   [['--watch'], 130],

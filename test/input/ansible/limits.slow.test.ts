@@ -33,7 +33,7 @@ test.each(
 )('%s without an end is refused', (_, parts) => {
   const { rule, message } = refusalOf(parts);
   expect(rule).toBe('unknown');
-  expect(message).toMatch(/too (?:large|many|deeply)|expression takes too long|recursive|more than/);
+  expect(message).toMatch(/too (?:large|many|deeply)|expression takes over|recursive|more than/);
 });
 
 test('the limit of steps holds for one run of a task, and not for all hosts together', () => {

@@ -39,6 +39,21 @@ function rendered(template) {
 }
 
 describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
+  test.each(['kv.', '_', 'k'.repeat(70)])('named %s gets a release name that Helm accepts', (name) => {
+    const folder = project({ 'chart/Chart.yaml': `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n` });
+    expect(downAfterOf(folder)).toBe(4700);
+  });
+
+  test('that refuses our release name says how to give another', () => {
+    const template = '{{ if ne .Release.Name "prod" }}\n{{ fail "wrong name" }}\n{{ end }}';
+    expect(refusalOf(project({ 'chart/templates/a.yaml': template })).hint).toContain('--set release=');
+  });
+
+  test('is rendered from its Chart.yaml, even if the values look like those of Bitnami', () => {
+    const folder = project({ 'prod.yaml': 'downAfter: 1000\nsentinel: { enabled: true }\n' });
+    expect(downAfterOf(join(folder, 'chart/Chart.yaml'), { file: [join(folder, 'prod.yaml')] })).toBe(1000);
+  });
+
   test('loads from each of its paths, with values files in order, and cites the template', () => {
     const folder = project({ 'chart/values-a.yaml': 'downAfter: 1000\n', 'b,c.yaml': 'downAfter: 2000\n' });
     for (const path of ['', 'chart', 'chart/Chart.yaml']) expect(downAfterOf(join(folder, path))).toBe(4700);

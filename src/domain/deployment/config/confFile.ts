@@ -10,6 +10,7 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import {
   addError,
   addLimit,
+  addNote,
   addRefusal,
   MAX_ERRORS,
   type Problems,
@@ -20,6 +21,7 @@ import { findPasswordsInConfLine } from '../../../util/text/findPasswords.ts';
 import { formatNumber } from '../../../util/text/format.ts';
 import { rememberPasswords } from '../../../util/text/knownPasswords.ts';
 import { encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
+import { INCLUDE_ITEM } from '../coverage.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
 
 export interface ConfWord {
@@ -245,6 +247,14 @@ function mayInclude(path: string, at: Position, inclusion: Inclusion): boolean {
 function read(path: string, at: Position, inclusion: Inclusion): readonly ConfLine[] {
   const { files, problems, stack, total } = inclusion;
   let opened = files.open(path);
+  // Redis also starts if a pattern matches nothing.
+  if ('error' in opened && opened.isUnknown && /[*?[]/.test(path)) {
+    addNote(problems, at, `the files that match ${path} are unknown`, {
+      notChecked: INCLUDE_ITEM,
+      hint: opened.hint,
+    });
+    return [];
+  }
   if ('error' in opened) {
     reportCannotOpen(path, opened, at, problems);
     if (opened.meant !== undefined) opened = readVerbatim(opened.meant);

@@ -107,7 +107,7 @@ function reportRefusal(
     hint:
       wrapText(word.text) === ''
         ? hintFor(line, refusal.error, draft)
-        : `${wrapText(word.text)}; ${WRAP_HINT}`,
+        : `${WRAP_HINT}. ${wrapText(word.text)}`,
     rule,
   });
 }

@@ -146,7 +146,8 @@ function correctMonitorLine(
 ): string {
   const master = intendedMasterOf(draft);
   if (master === undefined) return '';
-  const { line, advice } = suggestMonitorLine(node, monitoredMaster, master.node, draft);
+  const nodes = [...draft.redis, ...draft.sentinels].map((each) => each.node);
+  const { line, advice } = suggestMonitorLine(node, monitoredMaster, master.node, nodes, draft);
   // With extra_hosts, the line can name the right service and still lead elsewhere.
   const written = places.get(monitoredMaster.name)?.words.map(({ text }) => text) ?? [];
   return line.toLowerCase() === written.join(' ').toLowerCase() ? '' : `use ${advice}`;

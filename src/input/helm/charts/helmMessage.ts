@@ -16,7 +16,7 @@ const ERROR_WORDS = new Set(
   parse parsing pointer quoted range reading reference referenced release rendering required requires scanning
   sequence size slice start stream string such syntax tab template than that the this to token too tpl type types
   unable unclosed undefined unexpected unknown unmarshal unmarshaling unterminated untyped validation value values
-  variable version violates want which while with wrong yaml map[string]interface []interface {} -`.split(
+  variable version violates want which while with wrong yaml map[string]interface []interface {} - . $`.split(
     /\s+/,
   ),
 );
@@ -24,7 +24,7 @@ const ERROR_WORDS = new Set(
 const FIXED_MESSAGES = [
   /release name check failed|must match regex \S+ and the length must not be longer than \d+/,
   /chart\.metadata\.\w+|must be application or library|unsupported chart version|invalid (?:semantic|kube) version/,
-  /has disallowed characters in the alias|more than one dependency|must not contain empty or null nodes/,
+  /has disallowed characters in the alias|more than one dependency|\w+ must not contain empty or null nodes/,
   /double-star \(\*\*\) syntax is not supported|error unpacking subchart|does not appear to be a \w+ archive/,
   /maximum file size \d+|maximum size \d+|is not a method but has arguments|is not a field of struct/,
   /error calling \w+|wrong number of args for \w+: want (?:at least )?\d+ got \d+|with template "gotpl"/,
@@ -61,7 +61,7 @@ export function quotedHelmMessage(message: string, templates: string, names: rea
     .trim()
     .replace(/\s+/g, ' ');
   const tokens = line.split(' ');
-  const wordOf = (token: string): string => token.replace(/^["'<({]+(?!\})|["'>),:;]+$|\}\}>:$/g, '');
+  const wordOf = (token: string): string => token.replace(/^["'<(]+(?:\{\{)?|["'>),:;]*(?:\}\}>:)?$/g, '');
   const fixed = FIXED_MESSAGES.flatMap((each) => line.match(each) ?? []).flatMap((each) => each.split(' '));
   const known = new Set([...fixed, ...names].map(wordOf));
   const written = templates.replace(/\\n|\s+/g, ' ').replaceAll('\\"', '"');

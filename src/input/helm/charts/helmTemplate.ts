@@ -70,7 +70,7 @@ function hintAtChoice(release: ChartRelease, text: string, at: Position): string
   const before = 'text' in opened ? opened.text.split('\n').slice(0, at.line).slice(-CONDITION_LINES) : [];
   const context = [text, ...(text.startsWith('execution error') ? before : [])].join('\n');
   if (/kubeVersion|kube version/i.test(context))
-    return 'give the version of your cluster, as with --set kube-version=1.30';
+    return 'give the version of your cluster with --set kube-version=VERSION';
   if (release.apiVersions === undefined && context.includes('APIVersions'))
     return 'list the APIs of your cluster with --set api-versions=A,B';
   if (!/release name|\.Release\.Name/i.test(context)) return undefined;
