@@ -1,4 +1,5 @@
 /** `--watch`: repeats a command when something that it read or looked for has changed. */
+import { fstatSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { isInputError } from '../util/parsing/diagnostic.ts';
@@ -16,6 +17,7 @@ const POLL_MS = 150;
 const POLL_SHARE = 0.2;
 /** Hidden files, backups and logs are no input, unless a reader asks for one by name. */
 const SCRATCH_NAME = /^[.#]|~$|\.(?:bak|orig|swp|tmp|log)$/;
+const OUTPUT_NAME = /\.(?:txt|out|err|log)$/;
 
 interface Read {
   readonly path: string;
@@ -35,6 +37,19 @@ function watched(read: RecordedRead, written: readonly string[]): Read {
     return fingerprintOf((result as { readonly error?: string }).error ?? result);
   };
   return { path, currentState: () => stateOf(repeatRead({ name, args })), state: stateOf(read.result) };
+}
+
+/** A search of the repository also reads the file that takes our output, which must not cause another run. */
+function mayBeOwnOutput(path: string): boolean {
+  if (OUTPUT_NAME.test(path)) return true;
+  try {
+    const { dev, ino } = statSync(path);
+    return [1, 2]
+      .map((descriptor) => fstatSync(descriptor))
+      .some((own) => own.dev === dev && own.ino === ino);
+  } catch {
+    return false;
+  }
 }
 
 /** Updates the states, and returns the paths whose state was another. */
@@ -82,8 +97,10 @@ export async function watchInputs(
     } finally {
       reads = endRecording().map((read) => watched(read, written));
     }
-    refresh(reads.filter(({ path }) => written.some((each) => isWithin(path, each))));
     if (!interrupted.aborted) printToStderr(output, 'Watching for changes. Ctrl-C ends.');
+    // Also gives `tee` the time to write.
+    await setTimeout(POLL_MS);
+    refresh(reads.filter(({ path }) => mayBeOwnOutput(path) || written.some((each) => isWithin(path, each))));
     const [first, ...others] = await nextChanges(reads, interrupted);
     if (first === undefined) return;
     if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
