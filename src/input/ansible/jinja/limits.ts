@@ -33,7 +33,8 @@ export const currentPosition = (): Position => position;
 export function countSteps(count = 1): void {
   steps += count;
   totalSteps += count;
-  if (steps > STEPS_MAX || totalSteps > TOTAL_STEPS_MAX) throw new LimitError('rendering takes too many steps');
+  if (steps > STEPS_MAX || totalSteps > TOTAL_STEPS_MAX)
+    throw new LimitError('rendering takes too many steps');
 }
 
 export function countLength(length: number): void {
@@ -68,7 +69,12 @@ const timed: { work?: () => unknown } = {};
  * Only `vm` can interrupt a regular expression. No text of the project becomes code. The limit is on processor time,
  * so `work` is repeated with a later deadline if a busy machine has given it less.
  */
-function withTimeout<Result>(limitMs: number, subject: string, work: () => Result, timeout = limitMs): Result {
+function withTimeout<Result>(
+  limitMs: number,
+  subject: string,
+  work: () => Result,
+  timeout = limitMs,
+): Result {
   const startUsage = process.cpuUsage();
   timed.work = work;
   try {
@@ -78,7 +84,8 @@ function withTimeout<Result>(limitMs: number, subject: string, work: () => Resul
     if ((error as { code?: string }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     const { user, system } = process.cpuUsage(startUsage);
     const share = (user + system) / 1000 / limitMs;
-    if (share > 0.8 || timeout > limitMs) throw new TimeLimitError(`${subject} takes over ${limitMs / 1000} s`);
+    if (share > 0.8 || timeout > limitMs)
+      throw new TimeLimitError(`${subject} takes over ${limitMs / 1000} s`);
     return withTimeout(limitMs, subject, work, Math.ceil(limitMs / Math.max(share, 0.1)));
   }
 }
