@@ -1,9 +1,9 @@
 /** `--watch`: repeats a command when something that it read or looked for has changed. */
 import { fstatSync, statSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { isInputError } from '../util/parsing/diagnostic.ts';
-import { startRecordingPaths } from '../util/parsing/readFiles.ts';
+import { pathKind, startRecordingPaths } from '../util/parsing/readFiles.ts';
 import { isWithin } from '../util/paths.ts';
 import { fingerprintOf } from '../util/readCache.ts';
 import { type RecordedRead, repeatRead } from '../util/recordedReads.ts';
@@ -16,7 +16,9 @@ const POLL_MS = 150;
 /** In a large repository, polling takes at most this share of the time. */
 const POLL_SHARE = 0.2;
 /** Hidden files, backups and logs are no input, unless a reader asks for one by name. */
-const SCRATCH_NAME = /^[.#]|~$|\.(?:bak|orig|swp|tmp|log)$/;
+const SCRATCH_NAME = /^#|^\.(?!env)|~$|\.(?:bak|orig|swp|tmp|log)$/;
+/** A folder above the target, such as a home folder, changes for other reasons. */
+const CONFIG_NAME = /\.(?:conf|ya?ml)$/;
 const OUTPUT_NAME = /\.(?:txt|out|err|log)$/;
 
 interface Read {
@@ -25,12 +27,15 @@ interface Read {
   state: string;
 }
 
-/** `written` are left out of the folders that contain them. */
-function watched(read: RecordedRead, written: readonly string[]): Read {
+/** `folder` is that of the target. `written` are left out of the folders that contain them. */
+function watched(read: RecordedRead, folder: string, written: readonly string[]): Read {
   const { name, args } = read;
   const path = resolve(String(args[0]));
+  const isAbove = isWithin(folder, path) && !isWithin(path, folder);
   const isInput = (entry: string): boolean =>
-    !SCRATCH_NAME.test(entry) && !written.some((each) => isWithin(each, join(path, entry)));
+    (!isAbove || CONFIG_NAME.test(entry)) &&
+    !SCRATCH_NAME.test(entry) &&
+    !written.some((each) => isWithin(each, join(path, entry)));
   const stateOf = (result: unknown): string => {
     if (name === 'entries') return String((result as string[]).filter(isInput));
     // The hint of a failed read names similar files, such as a backup.
@@ -82,9 +87,11 @@ async function nextChanges(reads: readonly Read[], stop: AbortSignal): Promise<s
  */
 export async function watchInputs(
   { output, interrupted }: Pick<CommandHost, 'output' | 'interrupted'>,
+  target: string,
   written: readonly string[],
   work: () => unknown,
 ): Promise<void> {
+  const folder = pathKind(target) === 'file' ? dirname(target) : target;
   for (;;) {
     const endRecording = startRecordingPaths();
     let reads: Read[];
@@ -95,7 +102,7 @@ export async function watchInputs(
       if (!isInputError(error) || error.diagnostics.every(({ at }) => at.file.startsWith('--'))) throw error;
       printDiagnostics(output, error.diagnostics);
     } finally {
-      reads = endRecording().map((read) => watched(read, written));
+      reads = endRecording().map((read) => watched(read, folder, written));
     }
     if (!interrupted.aborted) printToStderr(output, 'Watching for changes. Ctrl-C ends.');
     // Also gives `tee` the time to write.

@@ -173,7 +173,9 @@ export async function checkCommand(
   { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.watch) {
-    await watchInputs({ output, interrupted }, [], () => print(lint(request, output), request, output));
+    await watchInputs({ output, interrupted }, request.target, [], () =>
+      print(lint(request, output), request, output),
+    );
     return EXIT_OK;
   }
   if (request.save !== undefined) assertWritableFolder(request.save, '--save', { mayLackParents: true });

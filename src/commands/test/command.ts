@@ -70,7 +70,7 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
   if (!request.watch) return testAlone();
   let previous: JudgedTest | undefined;
-  await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
+  await watchInputs(host, request.target, [request.out, request.junit ?? []].flat(), async () => {
     const { test } = await testAndReport(request, host);
     // A signal that ends synchronous work does not reach `interrupted`.
     if (test.isAdviceInterrupted && !host.interrupted.aborted)
