@@ -67,7 +67,7 @@ test('all four commands give one line and one fix', async () => {
   for (const command of ['check', 'test', 'run', 'explain']) {
     const screen = await screenOf(command, path);
     expect(screen).toContain('sentinel-0.conf:3');
-    expect(screen).toContain("Give every Sentinel the servers' password with auth-pass");
+    expect(screen).toContain("Set sentinel auth-pass main to the servers' password on every Sentinel");
   }
 });
 

@@ -92,6 +92,8 @@ export interface Library<LibraryState> {
    * those from the client's other keys or from its deployment, which apply where the options name none.
    */
   credentials?(options: unknown, given: ClientCredentials, version: string): ClientCredentials;
+  /** The subcommands of SENTINEL without which it finds no master. Only GET-MASTER-ADDR-BY-NAME, if absent. */
+  sentinelQueries?(options: unknown): readonly string[];
   /** The commands that an application can repeat with this model. All of them, if absent. */
   readonly commands?: readonly TaskCommand[];
   /** Creates the library's initial state. */

@@ -59,6 +59,8 @@ export interface KnownLibrary {
   readonly commands: readonly TaskCommand[] | undefined;
   /** See {@link Library.credentials}. */
   credentials(options: unknown, given: ClientCredentials): ClientCredentials;
+  /** See {@link Library.sentinelQueries}. */
+  sentinelQueries(options: unknown): readonly string[] | undefined;
 }
 
 /**
@@ -83,6 +85,7 @@ export function findLibrary(like: string): KnownLibrary | null {
     commands: model.commands,
     versions,
     credentials: (options, given) => model.credentials?.(options, given, version) ?? given,
+    sentinelQueries: (options) => model.sentinelQueries?.(options),
   };
 }
 

@@ -34,7 +34,7 @@ export function sentinelLoginFinding({ run, context }: Evidence, client: RunClie
   if (plan === undefined || context.deployment === undefined || !isNeverServed(client)) return null;
   const problem = sentinelLoginProblem(plan, context.deployment);
   if (problem === null) return null;
-  const because = 'a Sentinel with a password gives the master’s address only to clients that have logged in';
+  const because = 'a Sentinel answers only clients that have logged in, and only what their user may ask';
   return {
     kind: 'refused-writes',
     subject: client.name,

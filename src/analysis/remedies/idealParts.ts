@@ -2,6 +2,7 @@
 
 import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
 import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
@@ -199,7 +200,7 @@ function logins(deployment: Deployment): Remedy[] {
     partOf('logins', {
       cause: 'a node is refused a login or a permission',
       at: positionOf(node, name),
-      text: 'Make the passwords and ACL users of all servers and Sentinels match',
+      text: withoutFullStop(denialAdvice()),
       condition: 'without passwords and ACLs',
       rules: [
         'missing-auth-pass',

@@ -1,14 +1,21 @@
 /** Runs each application whose wiring differs from the generic client's beside that client, and compares the two. */
 
+import { DEFAULT_USER } from '../../../models/acl/user.ts';
+import { denialAdvice, type Requester } from '../../domain/causes/denialAdvice.ts';
+import { planOfUsed } from '../../domain/clients/libraryChoice.ts';
 import {
   APPLICATION_RULE,
   type ApplicationWiring,
   type Stated,
+  type StatedLogin,
 } from '../../domain/deployment/applicationWiring.ts';
-import { sentinelClientCredentials } from '../../domain/deployment/credentials.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { passwordsOf, sentinelNeedsOf } from '../../domain/deployment/credentials.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
+import { acceptedLogin, acceptsAny, serverLoginsOf } from '../../domain/logins/applicationLogins.ts';
+import { lackingRules, loginCorrectionOf, userOn } from '../../domain/logins/loginCorrection.ts';
+import { sentinelQueriesOf } from '../../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
@@ -30,7 +37,11 @@ import { formatList } from '../../util/text/format.ts';
 /** A way in which an application differs from the generic client. `value` is a clause about it. */
 interface Deviation extends Stated<string> {
   /** What to give the application instead. */
-  readonly needs: string;
+  readonly needs?: string;
+  /** The advice on a denial, in place of `needs`. */
+  readonly fix?: string;
+  /** When it cannot write, if the users of the nodes settle that without a run. */
+  readonly occasion?: string;
   readonly client?: Partial<ClientPlan>;
   readonly unreachable?: readonly string[];
 }
@@ -39,32 +50,102 @@ const SECOND_US = 1_000_000;
 /** The generic client needs a moment to find the master too. */
 const GRACE_US = 10 * SECOND_US;
 
-/** The first of the stated values, if none is among the right ones. */
-function misfitOf(
-  stated: readonly Stated<string>[],
-  right: readonly (string | null)[],
-): Stated<string> | undefined {
-  const isDecided = right.every((each) => each !== null && !each.includes(MISSING_SECRET_VALUE));
-  return isDecided && !stated.some(({ value }) => right.includes(value)) ? stated[0] : undefined;
+const FROM_THE_START = 'at all';
+
+function loginFix(
+  requester: Requester,
+  name: string,
+  login: StatedLogin,
+  targets: readonly (RedisNode | SentinelNode)[],
+): string {
+  const { user } = login;
+  const [own = MISSING_SECRET_VALUE] = targets
+    .flatMap((node) => userOn(node, user ?? DEFAULT_USER) ?? [])
+    .flatMap(passwordsOf);
+  const senders = [{ name, user, password: login.password ?? own }];
+  const correction = loginCorrectionOf({ requester, senders, targets });
+  return denialAdvice(correction?.denial ?? { requester, whom: name, login: 'unknown' });
 }
 
-function deviationsOf(
+/** A user that may only read is no deviation, since the application may only read. */
+function serverLoginDeviations(
   wiring: ApplicationWiring,
   deployment: Deployment,
   group: MasterGroup,
-  generic: ClientPlan,
 ): Deviation[] {
+  const master = deployment.redis.find(({ name }) => name === group.master)!;
+  const logins = serverLoginsOf(wiring, deployment.sentinels);
+  const servers = [master, ...promotableReplicas(deployment, group)];
+  const refusing = servers.filter((node) => !acceptsAny(node, logins));
+  if (refusing.length === 0) return [];
+  const login = logins.find((each) => acceptedLogin(master, each) !== null) ?? logins[0]!;
+  const names =
+    refusing.length === servers.length ? 'the servers' : formatList(refusing.map(({ name }) => name));
+  const verb = names === refusing[0]!.name ? 'refuses' : 'refuse';
+  return [
+    {
+      at: login.at,
+      value: `${names} ${verb} its ${login.user === null ? 'password' : `login as ${login.user}`}`,
+      fix: loginFix('client', wiring.name, login, servers),
+      occasion: refusing[0] === master ? FROM_THE_START : `once ${refusing[0]!.name} is the master`,
+    },
+  ];
+}
+
+/** An unknown library may use any of these. */
+const MASTER_QUERIES = ['get-master-addr-by-name', 'masters', 'master'];
+
+function sentinelLoginDeviations(
+  { name, sentinelLogins: logins }: ApplicationWiring,
+  { libraries }: Deployment,
+  sentinels: readonly SentinelNode[],
+): Deviation[] {
+  if (logins.length === 0) return [];
+  const accepting = sentinels.filter((node) => acceptsAny(node, logins));
+  const { at } = logins[0]!;
+  if (accepting.length < sentinels.length) {
+    const fix = loginFix('sentinel-client', name, logins[0]!, sentinels);
+    const what = logins[0]!.user === null ? 'password' : `login as ${logins[0]!.user}`;
+    if (accepting.length === 0)
+      return [{ at, value: `the Sentinels refuse its ${what}`, fix, occasion: FROM_THE_START }];
+    const discover = accepting.map((each) => each.name);
+    return [
+      {
+        at,
+        value: `only ${formatList(discover)} accept${discover.length === 1 ? 's' : ''} its ${what}`,
+        fix,
+        client: { discover },
+      },
+    ];
+  }
+  const used = libraries?.find(({ service }) => service === name);
+  const queries = used && sentinelQueriesOf({ library: planOfUsed(used) });
+  const users = sentinels.flatMap((node) =>
+    logins.flatMap((login) => {
+      const accepted = acceptedLogin(node, login);
+      return accepted === null ? [] : userOn(node, accepted.user ?? DEFAULT_USER)!;
+    }),
+  );
+  const choices = used ? [queries] : MASTER_QUERIES.map((query) => [query]);
+  const lacking = users.flatMap(({ permissions }) =>
+    choices.map((each) => lackingRules(permissions, sentinelNeedsOf(each))),
+  );
+  if (lacking.some(({ length }) => length === 0)) return [];
+  const [user, rules] = [users[0]!.name, lacking[0]!];
+  return [
+    {
+      at,
+      value: `its user ${user} on the Sentinels lacks ${rules.join(' ')}${used ? `, which ${used.library} needs` : ''}`,
+      fix: denialAdvice({ requester: 'sentinel-client', user, rules }),
+      occasion: FROM_THE_START,
+    },
+  ];
+}
+
+function deviationsOf(wiring: ApplicationWiring, deployment: Deployment, group: MasterGroup): Deviation[] {
   const { route, unreachable } = wiring;
   const { at, value: to } = route;
-  const deviations: Deviation[] = [];
-  const password = generic.user === null ? misfitOf(wiring.passwords, [generic.password]) : undefined;
-  if (password)
-    deviations.push({
-      at: password.at,
-      value: 'the servers refuse its password',
-      needs: "the servers' password",
-      client: { password: password.value },
-    });
+  const deviations = serverLoginDeviations(wiring, deployment, group);
   const cutOff = group.servers.filter((node) => unreachable.includes(node));
   if (cutOff.length > 0)
     deviations.push({
@@ -83,11 +164,11 @@ function deviationsOf(
         client: { discover: null, connect: to.server },
       },
     ];
-  const name = misfitOf(
-    wiring.masterNames,
-    masterGroupsOf(deployment).map((each) => each.name),
+  const [name] = wiring.masterNames;
+  const isMonitored = masterGroupsOf(deployment).some((each) =>
+    wiring.masterNames.some(({ value }) => value === each.name),
   );
-  if (name)
+  if (name && !isMonitored)
     deviations.push({
       at: name.at,
       value: `it asks for the master ${name.value}, but the Sentinels call it ${group.name}`,
@@ -95,20 +176,7 @@ function deviationsOf(
       client: { master: name.value },
     });
   const sentinels = deployment.sentinels.filter((each) => group.sentinels.includes(each.name));
-  const logins = sentinels.map(({ config }) => sentinelClientCredentials(config));
-  const login = logins.every(({ user }) => user === null)
-    ? misfitOf(
-        wiring.sentinelPasswords,
-        logins.map((each) => each.password),
-      )
-    : undefined;
-  if (login)
-    deviations.push({
-      at: login.at,
-      value: 'the Sentinels refuse its password',
-      needs: "the Sentinels' password",
-      client: { sentinelLogin: { user: null, password: login.value } },
-    });
+  deviations.push(...sentinelLoginDeviations(wiring, deployment, sentinels));
   const known = sentinels.flatMap((each) =>
     to.sentinels.includes(each.name) && !unreachable.includes(each.name) ? each.name : [],
   );
@@ -139,7 +207,6 @@ function groupOf(
 }
 
 const APPLICATION = 'application';
-const FROM_THE_START = 'at all';
 
 /** Whether the generic client writes while the application does not: from the start, or after the timeline's fault. */
 function failureIn(scenario: Scenario, seed: number, generic: ClientPlan): 'start' | 'fault' | null {
@@ -209,6 +276,12 @@ function occasionOf(
   return null;
 }
 
+function fixOf(name: string, deviations: readonly Deviation[]): string {
+  const needs = deviations.flatMap((each) => each.needs ?? []);
+  const denials = deviations.flatMap(({ fix }) => fix ?? []);
+  return [...(needs.length > 0 ? [`Give ${name} ${needs.join(', and ')}.`] : []), ...denials].join(' ');
+}
+
 /** At most one failure for each application. The faults and clients of a scenario play no part. */
 export function applicationFailures(
   prepared: PreparedRun,
@@ -231,12 +304,12 @@ export function applicationFailures(
         discover !== null && !measuresLossOnly && (master ?? groups[0]?.name) === group?.name,
     );
     if (group === undefined || generic === undefined) return [];
-    const deviations = deviationsOf(wiring, deployment, group, generic);
+    const deviations = deviationsOf(wiring, deployment, group);
     for (const [index, deviation] of deviations.entries()) {
       const { at, value: why } = deviation;
       const occasion = isAllowedAt(at, APPLICATION_RULE)
         ? null
-        : occasionOf(base, group, generic, deviation, seed);
+        : (deviation.occasion ?? occasionOf(base, group, generic, deviation, seed));
       if (occasion === null) continue;
       const text = `${wiring.name} cannot write ${occasion}: ${why}.`;
       const application = { name: wiring.name, cause: why, neverWrites: occasion === FROM_THE_START };
@@ -245,10 +318,7 @@ export function applicationFailures(
           source: 'run',
           code: APPLICATION_RULE,
           text,
-          fix: `Give ${wiring.name} ${deviations
-            .slice(index)
-            .map(({ needs }) => needs)
-            .join(', and ')}.`,
+          fix: fixOf(wiring.name, deviations.slice(index)),
           at,
           allow: APPLICATION_RULE,
           outcome: 'writes-stop',

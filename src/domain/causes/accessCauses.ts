@@ -1,12 +1,14 @@
 /** Known causes that keep one node from using another: passwords, permissions, TLS and the network. */
+
 import type { Cause } from './cause.ts';
+import { denialAdvice, PEER_QUESTION_RULE } from './denialAdvice.ts';
 
 export const sentinelPassword: Cause = {
   id: 'sentinel-password',
   title: 'a server rejects the login of the Sentinels',
   meaning:
     'An error is not a valid reply to PING, so Sentinel marks the healthy server as down and learns nothing from it.',
-  fix: 'Set sentinel auth-pass <name> to the password of <master> (or of auth-user, if that is set) on every Sentinel.',
+  fix: denialAdvice({ requester: 'sentinel', login: 'unknown' }),
   symptoms: ['master-silent', 'saved-nodes-silent', 'replica-silent', 'no-good-replica'],
   sideEffects: ['master-down', 'no-agreement', 'replicas-unknown', 'peers-unknown'],
   confirmedBy: ['sentinel-lacks-password'],
@@ -33,7 +35,7 @@ export const sentinelRights: Cause = {
   id: 'sentinel-rights',
   title: 'the ACL user of the Sentinels lacks a permission on the servers',
   meaning: 'Sentinel changes a role in one transaction. If a command after MULTI is denied, the role stays.',
-  fix: 'Grant the Sentinels’ user the commands that ACL LOG lists on the server. Redis Sentinel needs +slaveof, not +replicaof.',
+  fix: denialAdvice({ requester: 'sentinel' }),
   symptoms: ['promotion-unconfirmed', 'reconfigured-repeatedly'],
   sideEffects: ['master-silent', 'replicas-unknown', 'no-good-replica'],
   confirmedBy: ['sentinel-denied', 'not-permitted'],
@@ -46,7 +48,7 @@ export const peerPassword: Cause = {
   id: 'peer-password',
   title: 'the Sentinels reject each other’s login',
   meaning: 'They discover each other through the master, but cannot agree that it is down or elect a leader.',
-  fix: 'Give all Sentinels the same requirepass, or set sentinel sentinel-pass.',
+  fix: denialAdvice({ requester: 'peer', login: 'unknown' }),
   symptoms: ['peer-silent', 'too-few-votes', 'no-agreement'],
   confirmedBy: ['peer-passwords-differ'],
   typicalFacts: ['login-refused', 'entry-gets-errors', 'peers-give-errors'],
@@ -73,7 +75,7 @@ export const peerRights: Cause = {
   id: 'peer-rights',
   title: 'the Sentinels may not ask each other whether the master is down',
   meaning: 'Each Sentinel marks the master as down, but its question to the others is refused with NOPERM.',
-  fix: 'Add +sentinel|is-master-down-by-addr to the ACL user with which the Sentinels log in to each other.',
+  fix: denialAdvice({ requester: 'peer', rules: [PEER_QUESTION_RULE] }),
   symptoms: ['no-agreement'],
   confirmedBy: ['vote-denied'],
   typicalFacts: ['quorum-reachable', 'peers-up'],
@@ -84,7 +86,7 @@ export const helloBlocked: Cause = {
   id: 'hello-blocked',
   title: 'the Sentinels cannot exchange hello messages',
   meaning: 'Sentinels discover each other through the channel __sentinel__:hello on the servers.',
-  fix: 'Allow the Sentinels to PUBLISH and SUBSCRIBE on <master>, which they use for discovery.',
+  fix: denialAdvice({ requester: 'sentinel' }),
   symptoms: ['peers-unknown'],
   confirmedBy: ['hello-denied'],
   excludedBy: ['nothing-denied', 'quorum-reachable', 'enough-known', 'peers-known'],
@@ -96,7 +98,7 @@ export const replicaPassword: Cause = {
   id: 'replica-password',
   title: 'the master rejects the login of a replica',
   meaning: 'The replica gets no data. Its masterauth does not match what the master requires.',
-  fix: 'Set masterauth to the password of <master> (or of masteruser, if that is set) on every server, and make all servers accept that user and password.',
+  fix: denialAdvice({ requester: 'replica', login: 'unknown' }),
   symptoms: ['no-link', 'replicas-unknown', 'too-few-replicas'],
   confirmedBy: ['logged', 'replica-lacks-password'],
   typicalFacts: ['login-refused', 'master-lacks-masterauth'],
@@ -118,7 +120,7 @@ export const replicaRights: Cause = {
   id: 'replica-rights',
   title: 'the ACL user of a replica may not replicate',
   meaning: 'The replica logs in, but the master refuses PSYNC or REPLCONF.',
-  fix: 'Add +psync +replconf +ping to the user that masteruser names, on every server.',
+  fix: denialAdvice({ requester: 'replica' }),
   confirmedBy: ['logged', 'sync-denied'],
   symptoms: ['no-link', 'replicas-unknown'],
   excludedBy: [
@@ -136,7 +138,7 @@ export const clientPassword: Cause = {
   id: 'client-password',
   title: 'the Sentinels reject the login of a client',
   meaning: 'A Sentinel with a password gives the master’s address only to clients that have logged in.',
-  fix: 'Give the client the user and password that the Sentinels require.',
+  fix: denialAdvice({ requester: 'sentinel-client', login: 'unknown' }),
   symptoms: ['client-login', 'client-finds-no-master'],
   typicalFacts: ['login-refused', 'replies-after-login'],
   excludedBy: ['sentinel-is-open', 'no-connection', 'denied', 'connection-closed', 'replies-without-login'],

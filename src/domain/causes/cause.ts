@@ -67,6 +67,6 @@ export function withNames(text: string, names: CauseNames = {}): string {
 }
 
 /** The fix as a clause: in lower case and without its full stop. */
-export function fixClauseOf({ fix }: Cause): string {
+export function fixClauseOf({ fix }: Pick<Cause, 'fix'>): string {
   return withNames(withoutFullStop(fix[0]!.toLowerCase() + fix.slice(1)));
 }

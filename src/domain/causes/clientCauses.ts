@@ -1,5 +1,7 @@
 /** Known causes in how an application connects. */
+
 import type { Cause } from './cause.ts';
+import { denialAdvice } from './denialAdvice.ts';
 
 const FROM_ERRORS = 'the test uses the errors of client libraries';
 
@@ -7,7 +9,7 @@ export const clientServerPassword: Cause = {
   id: 'client-server-password',
   title: 'a server rejects the login of a client',
   meaning: 'Client libraries have one password for the Sentinels and another for the servers.',
-  fix: 'Give the client the user and password of the servers, and set the same ones on every server.',
+  fix: denialAdvice({ requester: 'client', login: 'unknown' }),
   symptoms: ['client-login'],
   notSimulated: FROM_ERRORS,
   typicalFacts: ['sentinel-is-open'],

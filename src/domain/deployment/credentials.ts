@@ -10,11 +10,19 @@ import {
 import { DEFAULT_USER, type User } from '../../../models/acl/user.ts';
 import type { Credentials } from '../../../models/client/libraries/credentials.ts';
 import type { Request } from '../../../models/commands.ts';
-import type { RedisNode, SentinelNode } from './deployment.ts';
+import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 
 /** The command that an application needs on a server (SET) and on a Sentinel (GET-MASTER-ADDR-BY-NAME). */
 const WRITE: Request = { kind: 'SET', key: '', value: '' };
-const GET_MASTER_ADDRESS: Request = { kind: 'SENTINEL', words: ['get-master-addr-by-name'] };
+const MASTER_QUERY = 'get-master-addr-by-name';
+const GET_MASTER_ADDRESS: Request = { kind: 'SENTINEL', words: [MASTER_QUERY] };
+
+/** These subcommands of SENTINEL, each with the ACL rule that allows it. */
+export const sentinelNeedsOf = (queries: readonly string[] = [MASTER_QUERY]) =>
+  queries.map((query) => ({
+    request: { kind: 'SENTINEL', words: [query] } satisfies Request,
+    rule: `+sentinel|${query.toLowerCase()}`,
+  }));
 
 /** Administrative commands that an operator needs in addition. */
 const ADMIN_COMMANDS: readonly Request[] = [
@@ -71,23 +79,53 @@ function chooseCredentials(
   return best === undefined ? NO_CREDENTIALS : credentialsOf(best);
 }
 
+export const mayWrite = ({ permissions }: User): boolean => refuseByLimits(permissions, WRITE) === null;
+
+/** The passwords with which a user can log in, in the order to which `ApplicationLogin` refers. */
+export const passwordsOf = ({ passwords, digests }: User): string[] => [
+  ...passwords,
+  ...digests.map(passwordOfDigest),
+];
+
+function statedCredentials(
+  { users }: Accounts,
+  { applicationLogins = [] }: StatedLogins,
+): Credentials | undefined {
+  for (const { user: name, passwordIndex } of applicationLogins) {
+    const user = users.find((each) => each.name === name && canLogIn(each) && mayWrite(each));
+    if (user === undefined) continue;
+    const first = credentialsOf(user);
+    return { ...first, password: passwordsOf(user)[passwordIndex] ?? first.password };
+  }
+  return undefined;
+}
+
+type StatedLogins = Pick<Deployment, 'applicationLogins'>;
+
 /**
- * An application's credentials for a server: the default user if it may write, otherwise the first user that
- * may.
+ * An application's credentials for a server: those that its files state, or else the default user if it may write,
+ * or else the first user that may.
  */
-export function applicationCredentials(server: Accounts): Credentials {
-  return chooseCredentials(server, WRITE, () => 0);
+export function applicationCredentials(server: Accounts, deployment: StatedLogins = {}): Credentials {
+  return statedCredentials(server, deployment) ?? chooseCredentials(server, WRITE, () => 0);
 }
 
 /** {@link applicationCredentials} for a client that was given none, marked so that reports can say so. */
-export function assumedCredentials(server: Accounts): Credentials & { readonly isPasswordAssumed?: true } {
-  const credentials = applicationCredentials(server);
+export function assumedCredentials(
+  server: Accounts,
+  deployment: StatedLogins,
+): Credentials & { readonly isPasswordAssumed?: true } {
+  const credentials = applicationCredentials(server, deployment);
   return credentials.password === null ? credentials : { ...credentials, isPasswordAssumed: true };
 }
 
-/** The credentials with which an application asks a Sentinel for the master's address. */
-export function sentinelClientCredentials(sentinel: Accounts): Credentials {
-  return chooseCredentials(sentinel, GET_MASTER_ADDRESS, () => 0);
+/** The credentials with which an application asks a Sentinel for the master. A user who may send all `queries` comes first. */
+export function sentinelClientCredentials(sentinel: Accounts, queries?: readonly string[]): Credentials {
+  const needs = sentinelNeedsOf(queries);
+  const hasAll = ({ permissions }: User) =>
+    needs.every(({ request }) => refuseByLimits(permissions, request) === null);
+  const best = chooseCredentials(sentinel, needs[0]!.request, (user) => Number(hasAll(user)));
+  return best === NO_CREDENTIALS ? chooseCredentials(sentinel, GET_MASTER_ADDRESS, () => 0) : best;
 }
 
 /**

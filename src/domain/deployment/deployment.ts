@@ -275,6 +275,8 @@ export interface Deployment {
   /** Client libraries detected in the project. Omitted if there are none. */
   readonly libraries?: readonly UsedLibrary[];
   readonly pinned?: readonly PinnedApplication[];
+  /** The users as which its applications can write, each with the position of the password among that user's. */
+  readonly applicationLogins?: readonly { readonly user: string; readonly passwordIndex: number }[];
   /** The ids of the rules of `check` that the user allows. Omitted if there are none. */
   readonly allow?: readonly string[];
   /** The thresholds of `x-sentinelsim.require`. Omitted if there are none. */

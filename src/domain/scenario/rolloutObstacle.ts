@@ -148,6 +148,7 @@ const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
   ideal: NOT_DEPLOYED,
   libraries: NOT_DEPLOYED,
   pinned: NOT_DEPLOYED,
+  applicationLogins: NOT_DEPLOYED,
   allow: NOT_DEPLOYED,
   changedSettings: NOT_DEPLOYED,
   valuesToMask: NOT_DEPLOYED,

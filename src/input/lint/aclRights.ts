@@ -2,16 +2,16 @@
 
 import { needsNoAuth, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
-import type { Request } from '../../../models/commands.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
-import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
+import type { SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
+import { lackingRules, nodesText } from '../../domain/logins/loginCorrection.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatList } from '../../util/text/format.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel } from './logins.ts';
 import {
@@ -21,6 +21,8 @@ import {
   NO_DISCOVERY,
   NO_PROMOTION,
   NO_ROLE_CHANGE,
+  PEER_COMMANDS,
+  PEER_QUESTION,
   promotionCommandsOf,
   type RequiredCommand,
   replicaCommands,
@@ -28,22 +30,6 @@ import {
 } from './requiredCommands.ts';
 import type { Hit } from './rule.ts';
 import type { BrokenLinks } from './writeObstacles.ts';
-
-/** The ACL rule without which a Sentinel gets neither a peer's opinion of the master nor its vote. */
-export const PEER_QUESTION_RULE = '+sentinel|is-master-down-by-addr';
-
-const PEER_QUESTION: Request = { kind: 'IS-MASTER-DOWN-BY-ADDR', ip: '', port: 0, epoch: 0, runId: '*' };
-
-/** The commands that a Sentinel needs on other Sentinels. Its hello messages also travel through the servers. */
-const PEER_COMMANDS: readonly RequiredCommand[] = [
-  {
-    request: PEER_QUESTION,
-    rule: PEER_QUESTION_RULE,
-    consequence:
-      'may not run SENTINEL is-master-down-by-addr there, so that Sentinel counts for neither the quorum nor the election',
-  },
-  { request: { kind: 'PING' }, rule: '+ping', consequence: 'mark a healthy Sentinel as down' },
-];
 
 /** Why a peer does not tell a Sentinel whether the master is down. Null if it does. */
 export function peerRefusal(sentinel: SentinelNode, peer: SentinelNode): 'login' | 'rights' | null {
@@ -67,24 +53,9 @@ type MissingCommand = RequiredCommand & { readonly missingRules: readonly string
 function missingCommands(commands: readonly RequiredCommand[], session: LoginResult): MissingCommand[] {
   const limits = session?.limits ?? null;
   if (limits === null) return [];
-  const root = limits[0]!;
-  // Redis refuses to start if a channel is added after `&*`.
-  const lacks = (rule: string, request: Request): boolean =>
-    rule.startsWith('&')
-      ? refuseByLimits([{ ...root, commands: ['+@all'] }], request) !== null
-      : refuseByLimits([{ ...root, channels: ['*'] }], request) !== null;
   return commands
     .filter(({ request }) => refuseByLimits(limits, request) !== null)
-    .map((each) => ({
-      ...each,
-      missingRules: each.rule.split(' ').filter((rule) => lacks(rule, each.request)),
-    }));
-}
-
-/** True if `master` accepts the login of `replica`, and allows it the commands of replication. */
-export function mayReplicate(replica: RedisNode, master: RedisNode): boolean {
-  const session = loginAsReplica(replica, master);
-  return session !== null && missingCommands(replicaCommands(replica, master), session).length === 0;
+    .map((each) => ({ ...each, missingRules: lackingRules(limits, [each]) }));
 }
 
 const rulesText = (missing: readonly MissingCommand[]): string =>
@@ -92,9 +63,6 @@ const rulesText = (missing: readonly MissingCommand[]): string =>
 
 const isAnonymous = ({ node }: RedisDraft | SentinelDraft, user: string): boolean =>
   user === DEFAULT_USER && needsNoAuth(node.config);
-
-const ANONYMOUS_CAVEAT =
-  'The user default needs no password, so every client has its rights. It is safer to log in as another user. ';
 
 function permissionHits(
   subject: string,
@@ -119,7 +87,6 @@ function permissionHits(
       ...(canPromote && { fault: null }),
       ...(canPromote && harms.length === 0 && { severity: 'warning' }),
       ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
-      fix: `${isAnonymous(server, name) ? ANONYMOUS_CAVEAT : ''}Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
   ];
 }
@@ -136,7 +103,6 @@ function deniesPromotion(monitor: Monitor, { node }: RedisDraft): boolean {
 interface Denial {
   readonly hit: PermissionHit;
   readonly server: RedisDraft;
-  readonly user: string;
   readonly missing: readonly MissingCommand[];
   /** Set for a replica that could be selected, but not promoted. */
   readonly preventsPromotion: boolean;
@@ -155,7 +121,6 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
     return hits.map((hit) => ({
       hit,
       server,
-      user: session!.user,
       missing,
       preventsPromotion: refusing.includes(server),
     }));
@@ -180,12 +145,29 @@ function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | und
   );
 }
 
-function rulesByServerText(denials: readonly Denial[], group: ReplicationGroup): string {
-  const texts = [...groupBy(denials, ({ missing }) => rulesText(missing))].map(([rules, same]) => {
-    const names = [...new Set(same.map(({ server }) => nameOf(server)))];
-    return `on ${names.length === serversOf(group).length ? 'every server' : formatList(names)}: ${rules}`;
+interface Attempt {
+  readonly server: RedisDraft | SentinelDraft;
+  readonly session: LoginResult;
+  readonly commands: readonly RequiredCommand[];
+}
+
+/** Grants each user what it lacks, on the nodes where it does. */
+function adviceOn(attempts: readonly Attempt[]): string {
+  const denied = attempts.flatMap(({ server, session, commands }) => {
+    const rules = rulesText(missingCommands(commands, session));
+    return rules === '' ? [] : { server, user: session!.user, rules };
   });
-  return texts.join(' and ');
+  const all = attempts.map(({ server }) => server.node);
+  const denials = [...groupBy(denied, ({ user, rules }) => `${user} ${rules}`).values()].map((same) => ({
+    user: same[0]!.user,
+    where: nodesText(
+      same.map(({ server }) => nameOf(server)),
+      all,
+    ),
+    rules: same[0]!.rules.split(' '),
+    isAnonymous: same.some(({ server, user }) => isAnonymous(server, user)),
+  }));
+  return denialAdvice(...denials);
 }
 
 /** Tells the gravest denial. The fix has the missing rules of each user and server. */
@@ -193,12 +175,14 @@ function sentinelPermissionHit(group: ReplicationGroup): PermissionHit | undefin
   const denials = group.monitors.flatMap((monitor) => denialsOf(monitor, group));
   const main = gravestOf(denials, group.master);
   if (main === undefined) return undefined;
-  const byUser = [...groupBy(denials, ({ user }) => user)].map(
-    ([user, own]) => `to the user ${user} ${rulesByServerText(own, group)}`,
+  const attempts = group.monitors.flatMap((monitor) =>
+    serversOf(group).map((server) => ({
+      server,
+      session: loginAsSentinel(monitor, server.node),
+      commands: sentinelCommandsOf(monitor.sentinel.node),
+    })),
   );
-  const caveat = denials.some(({ server, user }) => isAnonymous(server, user)) ? ANONYMOUS_CAVEAT : '';
-  // Punctuation after a rule would be copied with it.
-  return { ...main.hit, fix: `${caveat}Add these ACL rules ${byUser.join(' and ')}` };
+  return { ...main.hit, fix: adviceOn(attempts) };
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
@@ -239,8 +223,20 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Permis
   );
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
   const sentinelHit = sentinelPermissionHit(group);
+  const attemptsOn = (server: RedisDraft): Attempt[] =>
+    servers.flatMap(({ node }) =>
+      node === server.node
+        ? []
+        : {
+            server,
+            session: loginAsReplica(node, server.node),
+            commands: replicaCommands(node, server.node),
+          },
+    );
   return [
-    ...replicaHits.slice(0, 1).map((hit) => ({ ...hit, cause: replicaRights })),
+    ...replicaHits
+      .slice(0, 1)
+      .map((hit) => ({ ...hit, cause: replicaRights, fix: adviceOn(servers.flatMap(attemptsOn)) })),
     ...(sentinelHit === undefined ? [] : [{ cause: sentinelRights, ...sentinelHit }]),
   ];
 }
@@ -253,14 +249,22 @@ export function findMissingPeerPermissions({ monitors }: ReplicationGroup): read
   const withoutVote = sentinels.filter((peer) =>
     sentinels.some((asker) => asker !== peer && breaks(asker, peer)),
   );
-  const [hit] = [...withoutVote, ...sentinels].flatMap((peer) =>
+  const [first] = [...withoutVote, ...sentinels].flatMap((peer) =>
     sentinels
       .filter((asker) => asker !== peer)
       .flatMap(({ node }) =>
         permissionHits('Other Sentinels', PEER_COMMANDS, peer, loginAsPeer(node, peer.node), peer.node.at),
       ),
   );
-  if (hit === undefined) return [];
+  if (first === undefined) return [];
+  const attempts = sentinels.flatMap((server) =>
+    sentinels.flatMap(({ node }) =>
+      node === server.node
+        ? []
+        : { server, session: loginAsPeer(node, server.node), commands: PEER_COMMANDS },
+    ),
+  );
+  const hit = { ...first, fix: adviceOn(attempts) };
   const quorum = Math.min(...monitors.map(({ master }) => master.quorum));
   const isFatal =
     withoutVote.length > 0 &&

@@ -1,7 +1,15 @@
 /** The applications of a deployment, as they are wired. One whose addresses are not in the files is left out. */
 
+import { passwordOfDigest } from '../../../models/acl/access.ts';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { SENTINEL_PORT } from '../../../models/network/ports.ts';
 import { type ApplicationWiring, loginOf } from '../../domain/deployment/applicationWiring.ts';
+import { mayWrite, passwordsOf } from '../../domain/deployment/credentials.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { acceptedLogin } from '../../domain/logins/applicationLogins.ts';
+import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { mayBeClient } from './clientEvidence.ts';
@@ -12,7 +20,7 @@ import {
   findPinnedEndpoints,
   parseAddresses,
 } from './composeServices.ts';
-import { type ComposeContext, type LintContext, nameOf } from './lintContext.ts';
+import { type ComposeContext, type LintContext, nameOf, serversOf } from './lintContext.ts';
 
 function isHostOf({ project }: ComposeContext, { draft }: LintContext, host: string): boolean {
   const services = [...project.services, ...project.inactive];
@@ -40,6 +48,8 @@ function deadAddressesOf(service: ComposeService, compose: ComposeContext, conte
 function composeWirings(compose: ComposeContext, context: LintContext): ApplicationWiring[] {
   const { draft, groups } = context;
   const [endpoints, pinned] = [findClientEndpoints(context), findPinnedEndpoints(context)];
+  // A template such as .env.example has other passwords than the missing .env.
+  const usesTemplate = context.problems.some(({ rule }) => rule === SUBSTITUTE_FILE_RULE);
   const sentinelsAt = ({ nodes, host, port }: ClientEndpoint): string[] =>
     draft.sentinels.flatMap(({ node: { name, config } }) => {
       const isListening =
@@ -60,7 +70,12 @@ function composeWirings(compose: ComposeContext, context: LintContext): Applicat
         toSentinels[0] ??
         (own.length === 0 ? deadAddressesOf(service, compose, context) : undefined);
       if (first === undefined || (direct !== undefined && server === undefined)) return [];
-      const variables = configValuesOf(service).map(({ name, text, at }) => ({ name, value: text, at }));
+      const variables = configValuesOf(service).map(({ name, text, at }) => {
+        const written =
+          name === '' ? child(service.yaml, 'command') : child(child(service.yaml, 'environment'), name);
+        const isDoubtful = usesTemplate || (written?.kind === 'scalar' && written.unset !== undefined);
+        return { name, value: text, at, isDoubtful };
+      });
       const isPublished = own.some(({ host, port }) => draft.wiring.published.has(`${host}:${port}`));
       const unreachable = [...compose.origins].flatMap(([node, { instance }]) => {
         const { networks } = instance.service;
@@ -92,4 +107,27 @@ export function applicationWiringsOf(context: LintContext): readonly Application
   return context.compose === null
     ? (context.draft.applications ?? [])
     : composeWirings(context.compose, context);
+}
+
+/** The stated logins with which an application can write to every server of a group. The measuring client uses them. */
+export function applicationLoginsOf(context: LintContext): NonNullable<Deployment['applicationLogins']> {
+  const groups = context.groups.filter(({ master }) => master.node.config.users.length > 0);
+  if (groups.length === 0) return [];
+  const logins = applicationWiringsOf(context).flatMap((each) => each.logins);
+  return logins.flatMap((login) =>
+    groups.flatMap((group) => {
+      const found = serversOf(group).map(({ node }) => {
+        const accepted = acceptedLogin(node, login);
+        const user =
+          accepted && node.config.users.find(({ name }) => name === (accepted.user ?? DEFAULT_USER));
+        return user && mayWrite(user) ? { user, password: accepted.password } : null;
+      });
+      if (found.includes(null)) return [];
+      const { user, password } = found[0]!;
+      const passwordIndex = passwordsOf(user).findIndex(
+        (each) => each === password || each === passwordOfDigest(sha256(password ?? '')),
+      );
+      return { user: user.name, passwordIndex: Math.max(0, passwordIndex) };
+    }),
+  );
 }

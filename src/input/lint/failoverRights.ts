@@ -1,6 +1,9 @@
 /** The ACL rules that a Sentinel lacks for a step of a failover, and the advice that depends on them. */
+
 import { refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
+import { fixClauseOf } from '../../domain/causes/cause.ts';
+import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import { loginAsSentinel } from './logins.ts';
@@ -40,7 +43,7 @@ export function missingFailoverRights(
 }
 
 export const addRightsText = ({ user, rules }: MissingRights) =>
-  `add ${rules} to the ACL user ${user} on every server`;
+  fixClauseOf({ fix: denialAdvice({ requester: 'sentinel', user, rules: rules.split(' ') }) });
 
 /** True if the versions and the ACL rights allow SENTINEL FAILOVER … COORDINATED. */
 export function canCoordinateFailover(deployment: Deployment, masterName: string): boolean {

@@ -11,7 +11,8 @@ import {
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { peerPassword, replicaPassword, sentinelPassword } from '../../domain/causes/accessCauses.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type LoginCorrection, loginCorrectionOf } from '../../domain/logins/loginCorrection.ts';
 import { formatList } from '../../util/text/format.ts';
 import { type FindingFault, faultRelyingOnReplicas } from './findingFault.ts';
 import {
@@ -25,6 +26,7 @@ import {
   sentinelOptionPosition,
   serversOf,
 } from './lintContext.ts';
+import { PEER_COMMANDS, replicaCommands, sentinelCommandsOf } from './requiredCommands.ts';
 import type { SimulatedHit } from './rule.ts';
 import type { BrokenLinks } from './writeObstacles.ts';
 
@@ -66,6 +68,47 @@ export function loginAsSentinel({ master }: Pick<Monitor, 'master'>, server: Red
 
 export const isReplicaRefused: BrokenLinks = ({ node: from }, { node: to }) =>
   from.kind === 'redis' && to.kind === 'redis' && loginAsReplica(from, to) === null;
+
+const senderOf = (name: string, { user, password }: Credentials) => ({
+  name,
+  user: user || null,
+  password: password || null,
+});
+
+/** What lets every server log in to every other. Null if they can. */
+export function replicaCorrectionOf(servers: readonly RedisDraft[]): LoginCorrection | null {
+  const targets = servers.map(({ node }) => node);
+  return loginCorrectionOf({
+    requester: 'replica',
+    senders: targets.map((node) => senderOf(node.name, replicaCredentials(node))),
+    targets,
+    needs: targets.slice(1, 2).flatMap((replica) => replicaCommands(replica, targets[0]!)),
+  });
+}
+
+/** What lets the Sentinels log in to every server. Null if they can. */
+export function sentinelCorrectionOf(
+  monitors: readonly Monitor[],
+  servers: readonly RedisDraft[],
+): LoginCorrection | null {
+  const correction = loginCorrectionOf({
+    requester: 'sentinel',
+    senders: monitors.map(({ sentinel, master }) =>
+      senderOf(nameOf(sentinel), { user: master.authUser, password: master.authPass }),
+    ),
+    targets: servers.map(({ node }) => node),
+    needs: monitors.slice(0, 1).flatMap(({ sentinel }) => sentinelCommandsOf(sentinel.node)),
+  });
+  return (
+    correction && { ...correction, denial: { ...correction.denial, masterName: monitors[0]!.master.name } }
+  );
+}
+
+function peerCorrectionOf(sentinels: readonly SentinelDraft[]): LoginCorrection | null {
+  const targets = sentinels.map(({ node }) => node);
+  const senders = targets.map((node) => senderOf(node.name, peerCredentials(node)));
+  return loginCorrectionOf({ requester: 'peer', senders, targets, needs: PEER_COMMANDS });
+}
 
 /** Names of the directives that hold the user and the password. */
 interface CredentialDirectives {
@@ -135,6 +178,7 @@ function replicaLoginHits(
       message: `${nameOf(first)} ${why}.`,
       detail: `${effect}.${othersText}`,
       repairs: ['masterauth'],
+      denial: replicaCorrectionOf(serversOf(fault.group!))?.denial,
       consequence: { breaks: isReplicaRefused },
       cause: replicaPassword,
       fault,
@@ -189,10 +233,7 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
           rejecting === master
             ? sentinelOptionPosition(monitor, 'auth-pass')
             : directivePosition(rejecting, 'requirepass'),
-        // A Sentinel has one login for all servers, so no other auth-pass helps.
-        ...((rejecting !== master || login.user !== '') && {
-          fix: `Make ${nameOf(rejecting)} accept the login of the Sentinels, which is the same for all servers.`,
-        }),
+        denial: sentinelCorrectionOf(monitors, servers)?.denial,
         repairs: ['auth-pass'] as const,
         message: `${nameOf(monitor.sentinel)} ${why}.`,
         detail: `${effect}.`,
@@ -234,6 +275,7 @@ export function findPeerLoginFailures(context: LintContext): readonly SimulatedH
         message,
         detail,
         repairs: [],
+        denial: peerCorrectionOf([...new Set([...peersOf(context, sentinel), sentinel])])?.denial,
         cause: peerPassword,
         consequence: {
           breaks: ({ node: from }, { node: to }) =>

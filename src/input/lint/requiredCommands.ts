@@ -1,7 +1,8 @@
-/** The commands that replicas and Sentinels must be allowed to run on a server. */
+/** The commands that replicas and Sentinels must be allowed to run on other nodes. */
 
 import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
 import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
+import { PEER_QUESTION_RULE } from '../../domain/causes/denialAdvice.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { serverHas, usesDualChannel } from '../../domain/deployment/versions/versions.ts';
 
@@ -39,6 +40,25 @@ const DUAL_CHANNEL_SYNC: RequiredCommand = {
 export function replicaCommands(replica: RedisNode, master: RedisNode): readonly RequiredCommand[] {
   return usesDualChannel(replica, master) ? [...REPLICA_COMMANDS, DUAL_CHANNEL_SYNC] : REPLICA_COMMANDS;
 }
+
+export const PEER_QUESTION: Request = {
+  kind: 'IS-MASTER-DOWN-BY-ADDR',
+  ip: '',
+  port: 0,
+  epoch: 0,
+  runId: '*',
+};
+
+/** The commands that a Sentinel needs on other Sentinels. Its hello messages also travel through the servers. */
+export const PEER_COMMANDS: readonly RequiredCommand[] = [
+  {
+    request: PEER_QUESTION,
+    rule: PEER_QUESTION_RULE,
+    consequence:
+      'may not run SENTINEL is-master-down-by-addr there, so that Sentinel counts for neither the quorum nor the election',
+  },
+  { request: { kind: 'PING' }, rule: '+ping', consequence: 'mark a healthy Sentinel as down' },
+];
 
 export const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';
 export const NO_PROMOTION = 'cannot promote a replica';

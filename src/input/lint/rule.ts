@@ -5,6 +5,7 @@
 
 import type { CauseNames } from '../../domain/causes/cause.ts';
 import { type Cause, withNames } from '../../domain/causes/cause.ts';
+import type { Denial } from '../../domain/causes/denialAdvice.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
@@ -58,6 +59,8 @@ export interface Hit {
   readonly cause?: Cause;
   /** An instruction with this deployment's names and values, for an edit that no repair words. */
   readonly fix?: string | undefined;
+  /** The refused login from which the fix is derived. A repair words it only if it does all that is needed. */
+  readonly denial?: Denial | undefined;
   /** Sentences that follow the fix: a condition, or another way out. */
   readonly remark?: string | undefined;
   /** Set if `remark` is another way out. */

@@ -1,5 +1,6 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
+import { changesUsers, denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { withoutInvented } from '../../domain/deployment/inventedValues.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
@@ -129,8 +130,10 @@ export function findAll(
     const names = group && { name: group.monitors[0]?.master.name, master: nameOf(group.master) };
     // Without a group, the repairs are those of all masters.
     const isAmbiguous = group === undefined && context.monitorSets.length > 1;
-    const edit = hit.fix !== undefined || isAmbiguous ? undefined : editOf(context, repairs);
-    const fix = hit.fix ?? edit ?? defaultFixOf(rule, cause, names);
+    const { denial } = hit;
+    const needsOwnFix = hit.fix !== undefined || isAmbiguous || (denial && changesUsers(denial));
+    const edit = needsOwnFix ? undefined : editOf(context, repairs);
+    const fix = hit.fix ?? edit ?? (denial ? denialAdvice(denial) : defaultFixOf(rule, cause, names));
     return {
       ...hit,
       ...(cause && { cause }),

@@ -4,10 +4,11 @@ import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { isTlsPort, outgoingTransportOf } from '../../../models/tls.ts';
 import { nodeUnreachable, protectedMode } from '../../domain/causes/accessCauses.ts';
 import { withNames } from '../../domain/causes/cause.ts';
+import { denialAdvice, PEER_QUESTION_RULE } from '../../domain/causes/denialAdvice.ts';
 import { replicaMonitored as secondName } from '../../domain/causes/sentinelCauses.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ConfKind } from '../conf/singleConfFile.ts';
-import { PEER_QUESTION_RULE, peerRefusal } from './aclRights.ts';
+import { peerRefusal } from './aclRights.ts';
 import { directivePosition, type LintContext, type Monitor, nameOf } from './lintContext.ts';
 import { loginAsReplica } from './logins.ts';
 import { ACCESS_RESTRICTIONS } from './reachability.ts';
@@ -149,7 +150,11 @@ function findPeerRightsMissing({ draft }: LintContext): Hit[] {
       message:
         'The user with which this Sentinel logs in to others may not run SENTINEL is-master-down-by-addr here.',
       detail: 'If the others have the same users, no failover is possible.',
-      fix: `Add this ACL rule to that user: ${PEER_QUESTION_RULE}`,
+      fix: denialAdvice({
+        requester: 'peer',
+        user: sentinel.node.config.sentinelUser || 'default',
+        rules: [PEER_QUESTION_RULE],
+      }),
     }));
 }
 

@@ -21,5 +21,5 @@ export function withDefaultCredentials(
   if (client.user !== null || client.password !== null || deployment.redis.length === 0) return client;
   const name = serverBehind(deployment, client.connect) ?? firstMaster(deployment, client.master);
   const server = deployment.redis.find((each) => each.name === name);
-  return server === undefined ? client : { ...client, ...assumedCredentials(server.config) };
+  return server === undefined ? client : { ...client, ...assumedCredentials(server.config, deployment) };
 }

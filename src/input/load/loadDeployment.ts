@@ -1,5 +1,6 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { applicationLoginsOf } from '../lint/applicationWirings.ts';
 import '../../platforms/install.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
@@ -233,6 +234,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     compose === undefined ? null : composeDetailsOf(compose),
   );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
+  const applicationLogins = applicationLoginsOf(context);
   const running = { ...draft, ...podsWithNodes(draft, names) };
   const { proxies = [], containerSetup: ofPods, kubernetes } = source.withProxies?.(running) ?? running;
   throwIfErrors(problems);
@@ -261,6 +263,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(containerSetup && { containerSetup }),
     ...(libraries.length === 0 ? {} : { libraries: distinctLibraries(libraries, pinned) }),
     ...(pinned.length === 0 ? {} : { pinned }),
+    ...(applicationLogins.length > 0 && { applicationLogins }),
     ...(proxies.length === 0 ? {} : { proxies }),
     ...allowField(draft.allowed),
     ...(require.length > 0 && { require }),

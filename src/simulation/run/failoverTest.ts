@@ -22,11 +22,8 @@ export const GENERIC_WRITE_US = 100_000;
  * Returns the test's client for one master. It discovers the master through the Sentinels and has the
  * credentials that the server requires.
  */
-function testClient(
-  { redis, kubernetes }: Deployment,
-  { group, client }: FailoverTestPlan,
-  index: number,
-): ClientPlan {
+function testClient(deployment: Deployment, { group, client }: FailoverTestPlan, index: number): ClientPlan {
+  const { redis, kubernetes } = deployment;
   const server = redis.find(({ name }) => name === group.master)!;
   return {
     ...DEFAULT_CLIENT,
@@ -36,7 +33,7 @@ function testClient(
     ...(group.sentinels.length === 0 ? { discover: null, connect: group.master } : {}),
     writeUs: GENERIC_WRITE_US,
     ...(kubernetes === undefined ? {} : { fromUs: EARLY_WRITES_FROM_US }),
-    ...assumedCredentials(server.config),
+    ...assumedCredentials(server.config, deployment),
   };
 }
 
@@ -96,7 +93,7 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
       discover: null,
       connect: node,
       writeUs: GENERIC_WRITE_US,
-      ...assumedCredentials(server.config),
+      ...assumedCredentials(server.config, deployment),
     };
   });
 }
@@ -106,14 +103,15 @@ export function proxyClientName(proxy: string): string {
 }
 
 /** Returns a client for each HAProxy frontend that is meant for writes. */
-export function proxyClients({ deployment: { proxies = [], redis } }: Scenario): ClientPlan[] {
+export function proxyClients({ deployment }: Scenario): ClientPlan[] {
+  const { proxies = [], redis } = deployment;
   return frontendsForWrites({ proxies }).map((proxy) => ({
     ...DEFAULT_CLIENT,
     name: proxyClientName(proxy.name),
     discover: null,
     connect: proxy.name,
     writeUs: GENERIC_WRITE_US,
-    ...assumedCredentials(redis.find(({ name }) => name === proxy.server)!.config),
+    ...assumedCredentials(redis.find(({ name }) => name === proxy.server)!.config, deployment),
   }));
 }
 

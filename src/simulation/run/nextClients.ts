@@ -28,8 +28,14 @@ export function clientVersionsOf(plan: ClientPlan, scenario: Scenario): [ClientP
     deployment: { ...version, sentinels: version.sentinels.filter(({ name }) => !nodes.includes(name)) },
   });
   const master = nextMasterNameOf(deployment, next.deployment, plan.master);
-  const before = applicationCredentials(nodeIn(deployment, firstMaster(deployment, plan.master))!.config);
-  const after = applicationCredentials(nodeIn(next.deployment, firstMaster(next.deployment, master))!.config);
+  const before = applicationCredentials(
+    nodeIn(deployment, firstMaster(deployment, plan.master))!.config,
+    deployment,
+  );
+  const after = applicationCredentials(
+    nodeIn(next.deployment, firstMaster(next.deployment, master))!.config,
+    next.deployment,
+  );
   const hasOwnLogin = plan.user !== before.user || plan.password !== before.password;
   // A saved scenario spells out the login that the client took from the Sentinels' files.
   const { sentinelLogin: _, ...derived } = plan;

@@ -106,7 +106,7 @@ test.each([
   ],
   [/Cause [^.]*protected.mode/, ['bind 0.0.0.0', 'protected-mode yes'], [], [], 'crash a for 9s'],
   [
-    /Cause The servers refuse the login of app/,
+    /Cause The client app cannot log in to the servers/,
     ['requirepass oak', 'masterauth oak'],
     ['auth-pass m oak'],
     ['masterauth elm'],

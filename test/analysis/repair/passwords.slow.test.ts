@@ -35,7 +35,7 @@ test.each(DEFAULT_USERS.flatMap((user) => MASTER_LOGINS.map((login) => [user, lo
   'with %s and "%s" on the master, the repair gives it the login of the replicas',
   (defaultUser, masterLogin) => {
     const { before, after } = repaired(defaultUser, masterLogin, '$COPY');
-    expect(loginFixesOf(before)).toEqual(['Copy masteruser and masterauth from db-1 to db.']);
+    expect(loginFixesOf(before)).toEqual([expect.stringMatching(/^Set master\w+ to copy.* on db\.$/)]);
     expect(loginFixesOf(after)).toEqual([]);
     const text = [...after.files.values()].join('');
     expect(text.match(/--masterauth \$COPY/g)).toHaveLength(3);
@@ -45,7 +45,7 @@ test.each(DEFAULT_USERS.flatMap((user) => MASTER_LOGINS.map((login) => [user, lo
 
 test.each(DEFAULT_USERS)('with %s, a login that the servers reject is not copied', (defaultUser) => {
   const { before, after } = repaired(defaultUser, '', 'wrong');
-  expect(loginFixesOf(before)[0]).toMatch(/^Set masterauth .*or of masteruser/);
+  expect(loginFixesOf(before)[0]).toMatch(/^Set masteruser to copy and masterauth to copy's password on/);
   expect(after.files.size).toBe(0);
 });
 

@@ -39,7 +39,9 @@ test.each([
   ['basic', [directive('databases 4')], [], /^databases.*@ databases 4$/],
   ['basic', [['databases 32', '']], [directive('databases 32')], /@ databases 32$/],
   ['basic', [['512mb', '256mb']], [], /lower limit @ maxmemory 256mb$/],
-  ['basic', [['~*', '~cart:*']], [USER], /^the ACL user shop/],
+  ['basic', [['~*', '~cart:*']], [USER], /^the ACL user shop.*fewer keys.*cannot be checked/],
+  ['basic', [['~*', '%R~*']], [USER], /fewer keys/],
+  ['basic', [['>s3cret', '>other']], [USER], /former login/],
   ['basic', [['loadmodule /a.so', '']], [directive('loadmodule /a.so\nloadmodule /b.so')], /former module/],
   ['basic', [['-@all +get', '+get -@all']], [USER, ['+@all', '-@all +get']], /^the ACL user shop/],
   ['basic', [['nopass', 'nopass >a']], [USER, ['>s3cret', 'nopass']], /^the ACL user shop/],
@@ -344,10 +346,37 @@ test('names the line of a Dockerfile, and of the script of a job', () => {
   expect(reportOf(versions)).toMatch(/job\.sh.*@ rm -r.*\n.*@ STOPSIGNAL SIGKILL$/);
 });
 
-test('a new user that the saved configs lack is a warning', () => {
-  expect(rolloutTextOf(versionsOf('ci', [USER]))).toMatch(
+const withApplication = (login) => [
+  'services:',
+  `services:\n  web: { image: shop:1, networks: [redis], environment: { REDIS_SENTINELS: 'sentinel-1:26379,sentinel-2:26379,sentinel-3:26379', ${login} } }`,
+];
+
+test('a new user that the saved configs lack is a warning only if a login depends on it', () => {
+  expect(rolloutTextOf(versionsOf('ci', [USER]))).toBe('');
+  const web = withApplication('REDIS_USERNAME: shop, REDIS_PASSWORD: s3cret');
+  expect(rolloutTextOf(versionsOf('ci', [USER, web]))).toMatch(
     /^Rollout not checked: the ACL user shop.*former config.*\.conf:4/,
   );
+});
+
+test.each([
+  ['s3cret', ''],
+  ['other', expect.stringMatching(/the ACL user shop.*former config/)],
+])('with a further password that the saved configs lack, the application sends %s', (password, text) => {
+  const before = [USER, withApplication('REDIS_USERNAME: shop, REDIS_PASSWORD: "s3cret"')];
+  const edits = [
+    ['>s3cret', '>s3cret >other'],
+    ['"s3cret"', `'${password}'`],
+  ];
+  expect(rolloutTextOf(versionsOf('ci', edits, before))).toEqual(text);
+});
+
+test.each([
+  ['~cart:* +get', '~* +get +set'],
+  ['%R~* +get', '~* +@all'],
+  ['~cart:* +get', '~cart:* +get (~log:* +set) &*'],
+])('a user that goes from %s to %s loses nothing', (before, after) => {
+  expect(reportOf(versionsOf('basic', [[before, after]], [USER, ['~* +@all', before]]))).toBe('');
 });
 
 const chartOf = (text) =>

@@ -1,9 +1,11 @@
 /** A client knows only the passwords that it is given, or those of its deployment. */
+
 import { expect, test } from 'vitest';
 import { LIBRARIES } from '../../../models/client/libraries/index.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
+import { sentinelLoginProblem } from '../../../src/domain/scenario/clientCredentials.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { loadScenario, parseScenario } from '../../../src/input/load/loadScenario.ts';
@@ -61,4 +63,33 @@ test('a client of a deployment has its passwords, also after an export with an i
   expect([s1, s2]).toEqual([expect.stringMatching(/^secret-/), expect.stringMatching(/^secret-/)]);
   expect(exported.clients[0].sentinelLogin.password).toEqual({ s1, s2 });
   expect(clientOf(exported)).toEqual(clientOf(scenario));
+});
+
+// Real ioredis 5.11 and 6.2, node-redis 6.4 and redis-py 4.3 write with these subcommands, and not without them.
+test.each([
+  ['ioredis', {}, ['get-master-addr-by-name', 'sentinels']],
+  ['ioredis', { updateSentinels: false }, ['get-master-addr-by-name']],
+  ['node-redis', {}, ['sentinels', 'master', 'replicas']],
+  ['redis-py', {}, ['masters']],
+])('%s with %j needs %j on the Sentinels', (like, options, queries) => {
+  const scenarioWith = (allowed: string[]) => {
+    const user = `user lookup on >ask +@connection ${allowed.map((each) => `+sentinel|${each}`).join(' ')}`;
+    const login = { password: 'data', sentinelUser: 'lookup', sentinelPassword: 'ask' };
+    return parseScenario(
+      JSON.stringify({
+        topology: { ...topology, sentinels: { s1: [...sentinel('watch'), user] } },
+        duration: '2s',
+        clients: [{ name: 'app', write: '100ms', like, options, ...login }],
+      }),
+      'a.yaml',
+    );
+  };
+  expect(clientOf(scenarioWith(queries)).acked).toBeGreaterThan(0);
+  for (const query of queries) {
+    const scenario = scenarioWith(queries.filter((each) => each !== query));
+    expect(clientOf(scenario).acked).toBe(0);
+    expect(sentinelLoginProblem(scenario.clients[0]!, scenario.deployment)!.fix).toBe(
+      `add these ACL rules to the user lookup on every Sentinel: +sentinel|${query}`,
+    );
+  }
 });

@@ -105,7 +105,7 @@ describe('SENTINEL FAILOVER COORDINATED', () => {
     expect(run.failovers).toMatchObject([{ outcome: 'replica-timeout' }]);
     expect(run.clients[0]!.gaps).toEqual([]);
     expect(explain([COORDINATED], plan)).toContain(
-      'add +failover +client|pause +client|unpause to the ACL user watcher',
+      'to the user watcher on every server: +failover +client|pause +client|unpause',
     );
   });
 

@@ -87,6 +87,11 @@ export const ioredis: Library<IoredisState> = {
     };
   },
 
+  sentinelQueries: (options) => [
+    'GET-MASTER-ADDR-BY-NAME',
+    ...(resolveOptions(OPTIONS, options).updateSentinels ? ['SENTINELS'] : []),
+  ],
+
   start: connect,
   write,
 

@@ -79,6 +79,9 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
     const replicas = endpointsOf(reply, ['disconnected', 's_down', 'o_down']);
     state.reportedAddress = replicas[drawBelow(client.rng, Math.max(1, replicas.length))] ?? null;
     finishQuery(client, host);
+  } else if (reply.kind === 'error') {
+    // `resolveMaster` awaits SENTINEL SENTINELS, so an error there discards the address too.
+    skipSentinel(client, host);
   } else if (state.reportedAddress !== null) {
     for (const endpoint of endpointsOf(reply, ['disconnected'])) {
       if (!state.sentinels.some((known) => isSameEndpoint(known, endpoint))) state.sentinels.push(endpoint);

@@ -340,6 +340,8 @@ export const nodeRedis: Library<NodeRedisState> = {
     };
   },
 
+  sentinelQueries: () => SUBCOMMANDS,
+
   start(client, host) {
     rediscover(client, host);
     scheduleScan(client, host);

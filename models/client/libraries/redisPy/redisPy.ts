@@ -182,6 +182,7 @@ export const redisPy: Library<RedisPyState> = {
   versions: OPTIONS_BY_VERSION,
   bareVersion: '4.3',
   credentials: credentialsOf,
+  sentinelQueries: () => ['MASTERS'],
   create: createState,
   start() {},
 

@@ -5,12 +5,14 @@ import { placeKeyOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { podsOf } from '../../../domain/deployment/platforms/pods.ts';
 import { missingKeysText } from '../../../domain/metrics/lostDataset.ts';
 import { resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
-import { sentinelLoginProblem } from '../../../domain/scenario/clientCredentials.ts';
+import { isNeverServed } from '../../../domain/metrics/writeOutage.ts';
+import { sentinelLoginProblem, serverLoginProblem } from '../../../domain/scenario/clientCredentials.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import { directivePosition, nameOf, serversOf } from '../../../input/lint/lintContext.ts';
 import { loadTooHigh } from '../../../input/lint/rules/loadTooHigh.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { FAILOVER_CONDITIONS } from '../../../simulation/conditions/failoverConditions.ts';
+import { firstMaster, masterGroupOf } from '../../../simulation/run/masterGroups.ts';
 import { isSameLine } from '../../../util/parsing/diagnostic.ts';
 import { withoutFullStop } from '../../../util/text/format.ts';
 import { isAboutApplication } from '../../check/reportOrder.ts';
@@ -96,14 +98,27 @@ function dataLossDefects(
   return [{ defect: defectOfServer(found.finding, found.symptom.node, isPod), finding: found.finding }];
 }
 
-function sentinelLoginDefects(run: Replay): ProvenDefect[] {
-  const { clients, deployment } = run.prepared.scenario;
-  if (mainConditionOf(run) !== 'no-sentinel-answer') return [];
-  const client = clients.find(({ name }) => name === run.breakdown()!.client)!;
-  const problem = sentinelLoginProblem(client, deployment);
-  return problem
-    ? [{ defect: { cause: `the client ${client.name} ${problem.text}`, fix: problem.fix } }]
-    : [];
+/** A client's login that the files refuse. After a command or a rollout, the files may no longer tell. */
+function clientLoginDefects(run: Replay): ProvenDefect[] {
+  const { clients, deployment, timeline, next } = run.prepared.scenario;
+  const condition = mainConditionOf(run);
+  const waiting = run.breakdown()?.client;
+  const isAsInFiles = next === undefined && timeline.every(({ verb }) => verb.do !== 'command');
+  return clients.flatMap((client) => {
+    const isUnserved = run.document.clients.some((each) => each.name === client.name && isNeverServed(each));
+    const shows = (name: typeof condition) => isUnserved || (client.name === waiting && condition === name);
+    const group = masterGroupOf(deployment, client.master);
+    const names = group ? [group.master, ...group.servers] : [firstMaster(deployment)];
+    const servers = [...new Set(names)].flatMap((name) =>
+      deployment.redis.filter((each) => each.name === name),
+    );
+    const problem =
+      (shows('no-sentinel-answer') && sentinelLoginProblem(client, deployment)) ||
+      (shows('client-rejected') && (isUnserved || isAsInFiles) && serverLoginProblem(client, servers));
+    return problem
+      ? { defect: { cause: `the client ${client.name} ${problem.text}`, fix: problem.fix } }
+      : [];
+  });
 }
 
 /** The lack of any Sentinel, if a failover would have ended the outage. */
@@ -158,5 +173,5 @@ export function* provenDefectsOf(
   if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
   if (harm.figure === 'downtimeMs') yield* noSentinelDefects(run, suspects);
-  yield* [...sentinelLoginDefects(run), ...resyncLoopDefects(run, suspects)];
+  yield* [...clientLoginDefects(run), ...resyncLoopDefects(run, suspects)];
 }

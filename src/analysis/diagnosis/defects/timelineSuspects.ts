@@ -1,14 +1,8 @@
-/**
- * Lists the suspects that are not in the files: the login of a client, and avoidable actions of the timeline.
- */
+/** Lists the suspects that are not in the files: avoidable actions of the timeline. */
 
-import { applicationCredentials } from '../../../domain/deployment/credentials.ts';
-import { nodeIn } from '../../../domain/deployment/deployment.ts';
-import { isNeverServed } from '../../../domain/metrics/writeOutage.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { withDeployedLogin } from '../../../simulation/run/trialClients.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatRoughTime } from '../../../util/text/format.ts';
@@ -66,30 +60,6 @@ function avoidableActionOf(entry: TimelineEntry): { name: string; fix?: string }
   return command === '' ? undefined : { name: command };
 }
 
-/**
- * Gives the servers' login to the clients that are never served. Tried before the ideal logins, which would
- * also cure a client's wrong password, and blame the files for it.
- */
-function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<TimelineSuspect> {
-  const { scenario } = prepared;
-  const names: string[] = [];
-  const clients = scenario.clients.map((client) => {
-    if (!document.clients.some((each) => each.name === client.name && isNeverServed(each))) return client;
-    const master = nodeIn(scenario.deployment, firstMaster(scenario.deployment, client.master));
-    const login = master ? applicationCredentials(master.config) : client;
-    if (login.password !== client.password || login.user !== client.user) names.push(client.name);
-    return { ...client, ...login };
-  });
-  if (names.length > 0)
-    yield {
-      defect: {
-        cause: `the servers refuse the login of ${formatList(names)}`,
-        fix: `Give ${formatList(names)} the servers' user and password`,
-      },
-      prepared: { ...prepared, scenario: { ...scenario, clients } },
-    };
-}
-
 /** Limits the sets that are tried for one kind of action. Each set costs a replay. */
 const MAX_ACTION_TIMES = 4;
 
@@ -135,7 +105,4 @@ function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   }
 }
 
-export const timelineSuspectsOf = (run: Replay): TimelineSuspect[] => [
-  ...clientLoginSuspectsOf(run),
-  ...actionSuspectsOf(run),
-];
+export const timelineSuspectsOf = (run: Replay): TimelineSuspect[] => [...actionSuspectsOf(run)];

@@ -1,11 +1,12 @@
 /** Turns the known causes that imported logs show into findings. */
 
+import { denialInError } from '../../../domain/causes/denialAdvice.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { capitalize, formatNumber } from '../../../util/text/format.ts';
 import { type Step, step } from '../../explain/explanation.ts';
-import { adviceFor, adviceText } from '../diagnosis/advice.ts';
-import type { Facts } from '../diagnosis/fact.ts';
+import { adviceFor, adviceOnDenials, adviceText } from '../diagnosis/advice.ts';
+import type { Fact, Facts } from '../diagnosis/fact.ts';
 import {
   namesOf,
   type SymptomNotes,
@@ -63,7 +64,10 @@ export function causeFindings(found: readonly SignatureMatches[], allFacts: Fact
       'cause' in signature ? [{ signature, matches }] : evaluated(signature, matches, allFacts),
     )
     .sort((a, b) => rankOf(a) - rankOf(b))
-    .map((each) => ({ ...findingOf(each), ...(rankOf(each) === MINOR_RANK ? { isMinor: true } : {}) }));
+    .map((each) => ({
+      ...findingOf(each, allFacts),
+      ...(rankOf(each) === MINOR_RANK ? { isMinor: true } : {}),
+    }));
 }
 
 function isOpen(matches: readonly Match[]): boolean {
@@ -74,7 +78,15 @@ function hasEnded(matches: readonly Match[]): boolean {
   return matches.every(({ endedBy }) => endedBy !== undefined);
 }
 
-function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): DraftFinding {
+/** The commands of a replica that its master has answered with NOPERM. */
+function loggedDenials(lines: readonly ImportedLine[]): Fact[] {
+  return lines.flatMap(({ node, text }) => {
+    const denial = { requester: 'replica', ...denialInError(text) } as const;
+    return denial.rules ? { node, text, kind: 'sync-denied', denial } : [];
+  });
+}
+
+function findingOf({ signature, matches, notes: ofSymptom }: Evaluated, allFacts: Facts): DraftFinding {
   const lines = matches.flatMap((match) => match.lines);
   const [first] = matches as [Match];
   const observer = first.lines[0]!.node;
@@ -83,7 +95,10 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): DraftFi
     'cause' in signature
       ? {
           follows: [sentence(signature.cause.meaning, names)],
-          fixes: [adviceFor(signature.cause, names, !isOpen(matches) && !hasEnded(matches))],
+          fixes: [
+            adviceOnDenials(signature.cause, [...allFacts.facts, ...loggedDenials(lines)]) ??
+              adviceFor(signature.cause, names, !isOpen(matches) && !hasEnded(matches)),
+          ],
           unknown: [],
         }
       : ofSymptom!;

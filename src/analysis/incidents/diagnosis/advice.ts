@@ -1,7 +1,10 @@
 /** A fix that changes a role stays marked until the report is concluded, because doubtful evidence removes it. */
+
 import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
+import { denialAdvice } from '../../../domain/causes/denialAdvice.ts';
 import type { ManualRepair } from '../../../domain/causes/manualRepairs.ts';
 import { withoutFullStop } from '../../../util/text/format.ts';
+import type { Fact } from './fact.ts';
 
 export type Advice = string | { readonly text: string; readonly changesRole: true };
 
@@ -22,4 +25,10 @@ export function adviceWith(repair: ManualRepair | undefined, text: string, names
 export function adviceFor(cause: Cause, names?: CauseNames, isConfirmed = true): Advice {
   if (isConfirmed || cause.cautiousFix === undefined) return adviceWith(cause.repair, cause.fix, names);
   return adviceWith(cause.cautiousRepair, cause.cautiousFix, names);
+}
+
+/** Grants what the facts show to be denied. Undefined if they show nothing for this cause. */
+export function adviceOnDenials({ confirmedBy = [] }: Cause, facts: readonly Fact[]): string | undefined {
+  const denials = facts.flatMap(({ kind, denial }) => (denial && confirmedBy.includes(kind) ? denial : []));
+  return denials.length === 0 ? undefined : denialAdvice(...denials);
 }

@@ -52,10 +52,13 @@ function weigh(symptom: Symptom, facts: readonly Fact[], allFacts: Facts): Evalu
   const { id, facts: own = [] } = symptom;
   const kinds = [...own, ...facts.map(({ kind }) => kind)];
   const rulesOf = (cause: Cause) => (allFacts.ruleFindings ?? []).filter((each) => each.cause === cause);
+  // A denial on one node counts, whatever another node has not denied.
+  const isOverruled = (kind: FactKind, cause: Cause) =>
+    FACTS[kind].scope === 'node' && facts.some((fact) => fact.denial && confirms(fact.kind, cause));
   const possible = KNOWN_CAUSES.filter(
     (cause) =>
       [id, ...Object.values(sourcesOf(id))].some((each) => explains(cause, each)) &&
-      !kinds.some((kind) => excludes(kind, cause) && !FACTS[kind].isPartial),
+      !kinds.some((kind) => excludes(kind, cause) && !FACTS[kind].isPartial && !isOverruled(kind, cause)),
   );
   const result = (certainty: Evaluation['certainty'], causes: readonly Cause[], used: readonly Fact[]) => ({
     id,

@@ -1,5 +1,7 @@
 /** What the readers of logs, replies and configuration hand to the diagnosis. */
+
 import type { Cause } from '../../../domain/causes/cause.ts';
+import type { Denial } from '../../../domain/causes/denialAdvice.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import type { Question } from '../../../domain/causes/questions.ts';
 import type { SymptomId } from '../../../domain/causes/symptoms.ts';
@@ -37,6 +39,8 @@ export interface Fact extends Subject {
   readonly source?: { readonly file: string; readonly line: number } | undefined;
   /** Set if the fact is the signature of this cause, and so has a finding of its own. */
   readonly cause?: Cause;
+  /** The command or channel that it shows to be denied. */
+  readonly denial?: Denial;
 }
 
 /** A question that the input answers, whether or not the answer gives a fact. */

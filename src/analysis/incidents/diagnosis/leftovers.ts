@@ -5,7 +5,7 @@ import { FACTS } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { step } from '../../explain/explanation.ts';
-import { adviceFor } from './advice.ts';
+import { adviceFor, adviceOnDenials } from './advice.ts';
 import type { Facts } from './fact.ts';
 import { factStep, ruleStep, sentence, shorten } from './notes.ts';
 import type { DraftFinding } from './requests.ts';
@@ -48,7 +48,7 @@ export function configFindings(
             : 'Nothing in the input ties this to the time of a symptom',
           sentence(cause.meaning),
         ],
-        toChange: [adviceFor(cause)],
+        toChange: [adviceOnDenials(cause, facts) ?? adviceFor(cause)],
         isMinor: true,
       },
     ];

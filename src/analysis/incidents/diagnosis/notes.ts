@@ -6,7 +6,7 @@ import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, withoutFullStop } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explain/explanation.ts';
-import { type Advice, adviceFor, reworded } from './advice.ts';
+import { type Advice, adviceFor, adviceOnDenials, reworded } from './advice.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
 import type { OpenPoint } from './requests.ts';
@@ -142,7 +142,8 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
       follows: [...causes.map(({ meaning }) => sentence(meaning, names)), ...rest],
       fixes: causes.map((cause) => {
         const found = ruleFindings.find((each) => each.cause === cause);
-        return found ? sentence(found.fix, names) : adviceFor(cause, names, isConfirmed);
+        if (found) return sentence(found.fix, names);
+        return adviceOnDenials(cause, allFacts.facts) ?? adviceFor(cause, names, isConfirmed);
       }),
       unknown: [],
     };

@@ -1,8 +1,11 @@
 /** The facts in pasted replies and in a snapshot. */
 
+import { HELLO_CHANNEL } from '../../../../models/commands.ts';
+import type { Requester } from '../../../domain/causes/denialAdvice.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import {
+  type AclDenial,
   addressIn,
   type LiveState,
   type NodeState,
@@ -38,8 +41,6 @@ const STALL_SLACK_MS = 2000;
 /** A little more than the highest usual down-after-milliseconds. */
 const KILL_NOTICED_MS = 65_000;
 const SLOW_LOOKUP_MS = 1000;
-const SENTINEL_COMMAND =
-  /^(?:slaveof|replicaof|config\|rewrite|client\|kill|multi|exec|script\|kill|info|ping)$/;
 
 /** The addresses under which the facts about a node count. */
 function subjectsOf(node: NodeState): Subject[] {
@@ -114,27 +115,51 @@ function ofInfo(node: NodeState, state: LiveState): Conditional[] {
   ];
 }
 
-function ofAclLog({ aclLog }: NodeState): Conditional[] {
-  if (aclLog === undefined) return [];
-  const denied = aclLog.filter(({ reason }) => reason !== 'auth');
+/** What an entry of ACL LOG means for a failover, and whose command it was. Null if a failover does not need it. */
+function meaningOf(
+  { object, username, clientName }: AclDenial,
+  { kind, aclLog }: NodeState,
+): [FactKind, Requester] | null {
+  if (object === '' || object === 'client|setname') return null;
+  if (/^(?:p?sync|replconf)$/.test(object)) return ['sync-denied', 'replica'];
+  // A Sentinel that may not name its connections is known by its commands.
+  const isSentinel =
+    clientName.startsWith('sentinel-') ||
+    object === HELLO_CHANNEL ||
+    (aclLog!.some((each) => each.username === username && each.object === 'client|setname') &&
+      /^(?:slaveof|config\|rewrite|client\|kill)$/.test(object));
+  if (object === 'sentinel|is-master-down-by-addr' || (isSentinel && object === 'sentinel'))
+    return ['vote-denied', 'peer'];
+  if (!isSentinel) return null;
+  const requester = kind === 'sentinel' ? 'peer' : 'sentinel';
   return [
-    [denied.length === 0, 'nothing-denied', 'has no denied command in ACL LOG'],
-    ...denied.flatMap(({ reason, object, username, clientName }): Conditional[] => {
-      const text = `has denied ${object} to the user ${username}`;
-      const isSentinel = clientName.startsWith('sentinel-');
-      const isHello = isSentinel && (reason === 'channel' || /^(?:publish|subscribe)$/.test(object));
-      return [
-        [
-          object === 'sentinel|is-master-down-by-addr' || (isSentinel && object === 'sentinel'),
-          'vote-denied',
-          text,
-        ],
-        [isHello || object === '__sentinel__:hello', 'hello-denied', text],
-        [isSentinel && SENTINEL_COMMAND.test(object), 'sentinel-denied', text],
-        [/^(?:p?sync|replconf)$/.test(object), 'sync-denied', text],
-      ];
-    }),
+    [HELLO_CHANNEL, 'publish', 'subscribe'].includes(object) ? 'hello-denied' : 'sentinel-denied',
+    requester,
   ];
+}
+
+const UNPAUSE_CAVEAT = 'Check that the user also has +client|unpause, which Sentinel sends after the pause.';
+
+function ofAclLog(node: NodeState, subject: Subject): Fact[] {
+  const denied = node.aclLog?.filter(({ reason }) => reason !== 'auth');
+  const base = { ...subject, source: node.sources?.aclLog };
+  if (denied?.length === 0)
+    return [{ ...base, kind: 'nothing-denied', text: 'has no denied command in ACL LOG' }];
+  return (denied ?? []).flatMap((entry): Fact[] => {
+    const { reason, object, username: user } = entry;
+    const meaning = meaningOf(entry, node);
+    if (meaning === null) return [];
+    const [kind, requester] = meaning;
+    const rules = [`${reason === 'channel' ? '&' : '+'}${object}`];
+    return [
+      {
+        ...base,
+        kind,
+        text: `has denied ${object} to the user ${user}`,
+        denial: { requester, user, rules, caveat: object === 'client|pause' ? UNPAUSE_CAVEAT : undefined },
+      },
+    ];
+  });
 }
 
 function slowCommands({ slowlog = [], sources }: NodeState, subject: Subject, zeroMs: number): Fact[] {
@@ -312,7 +337,7 @@ export function replyFacts(state: LiveState, zeroMs = 0): Facts {
         facts: [
           ...factsIf({ ...subject, source: node.sources?.error }, ofConnection(node, state)),
           ...factsIf({ ...subject, source: node.sources?.info ?? node.sources?.role }, ofInfo(node, state)),
-          ...factsIf({ ...subject, source: node.sources?.aclLog }, ofAclLog(node)),
+          ...ofAclLog(node, subject),
           ...versionFacts({ ...subject, source: node.sources?.info }, node.info.redis_version),
           ...slowCommands(node, subject, zeroMs),
         ],

@@ -1,4 +1,6 @@
 import { maxClients, nodeUnreachable, protectedMode } from '../../../domain/causes/accessCauses.ts';
+import { fixClauseOf } from '../../../domain/causes/cause.ts';
+import { type Denial, denialAdvice, denialInError } from '../../../domain/causes/denialAdvice.ts';
 import { maxmemoryReached } from '../../../domain/causes/processCauses.ts';
 import { nameNotResolved } from '../../../domain/causes/sentinelCauses.ts';
 import type { LiveState, NodeState } from '../../../domain/liveState/liveState.ts';
@@ -14,6 +16,10 @@ const OTHER_LOGINS = ask(
   'SENTINEL SENTINELS',
 );
 
+const fixOf = (denial: Denial): string => fixClauseOf({ fix: denialAdvice(denial) });
+
+const LOGIN_FIX = `${fixOf({ requester: 'client', login: 'unknown' })}. A Sentinel can have another login than the servers`;
+
 const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
   [
     /^DENIED/,
@@ -28,9 +34,7 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     {
       title: 'A node requires a password, and this client had not logged in',
       unknown: [OTHER_LOGINS],
-      fixes: [
-        'give the client the password. Libraries have one setting for that of the Sentinels, and another for that of the servers',
-      ],
+      fixes: [LOGIN_FIX],
     },
   ],
   [
@@ -38,7 +42,7 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     {
       title: 'A node rejects the user or password of this client',
       unknown: [OTHER_LOGINS],
-      fixes: ['check the user and the password. A Sentinel can have other ones than the servers'],
+      fixes: [LOGIN_FIX],
     },
   ],
   [
@@ -55,13 +59,6 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
       fixes: [
         'Sentinel has AUTH since 5.0.1. Upgrade it, or remove its requirepass and restrict it with bind',
       ],
-    },
-  ],
-  [
-    /^NOPERM/,
-    {
-      title: 'The ACL user of this client lacks a permission',
-      fixes: ['grant the command that ACL LOG lists on that node'],
     },
   ],
   [
@@ -185,7 +182,15 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
   ],
 ];
 
-export const meaningOfError = (text: string) => MEANINGS.find(([pattern]) => pattern.test(text))?.[1];
+export function meaningOfError(text: string): Meaning | undefined {
+  if (!text.startsWith('NOPERM')) return MEANINGS.find(([pattern]) => pattern.test(text))?.[1];
+  const denial = denialInError(text);
+  const requester = denial.rules?.[0]?.startsWith('+sentinel') ? 'sentinel-client' : 'client';
+  return {
+    title: 'The ACL user of this client lacks a permission',
+    fixes: [fixOf({ ...denial, requester })],
+  };
+}
 
 const MAX_QUOTE_LENGTH = 110;
 const quote = (text: string) =>

@@ -1,7 +1,8 @@
 /** What one Sentinel's entry for a master shows. */
 
 import { leadsBack } from '../../../../models/network/address.ts';
-import { withNames } from '../../../domain/causes/cause.ts';
+import { fixClauseOf, withNames } from '../../../domain/causes/cause.ts';
+import { denialAdvice } from '../../../domain/causes/denialAdvice.ts';
 import { QUESTIONS } from '../../../domain/causes/questions.ts';
 import { masterIsReplica } from '../../../domain/causes/replicationCauses.ts';
 import { wrongAnnouncedAddress, wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
@@ -68,7 +69,7 @@ function errorFinding({ node, label, name }: View, master: Fields): StateFinding
       ],
       fixes: [
         'if it is MISCONF: a save has failed. The log of the master names the reason, such as a full disk',
-        'if it is NOPERM: add +ping to the ACL user of Sentinel',
+        `if it is NOPERM: ${fixClauseOf({ fix: denialAdvice({ requester: 'sentinel', rules: ['+ping'] }) })}`,
         'if it is BUSY: a script blocks the master. Run SCRIPT KILL',
       ],
     };

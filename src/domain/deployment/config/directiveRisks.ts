@@ -1,5 +1,6 @@
 /** Says why a directive is not checked, unless it has its default value or one that is known to be harmless. */
 
+import type { User } from '../../../../models/acl/user.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import { canonicalDirective, getDirectives } from '../../../../models/redis/config/directives.ts';
@@ -31,11 +32,21 @@ const MIN_BUFFER_BYTES = 8 * 1_048_576;
 const ADMIN_COMMAND =
   /^(?:FLUSHALL|FLUSHDB|CONFIG|DEBUG|SHUTDOWN|KEYS|MONITOR|MODULE|SAVE|BGSAVE|BGREWRITEAOF|SLAVEOF|REPLICAOF)$/i;
 
+/** The same for two users that differ only in the order or spelling of rules that do not override each other. */
+function effectOf({ name, isOn, isOpen, passwords, digests, permissions }: User): string {
+  const rights = permissions.map(({ commands, keys, channels }) => [
+    commands.some((rule) => rule.startsWith('-')) ? commands : commands.toSorted(),
+    keys.toSorted(),
+    channels.toSorted(),
+  ]);
+  return JSON.stringify([name, isOn, isOpen, [...passwords, ...digests].sort(), rights]);
+}
+
 export function directiveValueIn(config: RedisConfig, name: string): string {
   if (name === 'user')
     return config.users
       .filter(({ name: user, rules }) => user !== 'default' || !isUnrestricted(rules))
-      .map(({ name: user, rules }) => [user, ...rules].join(' '))
+      .map(effectOf)
       .sort()
       .join('\n');
   if (name === 'rename-command')

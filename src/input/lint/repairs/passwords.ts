@@ -1,78 +1,56 @@
-/** The repairs that let replicas and Sentinels log in to every server. */
+/** The repairs that let replicas and Sentinels log in to every server. They change no user or password of a server. */
 
-import { settingsOfNode } from '../../../domain/deployment/config/nodeSettings.ts';
-import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
-import { mayReplicate } from '../aclRights.ts';
+import { denialAdvice } from '../../../domain/causes/denialAdvice.ts';
+import { type NodeSetting, settingsOfNode } from '../../../domain/deployment/config/nodeSettings.ts';
+import type { LoginCorrection } from '../../../domain/logins/loginCorrection.ts';
+import { withoutFullStop } from '../../../util/text/format.ts';
 import { nameOf } from '../lintContext.ts';
-import { loginAsReplica, loginAsSentinel } from '../logins.ts';
+import { replicaCorrectionOf, sentinelCorrectionOf } from '../logins.ts';
 import { perMaster, type Repair, type RepairScope, settingOn, settingsRepair } from './repair.ts';
 
-/** Null unless the servers that have a password agree on it. */
-function passwordOf({ servers }: RepairScope): string | null {
-  const [password, other] = new Set(
-    servers.flatMap(({ node }) => settingsOfNode(node).get('requirepass') ?? []),
-  );
-  return other === undefined ? (password ?? null) : null;
+/** The password as a server's config has it. One that stands only in a line of a user is not copied. */
+function writtenPassword({ servers }: RepairScope, password: string | null): string | undefined {
+  for (const name of ['requirepass', 'masterauth'] as const) {
+    const source = servers.find(({ node }) => node.config[name] === password);
+    if (source !== undefined) return settingsOfNode(source.node).get(name);
+  }
+  return undefined;
 }
 
-/** Any other user has its own password, which `requirepass` must not replace. */
-const isDefaultUser = (name: string): boolean => name === '' || name === 'default';
-
-/** A server whose named user may replicate from all, unless one of `refused` has another user that exists. */
-function loginSourceOf(
-  servers: readonly RedisDraft[],
-  refused: readonly RedisDraft[],
-): RedisDraft | undefined {
-  const existing = servers.flatMap(({ node }) => node.config.users.map(({ name }) => name));
-  const ownUsers = refused
-    .map(({ node }) => node.config.masteruser)
-    .filter((name) => !isDefaultUser(name) && existing.includes(name));
-  return servers.find(({ node }) => {
-    const { masteruser, masterauth } = node.config;
-    if (isDefaultUser(masteruser) || masterauth === '') return false;
-    return (
-      ownUsers.every((name) => name === masteruser) && servers.every((to) => mayReplicate(node, to.node))
-    );
-  });
+function loginRepair(
+  scope: RepairScope,
+  { denial, login }: LoginCorrection,
+  settingsFor: (part: 'user' | 'password', value: string) => NodeSetting[],
+  cause: string,
+): Repair | null {
+  const { wrong, isUserMissing } = denial.login;
+  const values = { user: denial.user, password: writtenPassword(scope, login.password) };
+  if (isUserMissing || wrong.some((part) => values[part] === undefined)) return null;
+  const text = withoutFullStop(denialAdvice({ ...denial, whom: '{nodes}', login: { wrong }, rules: [] }));
+  const settings = wrong.flatMap((part) => settingsFor(part, values[part]!));
+  return settingsRepair(scope.context, settings, { text, cause });
 }
 
 export function repairMasterauth(scope: RepairScope): Repair | null {
-  const { context, servers } = scope;
-  const cause = '{nodes} cannot log in to a new master';
-  const refused = servers.filter((from) =>
-    servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
+  const correction = replicaCorrectionOf(scope.servers);
+  if (correction === null) return null;
+  const refused = scope.servers.filter((each) => correction.changing.includes(nameOf(each)));
+  return loginRepair(
+    scope,
+    correction,
+    (part, value) => settingOn(refused, part === 'user' ? 'masteruser' : 'masterauth', value),
+    '{nodes} cannot log in to a new master',
   );
-  const source = loginSourceOf(servers, refused);
-  if (source !== undefined) {
-    const settings = ['masteruser', 'masterauth'].flatMap((name) =>
-      settingOn(refused, name, settingsOfNode(source.node).get(name)!),
-    );
-    const text = `Copy masteruser and masterauth from ${nameOf(source)} to {nodes}`;
-    return settingsRepair(context, settings, { text, cause });
-  }
-  const password = passwordOf(scope);
-  // A repair of only some servers would be shown as the fix for the others too.
-  if (password === null || !refused.every(({ node }) => isDefaultUser(node.config.masteruser))) return null;
-  return settingsRepair(context, settingOn(refused, 'masterauth', password), {
-    text: "Set masterauth to the servers' password on {nodes}",
-    cause,
-  });
 }
 
 export function repairAuthPass(scope: RepairScope): Repair | null {
-  const password = passwordOf(scope);
-  if (password === null) return null;
-  const refused = scope.monitors.filter(
-    (each) =>
-      isDefaultUser(each.master.authUser) &&
-      scope.servers.some(({ node }) => loginAsSentinel(each, node) === null),
-  );
-  return settingsRepair(
-    scope.context,
-    perMaster(refused, 'auth-pass', () => password),
-    {
-      text: "Give {nodes} the servers' password with auth-pass",
-      cause: '{nodes} cannot log in to the servers',
-    },
+  const correction = sentinelCorrectionOf(scope.monitors, scope.servers);
+  if (correction === null) return null;
+  const refused = scope.monitors.filter(({ sentinel }) => correction.changing.includes(nameOf(sentinel)));
+  return loginRepair(
+    scope,
+    correction,
+    (part, value) => perMaster(refused, part === 'user' ? 'auth-user' : 'auth-pass', () => value),
+    '{nodes} cannot log in to the servers',
   );
 }

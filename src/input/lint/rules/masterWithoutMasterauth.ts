@@ -1,6 +1,6 @@
 import { replicaPassword } from '../../../domain/causes/accessCauses.ts';
-import { directivePosition, nameOf } from '../lintContext.ts';
-import { isReplicaRefused, loginAsReplica } from '../logins.ts';
+import { directivePosition, nameOf, serversOf } from '../lintContext.ts';
+import { isReplicaRefused, loginAsReplica, replicaCorrectionOf } from '../logins.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const masterWithoutMasterauth: SimulatedRule = {
@@ -25,6 +25,7 @@ export const masterWithoutMasterauth: SimulatedRule = {
           at: directivePosition(master, 'requirepass', 'aclfile'),
           message,
           detail,
+          denial: replicaCorrectionOf(serversOf(group))?.denial,
           consequence: { breaks: (from, to) => from === master && isReplicaRefused(from, to) },
           fault: { outage: 'old-master-rejected', group },
         },

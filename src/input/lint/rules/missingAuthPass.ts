@@ -1,8 +1,8 @@
 import { sentinelPassword } from '../../../domain/causes/accessCauses.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { nameOf } from '../lintContext.ts';
-import { loginAsSentinel } from '../logins.ts';
+import { nameOf, serversOf } from '../lintContext.ts';
+import { loginAsSentinel, sentinelCorrectionOf } from '../logins.ts';
 import type { SimulatedRule } from '../rule.ts';
 import { allLinksOf } from '../writeObstacles.ts';
 
@@ -33,6 +33,7 @@ export const missingAuthPass: SimulatedRule = {
           consequence: { breaks: allLinksOf(lockedOut.map(({ sentinel }) => nameOf(sentinel))) },
           message,
           detail,
+          denial: sentinelCorrectionOf(monitors, serversOf(group))?.denial,
           fault: faultRelyingOnSentinels(
             group,
             lockedOut.map(({ sentinel }) => nameOf(sentinel)),

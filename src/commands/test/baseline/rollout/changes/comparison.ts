@@ -55,7 +55,7 @@ export function changeOf(subject: string, reason: string | null, at: Position): 
   ];
 }
 
-/** A test tries the addresses, master name and password of an application, but not its database or user. */
+/** A test tries the addresses, master name and login of an application that it finds, but not its database. */
 export function whyApplicationVariable(
   name: string,
   before: string | undefined,

@@ -14,6 +14,7 @@ import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
 import { nodeIn, type RedisNode, type SentinelNode } from '../../../../../domain/deployment/deployment.ts';
 import { platformOf } from '../../../../../domain/scenario/operations.ts';
 import { type Comparison, changeOf, REASONS, type Side, type UncheckedChange } from './comparison.ts';
+import { isNeededByLogin, whyUser } from './userChanges.ts';
 
 type Node = RedisNode | SentinelNode;
 type Rule<Subject = RedisNode> = (
@@ -177,35 +178,6 @@ function whyDirective(name: string, old: RedisNode, node: RedisNode, comparison:
   return rule ? (rule(before, after, node, comparison) ?? fallback) : REASONS.unknown;
 }
 
-/** A later rule overrides an earlier one, and a password ends `nopass`. */
-function onlyGrants(before: readonly string[], after: readonly string[]): boolean {
-  const isGrant = (rule: string): boolean => /^(?:[+~&%>#]|all|on$)/.test(rule);
-  const isOpen = (rules: readonly string[]): boolean =>
-    rules.findLast((rule) => /^[>#]|^(?:no|reset)pass$/.test(rule)) === 'nopass';
-  const keepsItsPlace = (rule: string, index: number): boolean =>
-    before.includes(rule) &&
-    before.slice(before.lastIndexOf(rule)).every((later) => !isGrant(later) || after.includes(later, index));
-  return (
-    (isOpen(after) || !isOpen(before)) &&
-    before.every((rule) => after.includes(rule) || /^-|^off$/.test(rule)) &&
-    after.every((rule, index) => isGrant(rule) || keepsItsPlace(rule, index))
-  );
-}
-
-/** The simulated client stands for those who log in as `default`, but it sends few commands. */
-function whyUser(name: string, old: Node, node: Node): string | null {
-  const [before, after] = [old, node].map(({ config }) => {
-    const rules = config.users.find((each) => each.name === name)?.rules;
-    return name === 'default'
-      ? (rules?.filter((rule) => !/^[>#]|pass$|payload$/.test(rule)) ?? ['on', '~*', '&*', '+@all'])
-      : rules;
-  });
-  if (before === undefined) return null;
-  return after !== undefined && onlyGrants(before, after)
-    ? null
-    : 'an application may still need the former login or permissions';
-}
-
 /** A user without a rule on channels gets those of `acl-pubsub-default`, whose default changed in 7.0. */
 function channelChanges(old: Node, node: Node): UncheckedChange[] {
   const usesAllChannels = ({ isOn, permissions }: User): boolean =>
@@ -213,9 +185,9 @@ function channelChanges(old: Node, node: Node): UncheckedChange[] {
     permissions.some(
       ({ channels, commands }) => channels.includes('*') && commands.some((rule) => PUBSUB_GRANT.test(rule)),
     );
-  return old.config.users.filter(usesAllChannels).flatMap(({ name }) => {
+  return old.config.users.filter(usesAllChannels).flatMap(({ name, rules }) => {
     const user = node.config.users.find((each) => each.name === name);
-    if (!user || usesAllChannels(user) || whyUser(name, old, node)) return [];
+    if (!user || usesAllChannels(user) || user.rules.join() !== rules.join()) return [];
     const at = node.lines?.get('acl-pubsub-default') ?? node.lines?.get(`user ${name}`) ?? node.at;
     return {
       text: `the ACL user ${name} loses the channels that acl-pubsub-default gave it, and needs &*`,
@@ -299,8 +271,9 @@ export function nodeChanges(
           : servers && whyDirective(directive, ...servers, comparison);
       const isMissed =
         USED_BY_APPLICATIONS.test(directive) &&
-        removed.some((each) => each.name === name) &&
-        isUnapplied(node.name, name);
+        (directive === 'user' || removed.some((each) => each.name === name)) &&
+        isUnapplied(node.name, name) &&
+        (directive !== 'user' || isNeededByLogin(user, old, node, comparison));
       const reason = isMissed
         ? 'applications may rely on that, but the running nodes keep the former config'
         : null;
