@@ -223,3 +223,16 @@ test.each([
   const { out } = await runCli(['run', '.'], { cwd: folderOf(cluster) });
   expect(out.replaceAll(/\s+/g, ' ')).toContain(`Fix ${advice!.replace(/\.$/, '')}`);
 });
+
+test('a right that a command takes away is not told as a change of passwords', async () => {
+  const faults = ['db2-redis', 'db3-redis'].flatMap((node) => [
+    '--fault',
+    `command ${node} ACL SETUSER watch -slaveof`,
+  ]);
+  const cluster = withUsers();
+  for (const name of namesIn('every server')) cluster[name]['user ops'] = 'on >Secret-ops ~* &* +@all';
+  const { out } = await runCli(['run', '.', ...faults, '--fault', 'crash @master at 5s'], {
+    cwd: folderOf(cluster),
+  });
+  expect(out).toMatch(/Fix +Leave out ACL SETUSER at/);
+});

@@ -27,6 +27,10 @@ function settingCommandOf({ verb }: TimelineEntry): string {
     words.join(' '),
   )?.[0];
   if (command === undefined) return '';
+  const changesOnlyRights = words
+    .slice(3)
+    .every((rule) => /^[-+~%&]|^(?:reset(?:keys|channels)|nocommands)$/i.test(rule));
+  if (/setuser/i.test(command) && changesOnlyRights) return command;
   const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
   if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
   // `rename-command` takes two values, so the words after it no longer alternate and may be secrets.
