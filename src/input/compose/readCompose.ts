@@ -12,12 +12,14 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
+  CHOICE_RULE,
   fileStart,
   hasErrors,
   type Problems,
   toInputError,
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
+import { formatList } from '../../util/text/format.ts';
 import { isComplete, monitorsAnyServer } from './completeness.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
@@ -107,6 +109,36 @@ function isUnrelated(file: string, first: ComposeDeployment): boolean {
   return first.nodes.origins.size > 0 || !shareNetwork(first.project, alone.project);
 }
 
+interface CombinedProject {
+  readonly deployment: ComposeDeployment;
+  /** The nearby files that it includes. */
+  readonly files: readonly string[];
+}
+
+function addsOnlyReplicas(
+  { nodes: before }: ComposeDeployment,
+  { nodes: after }: ComposeDeployment,
+): boolean {
+  const added = after.redis.filter(({ node }) => before.redis.every((each) => each.node.name !== node.name));
+  if (added.length === 0 || after.origins.size !== before.origins.size + added.length) return false;
+  return added.every(({ node }) => node.config.replicaof !== null) && !hasUnfixableErrors(after.problems);
+}
+
+/** Where the master has a file of its own, each replica may have one too. */
+function withReplicaFiles(path: string, options: LoadOptions, first: CombinedProject): CombinedProject {
+  let combined = first;
+  for (const file of findNearbyComposeFiles(first.deployment.project.file)) {
+    if (combined.files.includes(file)) continue;
+    const files = [...combined.files, file];
+    const deployment = unlessInputError(() =>
+      emulateStartup(parseProject(path, options, { siblingFiles: files })),
+    );
+    if (deployment !== null && addsOnlyReplicas(combined.deployment, deployment))
+      combined = { deployment, files };
+  }
+  return combined;
+}
+
 /**
  * Completes the project with a nearby compose file that has the missing Redis servers or Sentinels. Null if
  * no file fits.
@@ -133,9 +165,14 @@ function withNearbyFile(
     if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
     if (!monitorsAnyServer(both)) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no Sentinel';
-    const text = `this file has ${missing}, so it is read together with ${relative(folder, nearbyFile)}`;
-    addWarning(both.nodes.problems, fileStart(file), text);
-    return both;
+    const chosen = { deployment: both, files: [nearbyFile] };
+    const { deployment, files } = isOverlayOf(nearbyFile, file)
+      ? chosen
+      : withReplicaFiles(path, options, chosen);
+    const names = formatList(files.map((each) => relative(folder, each)));
+    const text = `this file has ${missing}, so it is read together with ${names}`;
+    addWarning(deployment.nodes.problems, fileStart(file), text, { rule: CHOICE_RULE });
+    return deployment;
   }
   return null;
 }
