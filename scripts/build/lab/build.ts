@@ -55,6 +55,7 @@ export const nodeShims: Plugin = {
 const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/client/libraries/index.ts': 'libraries',
   'src/analysis/explain/failoverObstacle.ts': 'libraries',
+  'src/analysis/explain/sentinelLoginFinding.ts': 'libraries',
   'src/domain/clients/profiles.ts': 'libraries',
   'src/domain/haproxy/formatConfig.ts': 'libraries',
   'src/simulation/run/proxies.ts': 'libraries',

@@ -1,6 +1,7 @@
 /** Explains a run: failovers, missing failovers, client waits, refused writes and lost writes. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -16,13 +17,14 @@ import { isAttemptInProgress } from './failoverObstacle.ts';
 import { notSimulated } from './fixText.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
+import { lockoutFindings } from './lockoutFindings.ts';
 import { lostWritesFindings } from './lostWritesFinding.ts';
 import { noFailoverFinding } from './noFailoverFinding.ts';
 import { noSentinelFindings } from './noSentinelFinding.ts';
 import { podFindings } from './podFindings.ts';
 import { predictFailover } from './predictions.ts';
 import { refusedWritesFindings } from './refusedWritesFinding.ts';
-import { lockoutFindings, sentinelLoginFinding } from './sentinelLoginFinding.ts';
+import { sentinelLoginFinding } from './sentinelLoginFinding.ts';
 import { serverFindingsOf } from './serverFindings.ts';
 
 /** Simulates the run and explains it from the internal state of its Sentinels. */
@@ -71,7 +73,7 @@ export function explanationOf(evidence: Evidence): Explanation {
     ...podFindings(evidence),
     ...clients.flatMap(
       (client) =>
-        sentinelLoginFinding(evidence, client) ?? [
+        (isNeverServed(client) ? sentinelLoginFinding(evidence, client) : null) ?? [
           ...waitFindings(evidence, client),
           ...(lockoutFindings(evidence, client) ?? refusedWritesFindings(evidence, client)),
           ...lostWritesFindings(evidence, client),

@@ -1,37 +1,16 @@
 /** Explains a client that never reaches a server, because the Sentinels do not let it log in. */
 
 import { clientPassword } from '../../domain/causes/accessCauses.ts';
-import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
 import { notSimulated } from './fixText.ts';
 
-/** Null unless a rollout has given the client a login or a master name that the nodes lack. */
-export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] | null {
-  const lockout = run?.lockouts.get(name);
-  if (!lockout) return null;
-  const because = 'each node starts from the config that it has saved';
-  return [
-    {
-      kind: 'refused-writes',
-      subject: name,
-      title: `${name} cannot write after the rollout: ${lockout}`,
-      at: gaps.at(-1)?.[0] ?? 0,
-      until: null,
-      steps: [step(null, name, 'does not connect to a server again', { because, importance: 'high' })],
-      ahead: null,
-      toChange: [],
-      unknown: [],
-    },
-  ];
-}
-
-/** Null if the client can log in, or if its credentials are unknown, as in a recording. */
+/** For a client that is never served. Null if it can log in, or if its credentials are unknown, as in a recording. */
 export function sentinelLoginFinding({ run, context }: Evidence, client: RunClient): Finding | null {
   const plan = run?.plans.find(({ name }) => name === client.name);
-  if (plan === undefined || context.deployment === undefined || !isNeverServed(client)) return null;
+  if (plan === undefined || context.deployment === undefined) return null;
   const problem = sentinelLoginProblem(plan, context.deployment);
   if (problem === null) return null;
   const because = 'a Sentinel answers only clients that have logged in, and only what their user may ask';

@@ -12,3 +12,5 @@ export const proxiesValue: typeof Libraries.proxiesValue = (proxies) => bundle()
 export const obstacleOf: typeof Libraries.obstacleOf = (context) => bundle().obstacleOf(context);
 export const isAttemptInProgress: typeof Libraries.isAttemptInProgress = (...args) =>
   bundle().isAttemptInProgress(...args);
+export const sentinelLoginFinding: typeof Libraries.sentinelLoginFinding = (...args) =>
+  bundle().sentinelLoginFinding(...args);
