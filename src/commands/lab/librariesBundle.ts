@@ -8,4 +8,9 @@ export { isAttemptInProgress, obstacleOf } from '../../analysis/explain/failover
 export { sentinelLoginFinding } from '../../analysis/explain/sentinelLoginFinding.ts';
 export { PROFILES } from '../../domain/clients/profiles.ts';
 export { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
+export {
+  addRightsText,
+  canCoordinateFailover,
+  missingFailoverRights,
+} from '../../input/lint/failoverRights.ts';
 export { proxyPrograms } from '../../simulation/run/proxies.ts';

@@ -14,3 +14,8 @@ export const isAttemptInProgress: typeof Libraries.isAttemptInProgress = (...arg
   bundle().isAttemptInProgress(...args);
 export const sentinelLoginFinding: typeof Libraries.sentinelLoginFinding = (...args) =>
   bundle().sentinelLoginFinding(...args);
+export const addRightsText: typeof Libraries.addRightsText = (...args) => bundle().addRightsText(...args);
+export const canCoordinateFailover: typeof Libraries.canCoordinateFailover = (...args) =>
+  bundle().canCoordinateFailover(...args);
+export const missingFailoverRights: typeof Libraries.missingFailoverRights = (...args) =>
+  bundle().missingFailoverRights(...args);
