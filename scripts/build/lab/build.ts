@@ -83,6 +83,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/sentinel/commands/words.ts': 'operatorCommands',
   'src/domain/deployment/config/directiveRisks.ts': 'operatorCommands',
   'src/domain/redis-cli/cliInvocation.ts': 'operatorCommands',
+  'src/domain/runResult/actions/uncheckedSettings.ts': 'operatorCommands',
   'src/domain/scenario/resourceForecast.ts': 'operatorCommands',
   'src/domain/scenario/resourceShortages.ts': 'operatorCommands',
 };

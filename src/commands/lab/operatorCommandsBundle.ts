@@ -35,5 +35,6 @@ export { set } from '../../../models/sentinel/commands/set.ts';
 export { wordsReply } from '../../../models/sentinel/commands/words.ts';
 export { whyUncheckedOn } from '../../domain/deployment/config/directiveRisks.ts';
 export { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
+export { uncheckedSettingsOf } from '../../domain/runResult/actions/uncheckedSettings.ts';
 export { capacityOf } from '../../domain/scenario/resourceForecast.ts';
 export { memoryLimitsOf } from '../../domain/scenario/resourceShortages.ts';

@@ -31,6 +31,7 @@ export const containerMemory = forward('containerMemory');
 export const killIfOverLimit = forward('killIfOverLimit');
 export const memoryAccountOf = forward('memoryAccountOf');
 export const memoryLimitsOf = forward('memoryLimitsOf');
+export const uncheckedSettingsOf = forward('uncheckedSettingsOf');
 export const usedMemory = forward('usedMemory');
 export const progressFailover = forward('progressFailover');
 export const refuseByVersion = forward('refuseByVersion');
