@@ -76,7 +76,9 @@ function setCommand(before: Permissions, rule: string): Permissions {
 }
 
 /** Applies a key pattern, such as `~cal:*` or `%R~cal:*`. */
-function addKeys(before: Permissions, rule: string): Result<Permissions> {
+function addKeys(before: Permissions, written: string): Result<Permissions> {
+  // `%R` alone has the empty pattern.
+  const rule = written.includes('~') ? written : `${written}~`;
   if (!/^(~|%(r|w|rw|wr)~)/i.test(rule)) return SYNTAX;
   if (before.keys.includes('~*')) return KEYS_AFTER_ALL;
   if (/\s/.test(rule)) return SYNTAX;

@@ -27,7 +27,13 @@ import {
   readerDueUs,
   wakeReader,
 } from './reader.ts';
-import { type ClientErrorKind, CONNECT_FAILURES, countRefusal, errorKind } from './refusals.ts';
+import {
+  type ClientErrorKind,
+  CONNECT_FAILURES,
+  countRefusal,
+  errorKind,
+  isRefusedLogin,
+} from './refusals.ts';
 import {
   type ClientDisk,
   type ClientSpec,
@@ -227,7 +233,10 @@ export const clientBehaviour: Behaviour<ClientSpec, ClientState, ClientDisk | nu
   },
 
   receive(state, host, connection, message: Message) {
-    if (state.connection === connection) {
+    if (isRefusedLogin(message)) {
+      host.close(connection);
+      onConnectionLost(state, host, connection, 'WRONGPASS');
+    } else if (state.connection === connection) {
       if (state.skipReplies > 0) state.skipReplies--;
       else onReply(state, host, message);
     } else if (state.discovery?.connection === connection) {

@@ -87,7 +87,6 @@ export function onDiscoveryReply(state: ClientState, host: Host, reply: Reply): 
   }
   if (discovery.skipReplies > 0) {
     discovery.skipReplies--;
-    discovery.isLoginRefused = reply.kind === 'error' && reply.text.startsWith('WRONGPASS');
     return 'pending';
   }
   return discovery.step === 'asking' ? onAddress(state, host, reply) : onRole(state, host, reply);
@@ -107,7 +106,6 @@ function onAddress(state: ClientState, host: Host, reply: Reply): DiscoveryProgr
 
 /** Sends ROLE to the node that a Sentinel reported, once the connection is established. */
 export function checkRole(state: ClientState, host: Host, discovery: Discovery): void {
-  discovery.isLoginRefused = false;
   discovery.skipReplies = authenticate(host, discovery.connection, state.password, state.user);
   host.send(discovery.connection, ROLE);
 }
@@ -117,8 +115,6 @@ function discoveryDeadlineUs(state: ClientState, host: Host): number {
 }
 
 function onRole(state: ClientState, host: Host, reply: Reply): DiscoveryProgress {
-  // An open default user would answer, but a client does not go on after a refused login.
-  if (state.discovery!.isLoginRefused) return discoverNext(state, host);
   // If an ACL denies ROLE, the client trusts the Sentinel.
   const isDenied = reply.kind === 'error' && reply.text.startsWith('NOPERM');
   if (!isDenied && bulkStringsOf(reply)[0] !== 'master') return discoverNext(state, host);

@@ -1,4 +1,5 @@
 /** Counts a client's failed commands (`refused` in the run result) by error kind. */
+import type { Message } from '../commands.ts';
 import type { ConnectFailure, Host } from '../process.ts';
 
 /**
@@ -13,10 +14,21 @@ export interface Refusals {
 }
 
 /**
- * An error that the client detects itself, as opposed to a Redis error reply. NOREPLICA: no node to read from
- * was found.
+ * An error that the client detects itself, or that ends a connection, as opposed to the error reply to a command.
+ * NOREPLICA: no node to read from was found.
  */
-export type ClientErrorKind = 'NOMASTER' | 'NOREPLICA' | 'TIMEOUT' | 'CLOSED' | 'REFUSED' | 'UNREACHABLE';
+export type ClientErrorKind =
+  | 'NOMASTER'
+  | 'NOREPLICA'
+  | 'TIMEOUT'
+  | 'CLOSED'
+  | 'REFUSED'
+  | 'UNREACHABLE'
+  | 'WRONGPASS';
+
+/** A client gives up the connection at this reply, even if an open default user would serve it. */
+export const isRefusedLogin = (message: Message): boolean =>
+  message.kind === 'error' && message.text.startsWith('WRONGPASS');
 
 /** The client's error kind for each reason why a connection attempt can fail. */
 export const CONNECT_FAILURES: Record<ConnectFailure, ClientErrorKind> = {

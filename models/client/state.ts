@@ -62,7 +62,6 @@ export interface Discovery {
   address: string;
   /** The number of AUTH replies still to skip on the node's connection. */
   skipReplies: number;
-  isLoginRefused?: boolean;
   deadlineUs: number;
 }
 

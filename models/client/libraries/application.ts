@@ -116,6 +116,8 @@ export interface Library<LibraryState> {
     connection: ConnectionId,
     message: Message,
   ): void;
+  /** Set if `receive` handles WRONGPASS. Otherwise that reply closes the connection, and `lost` is called. */
+  readonly receivesRefusedLogin?: true;
   /** The handler of each timer, indexed like {@link Application.timers}. */
   readonly timers: readonly Handler<LibraryState>[];
   /** Called after each message on the subscription's connection. */

@@ -6,7 +6,7 @@
 import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
 import { smallInteger } from '../../smallInteger.ts';
-import { CONNECT_FAILURES } from '../refusals.ts';
+import { CONNECT_FAILURES, isRefusedLogin } from '../refusals.ts';
 import { type ClientDisk, continueRecord } from '../state.ts';
 import { recordReceived, type TaskCommand } from '../tasks.ts';
 import {
@@ -157,7 +157,11 @@ export const libraryBehaviour: Behaviour<ApplicationSpec, Application, ClientDis
   },
 
   receive(application, host, connection, message) {
-    if (application.received === null) libraryOf(application).receive(application, host, connection, message);
+    const library = libraryOf(application);
+    if (isRefusedLogin(message) && !library.receivesRefusedLogin) {
+      host.close(connection);
+      library.lost(application, host, connection, 'WRONGPASS');
+    } else if (application.received === null) library.receive(application, host, connection, message);
     else dispatchMessage(application, host, connection, message);
     afterEvent(application, host);
   },

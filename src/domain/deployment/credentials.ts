@@ -143,5 +143,9 @@ export function operatorCredentials(node: {
   );
 }
 
-export const refusesLogin = (accounts: Accounts, { user, password }: Credentials): boolean =>
-  !needsNoAuth(accounts) && (!password || 'refusal' in logIn(accounts, { kind: 'AUTH', user, password }));
+/** A password for an open default user is no obstacle, but a refused named user is. */
+export function refusesLogin(accounts: Accounts, { user, password }: Credentials): boolean {
+  if (!password) return !needsNoAuth(accounts);
+  if (user === null && needsNoAuth(accounts)) return false;
+  return 'refusal' in logIn(accounts, { kind: 'AUTH', user, password });
+}

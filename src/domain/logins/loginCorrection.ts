@@ -1,8 +1,8 @@
 /** Derives from the nodes' users the smallest change with which a refused login works on all of them. */
 
-import { type Accounts, logIn, refuseByLimits } from '../../../models/acl/access.ts';
-import { blankUser, DEFAULT_USER, openUser, type User } from '../../../models/acl/user.ts';
-import { withDefaultPassword } from '../../../models/acl/userLine.ts';
+import { type Accounts, logIn, needsNoAuth, refuseByLimits } from '../../../models/acl/access.ts';
+import { blankUser, DEFAULT_USER, type User } from '../../../models/acl/user.ts';
+import { usersOf } from '../../../models/acl/userLine.ts';
 import type { Credentials } from '../../../models/client/libraries/credentials.ts';
 import type { Request } from '../../../models/commands.ts';
 import { formatList } from '../../util/text/format.ts';
@@ -38,11 +38,6 @@ export function nodesText(names: readonly string[], all: readonly Target[]): str
 
 const hasDefaultUser = ({ users }: Accounts): boolean => users.some(({ name }) => name === DEFAULT_USER);
 
-function usersOf(accounts: Accounts): readonly User[] {
-  if (hasDefaultUser(accounts)) return accounts.users;
-  return [...withDefaultPassword([openUser(DEFAULT_USER)], accounts.requirepass), ...accounts.users];
-}
-
 export const userOn = ({ config }: Target, user: string): User | undefined =>
   usersOf(config).find(({ name }) => name === user);
 
@@ -58,7 +53,8 @@ function hasPassword(target: Target, name: string, password: string | null): boo
 /** Only a Sentinel carries on as the default user after a refused AUTH. */
 export function isLoginRefused(requester: Requester, accounts: Accounts, login: Credentials): boolean {
   const { user, password } = login;
-  if (!password || requester === 'sentinel' || requester === 'peer') return refusesLogin(accounts, login);
+  if ((requester === 'sentinel' || requester === 'peer') && needsNoAuth(accounts)) return false;
+  if (!password) return refusesLogin(accounts, login);
   return 'refusal' in logIn(accounts, { kind: 'AUTH', user, password });
 }
 

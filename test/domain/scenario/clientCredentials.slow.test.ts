@@ -93,3 +93,25 @@ test.each([
     );
   }
 });
+
+// Real ioredis 5.11 and 6.2 and node-redis 6.4 reconnect after WRONGPASS, and never write.
+test.each([
+  ...Object.keys(LIBRARIES).flatMap((like) => (/stackexchange/i.test(like) ? [] : { like })),
+  { discover: 'sentinel' },
+  { connect: 'r1' },
+])('%j does not carry on as an open default user after WRONGPASS', (client) => {
+  const user = 'user shop on >right ~* &* +@all';
+  const open = {
+    redis: { r1: ['protected-mode no', user] },
+    sentinels: { s1: [...sentinel('').slice(0, 2), user] },
+  };
+  const ackedWith = (login: object) => {
+    const clients = [{ name: 'app', write: '100ms', ...client, ...login }];
+    return clientOf(parseScenario(JSON.stringify({ topology: open, duration: '2s', clients }), 'a.yaml'))
+      .acked;
+  };
+  expect(ackedWith({ user: 'shop', password: 'right' })).toBeGreaterThan(0);
+  expect(ackedWith({ user: 'shop', password: 'wrong' })).toBe(0);
+  const onSentinels = { user: 'shop', password: 'right', sentinelUser: 'shop', sentinelPassword: 'wrong' };
+  if (!('connect' in client)) expect(ackedWith(onSentinels)).toBe(0);
+});

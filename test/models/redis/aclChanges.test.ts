@@ -23,6 +23,14 @@ describe('a changed user', () => {
     expect(lastReplies({ timeline }, 2)).toEqual([['app', 'default'], ['default']]);
   });
 
+  test('may have %R without a pattern, and lose a password by its digest', () => {
+    const timeline = [
+      at(0, 'r1', `ACL SETUSER app >one #${sha256('two')} !${sha256('one')} <two %R`),
+      at(1, 'r1', 'ACL LIST'),
+    ];
+    expect(lastReplies({ timeline }, 1)[0]).toContain('user app off %R~ resetchannels -@all');
+  });
+
   test('is saved by a failover, on the servers that it reconfigures and on the Sentinels (R-ACL-3)', () => {
     const nodes = ['r1', 'r2', 's1'];
     const usersAfter = (faults: object[]) => {

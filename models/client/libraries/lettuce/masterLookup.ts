@@ -103,8 +103,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
 }
 
 /** Lettuce logs in with HELLO, which accepts any password if the default user has none. */
-const isLoginRefused = (reply: Reply) =>
-  reply.kind === 'error' && ['NOAUTH', 'WRONGPASS'].includes(errorKind(reply.text));
+const isLoginRefused = (reply: Reply) => reply.kind === 'error' && errorKind(reply.text) === 'NOAUTH';
 
 const isNewMaster = ({ followsTopology, masterAddress }: LettuceState, reported: Endpoint) =>
   followsTopology && masterAddress !== null && !isSameEndpoint(masterAddress, reported);

@@ -199,6 +199,8 @@ export const redisClient: Library<RedisClientState> = {
     setTimer(client, host, TIMER.master, settings.readTimeoutUs);
   },
 
+  receivesRefusedLogin: true,
+
   lost(client, host, connection, reason) {
     const { state } = client;
     if (state.lookup?.link?.connection === connection) onSentinelLost(client, host);

@@ -147,6 +147,8 @@ export const stackExchangeRedis: Library<StackExchangeState> = {
     advance(client, host);
   },
 
+  receivesRefusedLogin: true,
+
   lost(client, host, connection, reason) {
     if (client.state.subscription?.connection === connection) unsubscribe(client, host);
     const bridge = bridgeOn(client, connection);

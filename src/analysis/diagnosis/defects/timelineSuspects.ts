@@ -59,7 +59,7 @@ function avoidableActionOf(entry: TimelineEntry): { name: string; fix?: string }
   if (command === 'logins')
     return {
       name: LOGIN_COMMAND,
-      fix: 'Keep the old login, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+      fix: 'Keep the old login, or change it in this order: let every node accept both, give the new one to each node and client that uses it, save that, and remove the old one (example:password-rotation)',
     };
   return command === '' ? undefined : { name: command };
 }
