@@ -16,6 +16,7 @@ import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
+import { isPlainSetting } from '../secrets/publicWords.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -54,7 +55,9 @@ export function applyChanges(
     const [{ name }, value, at] = [requested, quotedValueOf(requested), placeOfChange(requested)];
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
-      reportUnknownSetting(problems, at, name, current);
+      // The value of a misspelt setting may be a password.
+      const quoted = { name, value: isPlainSetting(value) ? value : '…' };
+      reportUnknownSetting(problems, placeOfChange(quoted), name, current);
       return current;
     }
     if ('deployment' in next) return isStored ? next.deployment : withOrigin(current, next.deployment, name);

@@ -112,3 +112,17 @@ test.for(['tulips', 'Quartz77meadow'])(
     }
   },
 );
+
+test.for(withPasswords(['usr=app on >§', 'masterauthh=§', 'user=app on >"§']))(
+  'a refused --change %s does not show %s',
+  async ([form, password]) => {
+    const output = await outputsOf([
+      'run',
+      resolve('examples/basic'),
+      '--change',
+      form.replace('§', password),
+    ]);
+    expect(output).toMatch(/unknown setting|unbalanced quotes/);
+    expect(output).not.toContain(password);
+  },
+);

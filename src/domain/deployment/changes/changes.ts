@@ -138,7 +138,9 @@ const USER_LINE = 'a name and its rules, such as user=app on nopass ~* +@all';
 
 /** Replaces the line of this user on every Redis server, in its config or ACL file, or adds the line. */
 function withUserLine(deployment: Deployment, value: string): ChangeResult {
-  const [name, ...rules] = splitWords(value)?.map(({ text }) => text) ?? [];
+  const words = splitWords(value);
+  if (!words) return refuseChange('the line has unbalanced quotes', USER_LINE);
+  const [name, ...rules] = words.map(({ text }) => text);
   if (name === undefined || !/^[^\s<>]+$/.test(name))
     return refuseChange('the line names no user', USER_LINE);
   const redis: RedisNode[] = [];
