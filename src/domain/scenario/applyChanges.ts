@@ -1,6 +1,6 @@
 import { addError, addWarning, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
-import { likelyPasswordsIn, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { likelyPasswordsIn, MASK, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
@@ -56,7 +56,7 @@ export function applyChanges(
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
       // The value of a misspelt setting may be a password.
-      const quoted = { name, value: isPlainSetting(value) ? value : '…' };
+      const quoted = { name, value: isPlainSetting(value) ? value : MASK };
       reportUnknownSetting(problems, placeOfChange(quoted), name, current);
       return current;
     }
