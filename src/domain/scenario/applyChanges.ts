@@ -16,7 +16,6 @@ import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import { isPlainSetting } from '../secrets/publicWords.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -56,7 +55,7 @@ export function applyChanges(
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
       // The value of a misspelt setting may be a password.
-      const quoted = { name, value: isPlainSetting(value) ? value : MASK };
+      const quoted = { name, value: /^(?:\d{1,5}[a-z]{0,2}|yes|no)$/.test(value) ? value : MASK };
       reportUnknownSetting(problems, placeOfChange(quoted), name, current);
       return current;
     }
