@@ -19,8 +19,12 @@ const LONG_MS = 30_000;
 const TYPICAL_FAULT_US = 50_000_000;
 const TYPICAL_POD_FAULT_US = 150_000_000;
 
-/** Stands for the runs of an analysis that injects its own faults. */
+/**
+ * Stands for the runs of an analysis that injects its own faults.
+ * @throws InputError if a timer is too long to simulate, because such an analysis waits for each
+ */
 export function withTypicalFault(scenario: Scenario): Scenario {
+  assertTimersFit({ ...scenario, durationUs: Number.POSITIVE_INFINITY });
   const hasPods = scenario.deployment.kubernetes !== undefined;
   const leastUs = hasPods ? TYPICAL_POD_FAULT_US : TYPICAL_FAULT_US;
   return { ...scenario, durationUs: Math.max(leastUs, 1000 * longFaultMs(scenario.deployment, false)) };

@@ -105,10 +105,11 @@ async function planWithProgress(
   base: PreparedRun,
   output: Output,
 ): Promise<SearchPlan> {
+  const typical = typicalScenarioOf(base);
   let progress: Progress | undefined;
   const announce = (plannedRuns: number): Progress => {
     const { runs = plannedRuns, time, workers } = request;
-    if (time === undefined) announceLongWork(output, [typicalScenarioOf(base)], runs, workers);
+    if (time === undefined) announceLongWork(output, [typical], runs, workers);
     return startProgress(output, runs);
   };
   try {

@@ -4,6 +4,7 @@ import { InputError } from '../../util/parsing/diagnostic.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { lineOf } from '../deployment/config/settingOrigin.ts';
+import { isTopology } from '../deployment/deployment.ts';
 import type { PreparedRun } from './preparedRun.ts';
 import type { Scenario } from './scenario.ts';
 import { settlingUsOf } from './timeSpans.ts';
@@ -100,12 +101,13 @@ export function assertWithinLimits(prepared: PreparedRun): void {
   refuse(prepared, prepared.isDeployment && exceeded.key === 'clients' ? { ...exceeded, hint } : exceeded);
 }
 
-/** @throws InputError at the line of a timer whose end no command can wait for. */
-export function assertTimersFit({ deployment }: Scenario): void {
+/** @throws InputError at the line of a timer that is too long to wait for. A topology's own timeline may end before it. */
+export function assertTimersFit({ deployment, durationUs }: Scenario): void {
   const name = 'down-after-milliseconds';
+  const waitUs = isTopology(deployment) ? durationUs : Number.POSITIVE_INFINITY;
   for (const node of deployment.sentinels) {
     const master = node.config.masters.find(
-      ({ downAfterMs }) => downAfterMs > LIMITS.downAfterHours * HOUR_MS,
+      ({ downAfterMs }) => downAfterMs > LIMITS.downAfterHours * HOUR_MS && 1000 * downAfterMs <= waitUs,
     );
     if (master === undefined) continue;
     const at = lineOf(node, name, master.name) ?? node.at;

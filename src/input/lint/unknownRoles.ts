@@ -20,7 +20,7 @@ const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] =
   [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
 ];
 
-const RULES_OF_LINES =
+export const RULES_OF_LINES =
   /^(?:bad-directive|hostname-not-resolved|replica-unusable|invalid-manifest|does-not-start)$/;
 
 function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {

@@ -8,12 +8,14 @@ import { pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { escapeRegExp } from '../../util/text/escapeRegExp.ts';
 import { findStartupHintFiles } from '../compose/projectHints.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
+import { RULES_OF_LINES } from '../lint/unknownRoles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { DOCUMENT, type TextFile } from './sentinelMentions.ts';
 import { lacksRoles } from './setupFiles.ts';
 
 const TEMPLATE_NAME = /(?:^|[-_.])(?:template|tmpl|tpl|skel|skeleton)(?:[-_.]|$)/i;
-const OUTPUT = String.raw`>>? *["']?(?!/dev/)[\w$./]`;
+/** A redirection to a config file, or to a variable that may name one. */
+const OUTPUT = String.raw`>>? *["']?(?:\S*\$|\S+\.(?:conf|ya?ml)\b)`;
 const GENERATED_HINT = 'generate the real file, and pass that';
 
 function scriptsNear(file: string): TextFile[] {
@@ -24,31 +26,44 @@ function scriptsNear(file: string): TextFile[] {
   });
 }
 
-/** Whether the script writes another file from this one, or changes a copy of it. A plain copy is no template. */
+/** Whether the script writes another config file from this one, or changes a copy of it. A plain copy is no template. */
 function generatesFrom({ text }: TextFile, file: string): boolean {
   const name = String.raw`(?<![\w.-])${escapeRegExp(basename(file))}(?![\w.-])`;
+  const copy = new RegExp(
+    String.raw`\b(?:cp\b.*${name}["']? +|cat +\S*${name}["']? *> *)["']?([^\s"';&]+)`,
+    'g',
+  );
   const filter = String.raw`\b(?:cat|sed|awk|envsubst|yq|m4|j2|gomplate)\b[^>\n]*${name}.*(?<!2)${OUTPUT}`;
-  if (new RegExp(filter).test(text)) return true;
-  return [...text.matchAll(new RegExp(String.raw`\bcp\b.*${name}["']? +["']?([^\s"';&]+)`, 'g'))].some(
-    ([, copy]) =>
-      new RegExp(
-        String.raw`(?:>> *|\b(?:sed|yq|perl)\b.* -\w*i.*)["']?(?:\./)?${escapeRegExp(copy!)}(?![\w./-])`,
-      ).test(text),
+  if (new RegExp(filter).test(text.replace(copy, ''))) return true;
+  return [...text.matchAll(copy)].some(([, target]) =>
+    new RegExp(
+      String.raw`(?:>> *|\b(?:sed|yq|perl)\b.* -\w*i.*)["']?(?:\./)?${escapeRegExp(target!)}(?![\w./-])`,
+    ).test(text),
   );
 }
 
-/** Says what shows that the file is a template. Null if nothing does. */
-function evidenceFor(file: string, isUnread: (script: TextFile) => boolean): string | null {
-  if (pathKind(file) !== 'file') return null;
-  const script = scriptsNear(file).find((each) => isUnread(each) && generatesFrom(each, file));
-  if (script !== undefined)
-    return `${basename(file)} is a template, from which ${basename(script.file)} writes the real file`;
-  return TEMPLATE_NAME.test(basename(file)) ? `${basename(file)} is a template by its name` : null;
+interface Evidence {
+  readonly text: string;
+  /** False if only the name suggests a template. */
+  readonly isGenerated: boolean;
 }
 
-/** Redis refuses a mistyped line in every file that is made from the template. */
-function holdsWhenFilled({ rule, at }: Diagnostic): boolean {
-  if (rule !== 'bad-directive') return false;
+/** Says what shows that the file is a template. Null if nothing does. */
+function evidenceFor(file: string, isUnread: (script: TextFile) => boolean): Evidence | null {
+  if (pathKind(file) !== 'file') return null;
+  const name = basename(file);
+  const script = scriptsNear(file).find((each) => isUnread(each) && generatesFrom(each, file));
+  if (script !== undefined)
+    return {
+      text: `${name} is a template, from which ${basename(script.file)} writes the real file`,
+      isGenerated: true,
+    };
+  return TEMPLATE_NAME.test(name) ? { text: `${name} is a template by its name`, isGenerated: false } : null;
+}
+
+/** Redis refuses a mistyped line in every file that is made from the template. A name alone excuses only placeholders. */
+function holdsWhenFilled({ rule = 'does-not-start', at }: Diagnostic, { isGenerated }: Evidence): boolean {
+  if (isGenerated ? rule !== 'bad-directive' : !RULES_OF_LINES.test(rule)) return false;
   const values = readLineAt(at).trim().split(/\s+/).slice(1);
   const replaces = ({ text }: TextFile): boolean =>
     values.some((word) => new RegExp(String.raw`\bs\W${escapeRegExp(word)}`).test(text));
@@ -58,13 +73,13 @@ function holdsWhenFilled({ rule, at }: Diagnostic): boolean {
 /** The limit that replaces an error of a file that could not be read at all. Null unless that file is a template. */
 export function templateLimitFor(error: Diagnostic): Diagnostic | null {
   const { severity, rule, at } = error;
-  if (severity !== 'error' || rule === UNSUPPORTED_RULE || holdsWhenFilled(error)) return null;
+  if (severity !== 'error' || rule === UNSUPPORTED_RULE) return null;
   const evidence = evidenceFor(at.file, () => true);
-  if (evidence === null) return null;
+  if (evidence === null || holdsWhenFilled(error, evidence)) return null;
   return {
     severity,
     at,
-    message: `${evidence}, and cannot be simulated as it is`,
+    message: `${evidence.text}, and cannot be simulated as it is`,
     found: '',
     expected: '',
     hint: GENERATED_HINT,
@@ -79,13 +94,16 @@ export function reportTemplates(
 ): void {
   const { redis, sentinels, problems } = draft;
   const files = new Set(compose?.project.files ?? [...redis, ...sentinels].map(({ node }) => node.at.file));
+  const errors = problems.filter(({ severity }) => severity === 'error');
   for (const file of files) {
     const evidence = evidenceFor(file, isUnread);
     if (evidence === null) continue;
-    const errors = problems.filter(({ severity, at }) => severity === 'error' && at.file === file);
-    const message = `${evidence}, and what is added to it is unknown`;
-    const mayRefute = (errors.length > 0 || lacksRoles(draft)) && !errors.some(holdsWhenFilled);
-    addNote(problems, errors[0]?.at ?? fileStart(file), message, {
+    const own = errors.find(({ at }) => at.file === file);
+    const message = `${evidence.text}, and what is added to it is unknown`;
+    // The note silences the rules about lines in every file, which must not hide a real mistake.
+    const mayRefute =
+      (own !== undefined || lacksRoles(draft)) && !errors.some((each) => holdsWhenFilled(each, evidence));
+    addNote(problems, own?.at ?? fileStart(file), message, {
       hint: GENERATED_HINT,
       ...(mayRefute ? { notChecked: PLACEHOLDER_ITEM, code: 'unknown-roles' } : { notChecked: 'setup-file' }),
     });

@@ -31,7 +31,7 @@ export type ExplainableRun = Omit<RunDocument, 'seed'> & {
   readonly settings: RecordedSettings;
   /** The description of what was run, in the format of the program that wrote the file. */
   readonly played?: unknown;
-  /** Why the run was stored with the verdict FAIL, as sentences. Absent if it was not. */
+  /** Why the run was stored as FAIL or INCONCLUSIVE, as sentences. Absent if it was not. */
   readonly failures?: readonly string[];
 };
 
@@ -192,6 +192,7 @@ function rememberPasswordsOf({ actions, events }: RawRun): void {
 }
 
 function failuresOf({ expectations, knownFailures, verdict }: RawRun): string[] {
+  if (verdict === 'INCONCLUSIVE' && knownFailures.length > 0) return knownFailures.map(({ text }) => text);
   const unmet = expectations.filter(({ held }) => !held);
   if (unmet.length > 0)
     return unmet.map(({ expect, observed }) => `"${expect}" is not met (got: ${observed}).`);

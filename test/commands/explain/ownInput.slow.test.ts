@@ -34,3 +34,12 @@ test('a stored run without an outage names the check that it failed', async () =
   const { out } = await runCli(['explain', 'run.json'], { cwd });
   expect(out).toMatch(/^"failover within 5s" is not met/);
 });
+
+test('a stored run that rests on an unknown file begins with that', async () => {
+  const cwd = writeFiles({
+    'a/redis.conf': 'include /etc/redis/conf.d/*.conf\n',
+    'a/sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\nsentinel down-after-milliseconds m 1000\n',
+  });
+  await runCli(['run', 'a', '--out', 'run.json'], { cwd });
+  expect((await runCli(['explain', 'run.json'], { cwd })).out).toMatch(/^Not checked .*redis\.conf:1/);
+});

@@ -69,10 +69,13 @@ test('--watch sees a new file of any name in a folder that the load has listed',
   expect(seen.stderr.match(/changed\./g)).toHaveLength(1);
 });
 
-test('a down-after that is too long to simulate is refused before the first run', async () => {
-  const { until } = start(writeFleet(1), '--change', 'down-after-milliseconds=24h');
-  await until('stderr', /too long to simulate/);
-});
+test.each([[[]], [['--time', '5s']]])(
+  'a down-after that is too long to simulate is refused at once, with %j',
+  async (flags) => {
+    const { until } = start(writeFleet(1), '--change', 'down-after-milliseconds=24h', ...flags);
+    await until('stderr', /too long to simulate/);
+  },
+);
 
 test.each([
   [[], 1],

@@ -27,6 +27,10 @@ test.each([
   ["range can't iterate over longer", 'longer'],
   ['parse error: function "hunter2" not defined', 'hunter2'],
   ["range can't iterate over 1.2.3", '1.2.3'],
+  ['execution error at (kv/templates/a.yaml:1:3): this version refuses 1234.5678', '1234.5678'],
+  ['error calling mustToDate: parsing time "1234.5678" as "conversion"', '1234.5678'],
+  ['error calling tpl: cannot parse template: undefined variable "$ecret1"', 'ecret1'],
+  ['execution error at (kv/templates/a.yaml:1:3): error calling token77', 'token77'],
 ])('a value is masked, whatever it resembles: %s', (message, value) => {
   expect(quotedHelmMessage(message, 'password: {{ hunter2 }}')).not.toContain(value);
 });

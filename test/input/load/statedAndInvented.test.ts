@@ -2,10 +2,13 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { withVersionMarks } from '../../../src/analysis/check/guessedVersion.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { assertTimersFit } from '../../../src/domain/scenario/scenarioLimits.ts';
 import { FILE_RULES } from '../../../src/input/lint/allRules.ts';
 import { findAll } from '../../../src/input/lint/runRules.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { diagnosticsOf, namedProject, writeFiles } from '../../support/inputFiles.ts';
 
 const findingsOf = (files) => findAll(loadLintContext(namedProject(files), {}), FILE_RULES);
@@ -98,7 +101,8 @@ describe('a template', () => {
   });
 
   test.each([
-    ['compose.tmpl.yml', ''],
+    ['compose.tmpl.yml', 'envsubst < compose.tmpl.yml > "$OUT"'],
+    ['compose-base.yml', 'cat compose-base.yml > compose.yml\ncat networks.txt >> compose.yml'],
     ['compose-base.yml', 'cat compose-base.yml networks.txt > compose.yml'],
     ['compose-base.yml', 'cp compose-base.yml compose.yml\necho "networks: { back: }" >> compose.yml'],
   ])('lacks nothing: %s, %j', (file, script) => {
@@ -106,16 +110,33 @@ describe('a template', () => {
     expect(uncheckedIn(withoutNetwork(file, script))).toContain('placeholder');
   });
 
-  test.each(['cp compose-base.yml /srv/compose.yml', 'docker compose -f compose-base.yml up > up.log'])(
-    'is not what %j makes of a file',
-    (script) => {
-      expect(rulesOf(errorsOf(withoutNetwork('compose-base.yml', script)))).toContain('does-not-start');
-    },
-  );
+  test.each([
+    'cp compose-base.yml /srv/compose.yml',
+    'cat compose-base.yml > /srv/compose.yml',
+    'yq .services compose-base.yml > services.txt',
+    'docker compose -f compose-base.yml up > up.log',
+  ])('is not what %j makes of a file', (script) => {
+    expect(rulesOf(errorsOf(withoutNetwork('compose-base.yml', script)))).toContain('does-not-start');
+  });
+
+  test('by its name alone keeps the error of a line without a placeholder', () => {
+    const files = composeProject('sentinel monitor m main 6379 2', { file: 'compose.tmpl.yml' });
+    expect(rulesOf(errorsOf(files))).toContain('hostname-not-resolved');
+    expect(rulesOf(errorsOf(withoutNetwork('compose.tmpl.yml', '')))).toContain('does-not-start');
+  });
+
+  test('that lacks its replicas hides no mistyped directive of another file', () => {
+    const files = composeProject(`${MONITOR}\nsentinel paralel-syncs m 1`);
+    const template = files['compose.yaml'].replace(' --replicaof main 6379', '');
+    const script = 'cat compose.yaml replicas.txt > /srv/compose.yml';
+    expect(rulesOf(errorsOf({ ...files, 'compose.yaml': template, 'up.sh': script }))).toContain(
+      'bad-directive',
+    );
+  });
 
   test('keeps the error of a mistyped directive', () => {
     const files = hostFolders(['a', 'b', 'c'], '10.0.0.1', { redis: 'apendonly yes\n' });
-    const script = 'sed s/6379/7000/ redis.conf > other.txt';
+    const script = 'sed s/6379/7000/ redis.conf > other.conf';
     expect(rulesOf(errorsOf({ ...files, 'a/fill.sh': script }))).toContain('bad-directive');
   });
 });
@@ -173,6 +194,30 @@ describe('what the files state', () => {
     const [{ message }] = diagnosticsOf(() => loadDeployment(join(subchart(false), 'values.yaml')));
     expect(message).toContain('redis.wanted is false');
   });
+});
+
+test('a finding that depends on the guessed version says so', () => {
+  const files = hostFolders(['a', 'b'], '10.0.0.1', { redis: 'protected-mode yes\nbind 0.0.0.0\n' });
+  const context = loadLintContext(namedProject(files), {});
+  const messages = withVersionMarks(findAll(context, FILE_RULES), context).map(({ message }) => message);
+  expect(messages.join()).toContain(
+    'This assumes Redis 7.0.15, and does not hold with --change server=redis:6.2',
+  );
+});
+
+test('a down-after of a day is refused only if the timeline waits for it', () => {
+  const monitor = ['sentinel monitor m 10.0.0.1 6379 1', 'sentinel down-after-milliseconds m 86400000'];
+  const topology = {
+    redis: { r1: [] },
+    sentinels: { s1: monitor },
+    wiring: { addresses: { r1: '10.0.0.1' } },
+  };
+  const scenarioOf = (more) => {
+    const text = stringify({ topology, timeline: [{ at: '1s', crash: 'r1' }], ...more });
+    return prepare(join(writeFiles({ 'day.yaml': text }), 'day.yaml')).scenario;
+  };
+  expect(() => assertTimersFit(scenarioOf({ duration: '60s' }))).not.toThrow();
+  expect(diagnosticsOf(() => assertTimersFit(scenarioOf({})))[0].message).toContain('too long to simulate');
 });
 
 // As Sentinel 7.0.15, 8.8.0 and Valkey 9.1.0 read them.

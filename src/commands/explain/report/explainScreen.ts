@@ -18,7 +18,7 @@ import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 export interface ExplainedInput extends Pick<RunDocument, 'ineffectiveActions'> {
   /** The number of runs from which the first was taken by default. 1 if there was no choice to make. */
   readonly runCount: number;
-  /** The checks that the stored run has failed. */
+  /** The checks that the stored run has failed, or what it has not checked. */
   readonly failures?: readonly string[] | undefined;
 }
 

@@ -34,6 +34,9 @@ const FIXED_MESSAGES = [
   /(?:expected|got|type) (?:\[\]|\*|map\[string\])+[\w.]+|non-function|could not find expected '\W'|',' or '\W'/,
 ].map(({ source }) => new RegExp(source, 'gi'));
 const VERSION = /^(?:[<>=~^]*v?\d+\.[\dx]+(?:\.[\dxy]+)?(?:-0)?|[<>=|]{1,2})$/;
+/** Helm's own errors about versions. In any other, a number may be a password. */
+const ABOUT_VERSIONS =
+  /^(?:chart requires kubeVersion|invalid kube version|validation:|unsupported chart version)/;
 /** A path of values or fields, such as `.Values.auth.password`. */
 const FIELD_PATH = /^(?:\$\w*|\{\})?(?:\.[A-Za-z_]\w*)+$/;
 
@@ -41,7 +44,7 @@ const FIELD_PATH = /^(?:\$\w*|\{\})?(?:\.[A-Za-z_]\w*)+$/;
 function isNameIn(templates: string, word: string, previous = ''): boolean {
   if (FIELD_PATH.test(word)) return templates.includes(word.replace('{}', ''));
   if (previous === 'field') return templates.includes(`.${word}`);
-  if (previous === 'variable') return /^\$\w+$/.test(word);
+  if (previous === 'variable') return /^\$\w+$/.test(word) && templates.includes(word);
   const uses = [`include "${word}"`, `template "${word}"`];
   if (/^[a-z][A-Za-z\d]*$/.test(word) && /^(?:function|at)$/.test(previous))
     uses.push(`| ${word} `, `|${word} `, `${word} .`, `${word} $`, `{{ ${word} "`);
@@ -62,7 +65,9 @@ export function quotedHelmMessage(message: string, templates: string, names: rea
     .replace(/\s+/g, ' ');
   const tokens = line.split(' ');
   const wordOf = (token: string): string => token.replace(/^["'<(]+(?:\{\{)?|["'>),:;]*(?:\}\}>:)?$/g, '');
-  const fixed = FIXED_MESSAGES.flatMap((each) => line.match(each) ?? []).flatMap((each) => each.split(' '));
+  const fixed = (isAuthored ? [] : FIXED_MESSAGES)
+    .flatMap((each) => line.match(each) ?? [])
+    .flatMap((each) => each.split(' '));
   const known = new Set([...fixed, ...names].map(wordOf));
   const written = templates.replace(/\\n|\s+/g, ' ').replaceAll('\\"', '"');
   const isWritten = (token: string, index: number): boolean =>
@@ -74,7 +79,7 @@ export function quotedHelmMessage(message: string, templates: string, names: rea
     if (ERROR_WORDS.has(word.toLowerCase()) || known.has(word)) return token;
     if (isAuthored && isWritten(token, index)) return token;
     if (tokens[index - 1] === 'line' && /^\d+$/.test(word)) return token;
-    if (VERSION.test(word) && /version/i.test(line)) return token;
+    if (VERSION.test(word) && ABOUT_VERSIONS.test(line)) return token;
     return isNameIn(written, word, tokens[index - 1]) ? token : MASK;
   });
   const text = shown.filter((token, index) => token !== MASK || shown[index - 1] !== MASK).join(' ');
