@@ -18,7 +18,7 @@ function serverText({ servers, guessesVersion }: Assumptions): string {
   const names = servers.map((server) =>
     server.version.length === 0
       ? `${formatVersion(seriesOf(server))} (guessed for latest)`
-      : formatVersion(server),
+      : `${formatVersion(server)}${server.isGuess ? ' (guessed)' : ''}`,
   );
   const standard = formatVersion(SIMULATED_VERSION);
   if (!guessesVersion) return names.length === 0 ? standard : formatList([...new Set(names)]);

@@ -150,6 +150,16 @@ describe('what the files state', () => {
     },
   );
 
+  test('a wrong port does not make the name of a shared machine unknown', () => {
+    const files = composeProject('sentinel resolve-hostnames yes\nsentinel monitor m main 6380 2');
+    const project = parse(files['compose.yaml']);
+    project.services.s1.network_mode = 'service:main';
+    const findings = findingsOf({ ...files, 'compose.yaml': JSON.stringify(project) });
+    const { message, fix } = findings.find(({ rule }) => rule.id === 'master-not-found');
+    expect(message).toContain('port 6380 of main');
+    expect(fix).toContain('main 6379');
+  });
+
   test('folders with addresses of another network give none', () => {
     const files = hostFolders(['192.0.2.1', '192.0.2.2', '192.0.2.3'], '10.7.0.1');
     expect([...loadDeployment(writeFiles(files)).addresses.values()]).toEqual(['10.7.0.1']);

@@ -93,9 +93,18 @@ export function explainUnreachable(
   }
   if (lacksCommonNetwork(draft, reference))
     return { why: `${host} and ${from} share no network`, hint: 'attach both to the same network' };
+  const code = isNumeric(host) ? 'unknown-address' : undefined;
+  const otherPorts = draft.redis.flatMap(({ node }) => {
+    const own = servicePortOf(node.config);
+    return findNodeName(draft, { host, port: own }, from) === node.name ? own : [];
+  });
+  if (otherPorts.length > 0) {
+    const fix =
+      otherPorts.length === 1 ? withoutInvented(`use ${host} ${otherPorts[0]}`, draft.wiring) : hint;
+    return { why: `no Redis listens on port ${port} of ${host}`, hint: fix, code };
+  }
   const why = `${host} is not a Redis node of this deployment`;
   const hostAddress = findOtherHostAddress(draft, host);
-  const code = isNumeric(host) ? 'unknown-address' : undefined;
   return hostAddress === undefined
     ? { why, hint, code }
     : {

@@ -47,3 +47,11 @@ test('test begins with the missing failover after a plain crash, although data i
     'start',
   ]);
 });
+
+test('a version that was guessed from a directive is shown as a guess', async () => {
+  const cwd = writeFiles({
+    'redis.conf': 'locale-collate C\n',
+    'sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
+  });
+  expect((await runCli(['check', '.'], { cwd })).out).toContain('Redis 7.2 (guessed)');
+});
