@@ -351,24 +351,30 @@ const withApplication = (login) => [
   `services:\n  web: { image: shop:1, networks: [redis], environment: { REDIS_SENTINELS: 'sentinel-1:26379,sentinel-2:26379,sentinel-3:26379', ${login} } }`,
 ];
 
-test('a new user that the saved configs lack is a warning only if a login depends on it', () => {
+const rolloutCausesOf = ([old, next]) =>
+  checkRollout(old, next, { seed: 1 }, null).differences.map(
+    ({ status, advice }) => `${status}: ${advice?.cause}`,
+  );
+const REFUSED_LOGIN = [
+  expect.stringMatching(/^newly-fails: The application's new login as shop is refused by/),
+];
+
+test('a new user that the saved configs lack fails the rollout only if a login depends on it', () => {
   expect(rolloutTextOf(versionsOf('ci', [USER]))).toBe('');
   const web = withApplication('REDIS_USERNAME: shop, REDIS_PASSWORD: s3cret');
-  expect(rolloutTextOf(versionsOf('ci', [USER, web]))).toMatch(
-    /^Rollout not checked: the ACL user shop.*former config.*\.conf:4/,
-  );
+  expect(rolloutCausesOf(versionsOf('ci', [USER, web]))).toEqual(REFUSED_LOGIN);
 });
 
 test.each([
-  ['s3cret', ''],
-  ['other', expect.stringMatching(/the ACL user shop.*former config/)],
-])('with a further password that the saved configs lack, the application sends %s', (password, text) => {
+  ['s3cret', []],
+  ['other', REFUSED_LOGIN],
+])('with a further password that the saved configs lack, the application sends %s', (password, causes) => {
   const before = [USER, withApplication('REDIS_USERNAME: shop, REDIS_PASSWORD: "s3cret"')];
   const edits = [
     ['>s3cret', '>s3cret >other'],
     ['"s3cret"', `'${password}'`],
   ];
-  expect(rolloutTextOf(versionsOf('ci', edits, before))).toEqual(text);
+  expect(rolloutCausesOf(versionsOf('ci', edits, before))).toEqual(causes);
 });
 
 test.each([

@@ -4,7 +4,11 @@ import { needsNoAuth } from '../../../../../models/acl/access.ts';
 import type { Credentials } from '../../../../../models/client/libraries/credentials.ts';
 import type { Instance } from '../../../../../models/sentinel/state.ts';
 import { canLoadRdb, savedRdbFormat } from '../../../../../models/serverTraits.ts';
-import { operatorCredentials, refusesLogin } from '../../../../domain/deployment/credentials.ts';
+import {
+  applicationCredentials,
+  operatorCredentials,
+  refusesLogin,
+} from '../../../../domain/deployment/credentials.ts';
 import { type Deployment, nodeIn } from '../../../../domain/deployment/deployment.ts';
 import { chosenAddressesOf } from '../../../../domain/deployment/placement.ts';
 import { serverTraitsOf } from '../../../../domain/deployment/versions/versions.ts';
@@ -152,6 +156,19 @@ function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: Rollo
   );
 }
 
+function staleUser({ plan: { next }, cluster, outcome }: RolloutEnd): RolloutDiagnosis {
+  const loginOf = (name: string): Credentials => applicationCredentials(nodeIn(next, name)!.config, next);
+  const stale = runningRedis(cluster).filter(
+    ({ name, state }) => loginOf(name).user !== null && refusesLogin(state.config, loginOf(name)),
+  );
+  return (
+    outcome === 'writes-stop' &&
+    stale.length > 0 && {
+      text: `The application's new login as ${loginOf(stale[0]!.name).user} is refused by ${namesText(stale)}: the former users are still in force there.`,
+    }
+  );
+}
+
 const MONITOR_AGAIN =
   "run SENTINEL REMOVE on all Sentinels, and then SENTINEL MONITOR with the master's present name and address, and SENTINEL SET for its settings. Writes stop until then.";
 
@@ -266,6 +283,7 @@ const DIAGNOSES = {
   downgrade: ({ plan }: RolloutEnd): RolloutDiagnosis => downgrade(plan),
   newStorage,
   newPassword,
+  staleUser,
   unknownMasterName,
   monitoredReplica,
   staleAddresses,
