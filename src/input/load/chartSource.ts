@@ -5,6 +5,7 @@ import type { ChartRelease } from '../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Wiring } from '../../domain/deployment/deployment.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
+import { withoutInvented } from '../../domain/deployment/inventedValues.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { isInputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
@@ -168,6 +169,9 @@ function needsItsName(release: ChartRelease, draft: DeploymentDraft, options: Lo
   return !worksUnderOtherName.get(rendering);
 }
 
+/** A name of one word may also be a word of the advice, such as `redis`. */
+const HOSTNAME = /\w+(?:[.-]\w+)+/g;
+
 /** Marks the hostnames that contain our name of the release, which a Fix of an unknown name may suggest. */
 function withReleaseMarked({ wiring, unknownNames }: DeploymentDraft, release: ChartRelease): Wiring {
   if (release.isNameGiven || !unknownNames?.size) return wiring;
@@ -178,12 +182,13 @@ function withReleaseMarked({ wiring, unknownNames }: DeploymentDraft, release: C
   );
   const names = own!.flatMap(({ name }, index) => {
     const other = others![index]?.name ?? name;
-    // A name of one word may also be a word of the advice, such as `redis`.
-    return other === name || !name.includes('-')
-      ? []
-      : [[name, other.replace(OTHER_RELEASE, '<release>')] as const];
+    return other === name ? [] : [[name, other.replace(OTHER_RELEASE, '<release>')] as const];
   });
-  return { ...wiring, invented: new Map([...(wiring.invented ?? []), ...names]) };
+  const hostnames = [...unknownNames.values()].flatMap(({ hint }) => hint.match(HOSTNAME) ?? []);
+  const marks = hostnames
+    .map((host) => [host, withoutInvented(host, { invented: new Map(names) })] as const)
+    .filter(([host, shown]) => shown !== host);
+  return { ...wiring, invented: new Map([...(wiring.invented ?? []), ...marks]) };
 }
 
 function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {

@@ -44,6 +44,12 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(downAfterOf(folder)).toBe(4700);
   });
 
+  test('with a wrong hostname gets a Fix without our name of the release', async () => {
+    const cwd = project({ 'chart/values-a.yaml': 'master: "{{ .Release.Name }}-0"\n' });
+    const { findings } = JSON.parse((await runCli(['check', 'chart/values-a.yaml', '--json'], { cwd })).out);
+    expect(JSON.stringify(findings[0])).toContain('<release>-0.<release>');
+  });
+
   test('that refuses our release name says how to give another', () => {
     const template = '{{ if ne .Release.Name "prod" }}\n{{ fail "wrong name" }}\n{{ end }}';
     expect(refusalOf(project({ 'chart/templates/a.yaml': template })).hint).toContain('--set release=');

@@ -157,7 +157,7 @@ describe('what the files state', () => {
     const findings = findingsOf({ ...files, 'compose.yaml': JSON.stringify(project) });
     const { message, fix } = findings.find(({ rule }) => rule.id === 'master-not-found');
     expect(message).toContain('port 6380 of main');
-    expect(fix).toContain('main 6379');
+    expect(fix).toContain('port 6379');
   });
 
   test('folders with addresses of another network give none', () => {

@@ -99,8 +99,7 @@ export function explainUnreachable(
     return findNodeName(draft, { host, port: own }, from) === node.name ? own : [];
   });
   if (otherPorts.length > 0) {
-    const fix =
-      otherPorts.length === 1 ? withoutInvented(`use ${host} ${otherPorts[0]}`, draft.wiring) : hint;
+    const fix = otherPorts.length === 1 ? `use port ${otherPorts[0]}` : hint;
     return { why: `no Redis listens on port ${port} of ${host}`, hint: fix, code };
   }
   const why = `${host} is not a Redis node of this deployment`;
