@@ -9,7 +9,7 @@ import { listAlertFaults } from '../src/addons/alerts/faults.ts';
 import { loadAlertInputs } from '../src/addons/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../src/addons/alerts/prometheusSetup.ts';
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
-import { prepare } from '../src/input/load/prepare.ts';
+import { prepare } from '../src/load/prepare.ts';
 
 tuneV8ForManyRuns();
 

@@ -1,5 +1,5 @@
 /** Measures the heap before and after 10,000 runs, to find leaks. Usage: `npx tsx --expose-gc bench/heap.ts`. */
-import { prepare } from '../src/input/load/prepare.ts';
+import { prepare } from '../src/load/prepare.ts';
 import { simulate } from '../src/simulation/run/simulate.ts';
 
 const RUNS = 10_000;

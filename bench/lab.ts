@@ -11,7 +11,7 @@ import { type Browser, type CDPSession, chromium, type Page } from 'playwright-c
 import { buildLab } from '../scripts/build/lab/build.ts';
 import { createLabInput } from '../src/commands/lab/createLabInput.ts';
 import { inputScript } from '../src/commands/lab/inputScripts.ts';
-import { prepare } from '../src/input/load/prepare.ts';
+import { prepare } from '../src/load/prepare.ts';
 import { pickMenuItem } from '../test/support/labPage.ts';
 import { findChromium } from '../test/support/programs.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';

@@ -51,7 +51,6 @@ export type {
 export type { KnownFailure, Verdict } from './domain/verdict/verdict.ts';
 export { type SimulationEvent, World, type WorldEvents } from './engine/world.ts';
 export type { Program, WorldPlan } from './engine/worldPlan.ts';
-export type { ClusterTarget } from './input/load/clusterTarget.ts';
 export type { ClusterEvent } from './library/clusterEvents.ts';
 export type { ClusterRun, ConfiguredClusterRun, WaitForOptions } from './library/clusterRun.ts';
 export type { SentinelSettings, ServerSettings, SharedSettings } from './library/configuredSettings.ts';
@@ -66,6 +65,7 @@ export type { RunEntry } from './library/runEntry.ts';
 export type { ClusterRunSummary, RunSummary } from './library/runSummary.ts';
 export type { RunView, SentinelInfo, ServerInfo } from './library/runView.ts';
 export { Simulation, simulate } from './library/simulation.ts';
+export type { ClusterTarget } from './load/clusterTarget.ts';
 export type { DowntimeBreakdown, DowntimePart } from './simulation/conditions/breakdown.ts';
 export { type Cluster, createCluster, type SimulationMode } from './simulation/run/cluster.ts';
 export type { MasterVerdict, StepVerdict } from './simulation/run/failoverTestVerdicts.ts';

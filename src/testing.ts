@@ -21,7 +21,7 @@ export type { ApplicationWrites, TestResult } from './addons/applications/testin
 export type { WaitOptions } from './addons/applications/testing/waitForEvent.ts';
 export { withCluster } from './addons/applications/testing/withCluster.ts';
 export type { InjectedEntry } from './domain/scenario/injectedEntry.ts';
-export type { ClusterTarget as Target } from './input/load/clusterTarget.ts';
+export type { ClusterTarget as Target } from './load/clusterTarget.ts';
 
 // Modules that are imported later may save functions such as `Math.random`.
 installPatches();

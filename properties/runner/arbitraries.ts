@@ -18,9 +18,9 @@ import * as phases from '../../src/experiment/arbitraries/phases.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import type * as topologies from '../../src/experiment/arbitraries/topologies.ts';
 import * as variations from '../../src/experiment/arbitraries/variations.ts';
-import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { Arbitrary } from '../../src/library/fastCheckTypes.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
+import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import {
   aBoolean,
   aWholeNumber,

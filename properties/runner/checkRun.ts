@@ -5,8 +5,8 @@ import { knownViolationOf } from '../../src/domain/deployment/versions/versions.
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
-import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import { notCheckedIn } from '../../src/library/notCheckedIn.ts';
+import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import type { RunResult } from '../../src/simulation/run/simulate.ts';
 import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';

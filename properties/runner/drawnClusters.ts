@@ -5,7 +5,6 @@ import { machineOf } from '../../src/domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { ClusterRun, ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
 import { endSetUp } from '../../src/library/clusterRun.ts';
 import {
@@ -19,6 +18,7 @@ import {
   unequalSettingsOf,
   unequalSettingText,
 } from '../../src/library/groupSettings.ts';
+import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import { masterGroupOf } from '../../src/simulation/run/masterGroups.ts';
 import { memoizeText } from '../../src/util/memoize.ts';
 import { warnOnce } from '../../src/util/parsing/options.ts';

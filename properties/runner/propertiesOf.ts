@@ -1,8 +1,8 @@
 /** The public `propertiesOf`, which has two forms. */
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
-import { type ClusterTarget, isDeploymentObject, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import { type DeploymentProperty, deploymentPropertiesOf } from '../../src/library/deploymentProperties.ts';
+import { type ClusterTarget, isDeploymentObject, loadTarget } from '../../src/load/clusterTarget.ts';
 import { aString, isRecord, listOf } from '../../src/util/parsing/options.ts';
 import { evaluateProperties, subjectProperties } from './evaluateProperties.ts';
 import { protocolPropertiesOf } from './protocolPropertiesOf.ts';

@@ -24,7 +24,7 @@ export interface Selection {
 
 /** The files whose tests are not at the mirrored path. The first match counts. */
 const OTHER_PATHS: readonly (readonly [RegExp, string])[] = [
-  [/^test\/deployments\//, 'test/input/load/deploymentFixtures.slow.test.ts'],
+  [/^test\/deployments\//, 'test/load/deploymentFixtures.slow.test.ts'],
   [/^docs\/|^[^/]+\.md$|\/README\.md$/, 'test/docs'],
   [/^src\/(input\/edit|input\/lint\/repairs|analysis\/remedies)\//, 'test/analysis/repair'],
   [/^src\/input\/lint\//, 'test/analysis/check'],

@@ -12,7 +12,7 @@ import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import { readInjectedEntry } from '../../src/domain/scenario/injectedEntry.ts';
 import { prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { firstMaster } from '../../src/simulation/run/masterGroups.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 

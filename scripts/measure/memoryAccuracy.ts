@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { chargedMemory, usedMemory } from '../../models/redis/memory/memoryAccount.ts';
 import { forecastResources } from '../../src/domain/scenario/resourceForecast.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 
 /** Sizes are in MB, and the load in MB/s. With `swapdb` the replica is measured, otherwise the master. */
 type SetUp = readonly [

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { median } from '../../src/domain/metrics/quantile.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import {
   type ComparedOutage,
   compareOutages,

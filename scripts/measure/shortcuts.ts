@@ -1,7 +1,7 @@
 /** Lists what the shortcuts of an analysis change: `npx tsx scripts/measure/shortcuts.ts test|turns|survive|waits|alerts <deployment>...` */
 
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { InputError } from '../../src/util/parsing/diagnostic.ts';
 import {
   compareAlerts,

@@ -13,7 +13,7 @@ import { rateOf } from '../../src/analysis/search/splitVote.ts';
 import { crash } from '../../src/experiment/faults/catalogue.ts';
 import type { ElectionCounts } from '../../src/experiment/runner/elections.ts';
 import { sampleElections } from '../../src/experiment/runner/elections.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
 
 const [sentinels = 2, delayMs = 10, clusters = 20, electionsEach = 12, firstPort = 21_000] = process.argv

@@ -6,7 +6,7 @@
 import { readdirSync } from 'node:fs';
 import { median } from '../../src/domain/metrics/quantile.ts';
 import { longestOutageMs } from '../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
 const FOLDER = 'examples/surprises';

@@ -7,7 +7,7 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { UsageError } from '../../src/cli/usageError.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { loadScenarioOrDeployment } from '../../src/input/load/loadScenario.ts';
+import { loadScenarioOrDeployment } from '../../src/load/loadScenario.ts';
 import type { RecordRequest } from './arguments.ts';
 import { findProperty, isCounterexample, verdictsOn } from './counterexampleVerdict.ts';
 import { hasLoopbackAddresses } from './loopbackNetwork.ts';

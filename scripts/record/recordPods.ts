@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { inClusterEndpoint } from '../../src/domain/deployment/platforms/pods.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
 import { DNS_CACHES_S, POD_FAULTS, type RunPlan } from './kubernetes/plan.ts';
 import { summarize } from './kubernetes/summarize.ts';

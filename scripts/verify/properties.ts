@@ -22,7 +22,7 @@ import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { reportLines } from '../../src/commands/test/report/reportLayout.ts';
 import { searchReport } from '../../src/commands/test/report/testReport.ts';
 import { faultKindsFor } from '../../src/experiment/arbitraries/faultKinds.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { EnvironmentError } from '../../src/util/environmentError.ts';
 import { assertWritableFolder } from '../../src/util/files/folders.ts';
 import { LIMITS } from '../../src/util/limits.ts';

@@ -4,10 +4,10 @@ import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { Hosts, LoadOptions, Setting } from '../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
-import { pathOf } from '../input/load/clusterTarget.ts';
-import * as deployments from '../input/load/loadDeployment.ts';
-import * as scenarios from '../input/load/loadScenario.ts';
-import { prepare as preparePath } from '../input/load/prepare.ts';
+import { pathOf } from '../load/clusterTarget.ts';
+import * as deployments from '../load/loadDeployment.ts';
+import * as scenarios from '../load/loadScenario.ts';
+import { prepare as preparePath } from '../load/prepare.ts';
 import {
   aBoolean,
   aString,

@@ -7,7 +7,7 @@ import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
-import { type ClusterTarget, loadTarget } from '../input/load/clusterTarget.ts';
+import { type ClusterTarget, loadTarget } from '../load/clusterTarget.ts';
 import type { SimulationMode } from '../simulation/run/cluster.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { FORMS } from '../mutations/forms.ts';
 import { add, remove, soundLayout, targetsOf } from '../mutations/layout.ts';
 import { runCli } from '../support/cli.ts';

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { defineCluster, simulate } from '../../src/index.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { parseOutput, runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import type { TestRequest } from '../../src/commands/test/arguments.ts';
 import { FAULT_KINDS } from '../../src/experiment/arbitraries/faultKinds.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 
 const base = prepare('examples/redis-ha');

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { judgeSurvive } from '../support/judging.ts';
 import { runWithoutFix } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { checkRun, defineProperty, observeSentinels, observeServers } from '../../properties/index.ts';
 import { copyState } from '../../src/engine/copyState.ts';
 import { createQueue, dequeue, enqueue } from '../../src/engine/eventQueue.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { runningRedis } from '../../src/simulation/run/nodeRoles.ts';
 import { ask, serve, smallCluster } from '../addons/applications/serve/servedTestCluster.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';

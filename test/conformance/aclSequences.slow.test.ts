@@ -12,7 +12,7 @@ import { parseOutsideRequest } from '../../models/parseRequest.ts';
 import { encodeRequest, ReplyReader } from '../../scripts/record/resp.ts';
 import { replyJson } from '../../src/domain/runResult/replyJson.ts';
 import type { RespJson } from '../../src/domain/runResult/runDocument.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { createCluster } from '../../src/simulation/run/cluster.ts';
 import { hasProgram } from '../support/programs.ts';
 import { restartNode, startNode, stopAllNodes } from '../support/realNodes.ts';

@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { RDB_POPULATED_VALUE_MAX_BYTES } from '../../models/redis/keyspace.ts';
 import type { RunDocument, RunEvent } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 
 /** The tests compare every recorded scenario with the seeds 1 to `SEEDS`. `npm run conformance` uses 200. */
 export const SEEDS = 100;

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { InputError } from '../../src/util/parsing/diagnostic.ts';
 import { savedOutput } from '../cli/savedOutput.ts';
 import { runCli } from '../support/cli.ts';

@@ -5,7 +5,7 @@ import { replay } from '../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/figures.ts';
 import { lostMsOf } from '../../src/analysis/search/runEnding.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { breakDownGap, breakdownOf } from '../../src/simulation/conditions/breakdown.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';

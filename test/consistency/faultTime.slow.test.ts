@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { isHealthy } from '../../src/simulation/run/clusterHealth.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';
 import { FORMS } from '../mutations/forms.ts';

@@ -3,8 +3,8 @@ import { faultsMeantBy, listAlertFaults } from '../../src/addons/alerts/faults.t
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { readFaults } from '../../src/commands/explore/shared/readFaults.ts';
 import { FAULT_BY_WORD } from '../../src/domain/scenario/faultTable.ts';
-import { withOnlyFaults } from '../../src/input/load/faultOptions.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { withOnlyFaults } from '../../src/load/faultOptions.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { readYaml } from '../../src/util/parsing/yamlTree.ts';
 
 // Only pods can have every fault.

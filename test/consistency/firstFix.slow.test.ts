@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { failedWorstFirst } from '../../src/analysis/verdict/faultSummary.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { judgeTest } from '../support/judging.ts';
 import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

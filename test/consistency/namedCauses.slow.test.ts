@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { explainRun } from '../../src/analysis/explain/explain.ts';
 import { decisiveSteps } from '../../src/analysis/explain/ranking.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { largestPartOfRun } from '../../src/simulation/conditions/breakdown.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../support/inputFiles.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { limitOf } from '../../src/experiment/requirements/evaluateRequirement.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { judgeTest, searchTest } from '../support/judging.ts';
 import { deployments, law, seeds, thresholds, writeDeployment } from './laws.ts';
 

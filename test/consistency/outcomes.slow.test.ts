@@ -8,7 +8,7 @@ import { brokenClusterText } from '../../src/analysis/verdict/brokenCluster.ts';
 import { outcomeOfFinding } from '../../src/input/lint/findingOutcome.ts';
 import { replicaUnusable } from '../../src/input/lint/rules/replicaUnusable.ts';
 import { waitTooHigh } from '../../src/input/lint/rules/waitTooHigh.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { knownFailuresOf } from '../support/judging.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioText } from '../../src/commands/lab/filesBundle.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { unpacked } from '../cli/everyOutput.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';

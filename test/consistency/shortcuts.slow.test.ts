@@ -16,7 +16,7 @@ import { builtInChecksOf, judgeCase, judgeRun } from '../../src/analysis/search/
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { lazy } from '../../src/util/memoize.ts';
 import { firstOfEach } from '../../src/util/sorted.ts';
 import { runCli } from '../support/cli.ts';

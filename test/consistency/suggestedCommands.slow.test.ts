@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { saveCounterexamples } from '../../src/analysis/search/saveCounterexamples.ts';
 import { lostWritesOf } from '../../src/domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { formatDowntime } from '../../src/util/text/format.ts';
 import { searchTest } from '../support/judging.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

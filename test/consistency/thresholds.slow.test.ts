@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { keysAtTimeZeroOf } from '../../src/domain/scenario/runConditions.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { worstOutcomeOf } from '../../src/simulation/run/runOutcome.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { unlessInputError } from '../../src/util/parsing/diagnostic.ts';

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ACTION_EXAMPLES, EXPECTATION_EXAMPLES } from '../../scripts/generate/scenarios/examples.ts';
 import { withScenarioTables } from '../../scripts/generate/scenarios/referenceTables.ts';
-import { loadDeployment } from '../../src/input/load/loadDeployment.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { loadDeployment } from '../../src/load/loadDeployment.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 

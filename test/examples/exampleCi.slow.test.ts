@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 
 const FOLDER = 'examples/ci';

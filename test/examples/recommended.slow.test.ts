@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { judgeSurvive } from '../support/judging.ts';
 import { runWithoutFix } from '../support/stages.ts';
 

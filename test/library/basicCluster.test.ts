@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
 import { basicCluster } from '../../src/library/basicCluster.ts';
+import { prepare } from '../../src/load/prepare.ts';
 
 const SERVERS = [
   'redis:3.2',

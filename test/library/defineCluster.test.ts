@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assertProperty } from '../../properties/index.ts';
 import { defineCluster, parseScenario, simulate } from '../../src/index.ts';
-import { withFaults } from '../../src/input/load/faultOptions.ts';
+import { withFaults } from '../../src/load/faultOptions.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const basic = defineCluster({ downAfter: '2s' });

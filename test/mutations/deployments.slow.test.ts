@@ -1,6 +1,6 @@
 /** Mutation testing of deployments. */
 import { expect, test } from 'vitest';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { shareOf } from '../support/share.ts';
 import { FORMS } from './forms.ts';
 import { soundLayout, targetsOf } from './layout.ts';

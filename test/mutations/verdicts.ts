@@ -6,7 +6,7 @@ import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { verdictOfSearch } from '../../src/analysis/search/search.ts';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { runCli } from '../support/cli.ts';

@@ -13,7 +13,7 @@ import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { readVerdicts } from '../../scripts/mutants/savedVerdicts.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { processOf } from '../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';
 

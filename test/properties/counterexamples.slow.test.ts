@@ -12,7 +12,7 @@ import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { phasedRunOf } from '../../src/experiment/arbitraries/phases.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';
 import { reportText } from '../commands/run/report/reportText.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkRun } from '../../properties/runner/checkRun.ts';
 import { retryDelay } from '../../properties/subjects/failover/failoverTiming.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 
 const SCENARIO = `
 name: told-again

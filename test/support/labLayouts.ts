@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterLayout } from '../../src/commands/lab/layout/clusterLayout.ts';
 import { LAYOUT_FILE, layoutScenarioText } from '../../src/commands/lab/layout/layoutScenario.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 
 export function withSettings(

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
 import { encodeShareLink } from '../../src/commands/lab/shareLink.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 
 export const waitForTitle = (page: Page, title: string) =>
   page.waitForFunction(`document.querySelector('h1').textContent === ${JSON.stringify(title)}`);

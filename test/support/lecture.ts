@@ -5,7 +5,7 @@ import { endingAt, sandboxOf, windowAround } from '../../src/commands/lab/sandbo
 import { applyChanges } from '../../src/commands/lab/scenarioChanges.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { prepare } from '../../src/load/prepare.ts';
 
 export const LECTURE_MS = 30 * 60_000;
 export const sandbox = sandboxOf(createLabInput(prepare('scripts/build/lab/sandbox.yaml'), 1));

@@ -2,7 +2,7 @@
 
 import type { FinalView, RunDocument, RunEvent } from '../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
 export interface TimelinePlan {

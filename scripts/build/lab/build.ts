@@ -13,7 +13,7 @@ import type { InputListEntry } from '../../../src/commands/lab/labInput.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { codeScript, SHARED_SCRIPTS } from '../../../src/commands/lab/report/labFiles.ts';
 import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseRuleCatalogue } from '../../rules/catalogue.ts';
 import { collectPackages, NOTICES_FILE, noticesText } from '../bundle/notices.ts';
 import { shellExpressions } from '../bundle/shell.ts';

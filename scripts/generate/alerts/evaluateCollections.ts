@@ -15,7 +15,7 @@ import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
 import type { RuleSet } from '../../../src/addons/alerts/rules/rule.ts';
 import { type AlertVerdicts, assessAlerts } from '../../../src/addons/alerts/verdicts.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 export interface EvaluatedCollection {
   readonly name: string;

@@ -14,7 +14,7 @@ import {
   shutdown,
 } from '../../../src/experiment/faults/catalogue.ts';
 import { beginAt, during } from '../../../src/experiment/faults/schedule.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
 import type { RecordedFault } from '../../../test/conformance/libraryRecordings.ts';
 import type { Configuration } from './configurations.ts';

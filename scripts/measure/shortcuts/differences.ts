@@ -34,7 +34,7 @@ import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { DAY_US, FaultMeasurement } from '../../../src/experiment/runner/faultMeasurement.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { builtInChecksFor } from '../../../src/simulation/run/builtInChecks.ts';
 import { distFile } from '../../../src/util/distFile.ts';
 import { SECOND_US } from '../../../src/util/time.ts';

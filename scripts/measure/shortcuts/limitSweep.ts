@@ -3,7 +3,7 @@ import { judgeRun } from '../../../src/analysis/search/judgeRun.ts';
 import { argumentOf } from '../../../src/commands/explore/shared/valueRange.ts';
 import { situationsOf } from '../../../src/domain/metrics/situations.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { explore, studyOf } from '../../../src/study.ts';
 
 type Question = readonly [vary: string, fault: string, require: readonly string[], change?: string];

@@ -26,7 +26,7 @@ export default defineConfig({
     include: [
       'test/{models,engine}/**/*.test.ts',
       'test/domain/deployment/confFile.slow.test.ts',
-      'test/input/load/badInput.slow.test.ts',
+      'test/load/badInput.slow.test.ts',
       'test/simulation/run/{actionDelays,timelineActions,lostWrites.slow}.test.ts',
       'scripts/mutants/stryker/properties.test.ts',
     ],

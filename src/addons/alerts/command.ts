@@ -15,7 +15,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';

@@ -3,8 +3,8 @@
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
-import { prepare } from '../../input/load/prepare.ts';
-import { readScenarioSource } from '../../input/load/scenarioSource.ts';
+import { prepare } from '../../load/prepare.ts';
+import { readScenarioSource } from '../../load/scenarioSource.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { type Diagnostic, InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';

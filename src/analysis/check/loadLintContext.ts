@@ -11,11 +11,11 @@ import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarning
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
-import type { DeploymentSource } from '../../input/load/deploymentSource.ts';
-import { cachedLoad } from '../../input/load/loadCache.ts';
-import { composeDetailsOf, readDeploymentSource } from '../../input/load/loadDeployment.ts';
-import { prepare } from '../../input/load/prepare.ts';
-import { readScenarioSource } from '../../input/load/scenarioSource.ts';
+import type { DeploymentSource } from '../../load/deploymentSource.ts';
+import { cachedLoad } from '../../load/loadCache.ts';
+import { composeDetailsOf, readDeploymentSource } from '../../load/loadDeployment.ts';
+import { prepare } from '../../load/prepare.ts';
+import { readScenarioSource } from '../../load/scenarioSource.ts';
 import { type Diagnostic, InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   CHOICE_RULE,

@@ -18,7 +18,7 @@ import {
 } from '../../input/lint/repairs/repair.ts';
 import { PER_NODE_SETTING } from '../../input/lint/repairs/reverts.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { lazy } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { currentFileOverrides, readText, withFileOverrides } from '../../util/parsing/readFiles.ts';

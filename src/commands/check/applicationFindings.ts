@@ -6,7 +6,7 @@ import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
 import { findAll, type LintResult } from '../../input/lint/runRules.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { lineText, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import type { CheckRequest } from './arguments.ts';
 

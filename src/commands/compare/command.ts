@@ -7,7 +7,7 @@ import { printBriefDiagnostics, printText, printToStderr } from '../../cli/print
 import { runSeeds } from '../../cli/runSeeds.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { CompareRequest } from './arguments.ts';

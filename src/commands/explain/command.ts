@@ -29,10 +29,10 @@ import {
   withSharedThresholds,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
-import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
-import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
+import { withFurtherChanges } from '../../load/furtherChanges.ts';
+import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
+import { prepare } from '../../load/prepare.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';

@@ -1,7 +1,7 @@
 /** The library API for defining a study. The options mirror those of `sentinelsim explore`. */
 
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
-import { type ClusterTarget, isPath, loadTarget, pathOf } from '../../input/load/clusterTarget.ts';
+import { type ClusterTarget, isPath, loadTarget, pathOf } from '../../load/clusterTarget.ts';
 import {
   anObject,
   aScalar,

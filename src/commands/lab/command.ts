@@ -11,10 +11,10 @@ import {
 } from '../../cli/printing.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
-import { hasDeploymentFiles } from '../../input/load/folderFormat.ts';
-import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { hasDeploymentFiles } from '../../load/folderFormat.ts';
+import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
+import { prepare } from '../../load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../../util/parsing/problems.ts';

@@ -1,8 +1,8 @@
 /** Reads dropped files and exports scenarios. The page loads this on demand, in `files.js`. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { prepare } from '../../load/prepare.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createLabInput } from './createLabInput.ts';
 import type { LabInput } from './labInput.ts';

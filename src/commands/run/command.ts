@@ -56,8 +56,8 @@ import {
   withSharedThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
-import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { withFurtherChanges } from '../../load/furtherChanges.ts';
 import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';

@@ -10,7 +10,7 @@ import {
   withNamedFault,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { RunRequest } from './arguments.ts';
 

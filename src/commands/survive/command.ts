@@ -21,7 +21,7 @@ import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import type { OperationResults } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { prepare } from '../../load/prepare.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';

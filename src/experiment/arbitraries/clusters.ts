@@ -7,7 +7,7 @@ import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { MIN_RUN_MS, RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
-import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
 import { runPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
 import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';

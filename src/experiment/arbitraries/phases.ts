@@ -5,7 +5,7 @@
 
 import type fc from 'fast-check';
 import { convergenceMs, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
-import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
 import { clusterOf, runOf } from './clusters.ts';
 import type { FaultConstraints } from './faultTimelines.ts';
 import { HEALING_MS } from './healing.ts';

@@ -1,7 +1,7 @@
 /** The scenario of a threshold that names its fault, such as `no failover when pause @master for 2s`. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { withFaults, withOnlyFaults } from '../../input/load/faultOptions.ts';
+import { withFaults, withOnlyFaults } from '../../load/faultOptions.ts';
 import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { withWritingClient } from '../faults/testClients.ts';
 

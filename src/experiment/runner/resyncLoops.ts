@@ -6,7 +6,7 @@ import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';
 import { outputLimitMegabytesOf } from '../../input/lint/repairs/replicationBuffers.ts';
-import { withFaults } from '../../input/load/faultOptions.ts';
+import { withFaults } from '../../load/faultOptions.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { Experiment } from './experiment.ts';
 

@@ -7,7 +7,7 @@ import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { newCommandNamesIn } from '../../domain/secrets/renamedCommands.ts';
 import { standInsOf } from '../../domain/secrets/standIns.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
-import { withDefaultCredentials } from '../load/defaultCredentials.ts';
+import { withDefaultCredentials } from '../topology/defaultCredentials.ts';
 
 /** Leaves out a password that the client gets from its deployment again when the file is read. */
 function withoutAssumedPassword(client: ClientPlan, deployment: Deployment): ClientPlan {

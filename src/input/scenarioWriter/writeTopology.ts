@@ -7,9 +7,9 @@ import { type PlacementValue, placementValue } from '../../domain/deployment/hos
 import { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
-import { containersValue, serverValue } from '../load/topologyContainers.ts';
-import { scriptsValue } from '../load/topologyScripts.ts';
-import { wiringValue } from '../load/topologyWiring.ts';
+import { containersValue, serverValue } from '../topology/topologyContainers.ts';
+import { scriptsValue } from '../topology/topologyScripts.ts';
+import { wiringValue } from '../topology/topologyWiring.ts';
 
 /**
  * Returns a function that maps equal line lists to the same array, so that YAML writes them once, with an

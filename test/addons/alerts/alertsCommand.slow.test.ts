@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { AlertsRequest } from '../../../src/addons/alerts/arguments.ts';
 import { alertsCommand } from '../../../src/addons/alerts/command.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { lazy } from '../../../src/util/memoize.ts';

@@ -7,7 +7,7 @@ import { simulateMonitoredRun, withExporters } from '../../../src/addons/alerts/
 import { resolvePrometheusSetup } from '../../../src/addons/alerts/prometheus/targets.ts';
 import { SeriesStore } from '../../../src/addons/alerts/promql/seriesStore.ts';
 import { Scraper } from '../../../src/addons/alerts/scraper.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const EXPORTER = 'image: oliver006/redis_exporter';

@@ -8,7 +8,7 @@ import { metricsText } from '../../../src/addons/alerts/exposition.ts';
 import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../../src/addons/alerts/faults.ts';
 import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { hasProgram } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

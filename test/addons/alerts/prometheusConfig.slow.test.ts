@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
 import { resolvePrometheusSetup } from '../../../src/addons/alerts/prometheus/targets.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { type Diagnostic, formatDiagnostic, InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

@@ -13,7 +13,7 @@ import {
   failureInjectionOf,
   topologiesOf,
 } from '../../../src/commands/survive/failures.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const { ruleSet } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
 const WITHIN_SEC = 60;

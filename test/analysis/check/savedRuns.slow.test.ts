@@ -7,7 +7,7 @@ import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { saveFindingScenarios } from '../../../src/commands/check/saveFindingScenarios.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';

@@ -6,8 +6,8 @@ import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts'
 import { checkAnnotations, checkJson, checkSarif } from '../../../src/commands/check/report/checkFormats.ts';
 import { allowsDataLoss } from '../../../src/domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { withChanges } from './ruleTable.ts';
 import { SEVERITY_CASES } from './severityCases.ts';

@@ -4,7 +4,7 @@ import { type Forecast, forecastsOf } from '../../../src/analysis/clients/librar
 import { clientLibrarySection } from '../../../src/cli/runScreen/clientLibraryTable.ts';
 import { sectionLines } from '../../../src/cli/runScreen/screenLayout.ts';
 import { parseApplication, selectApplications } from '../../../src/experiment/runner/applications.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 

@@ -1,7 +1,7 @@
 /** Test scenarios for explain: one for each obstacle to a failover and for each kind of client wait. */
 
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 
 /** Server name → its configuration lines. */
 type Lines = Readonly<Record<string, readonly string[]>>;

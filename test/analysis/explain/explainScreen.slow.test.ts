@@ -6,7 +6,7 @@ import { parseRuleCatalogue } from '../../../scripts/rules/catalogue.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { type Explanation, stepSentence } from '../../../src/analysis/explain/explanation.ts';
 import { explainScreen } from '../../../src/commands/explain/report/explainScreen.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { capitalize } from '../../../src/util/text/format.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';

@@ -11,7 +11,7 @@ import type { Explanation, Finding, Step } from '../../../src/analysis/explain/e
 import { parseInstance } from '../../../src/domain/runResult/eventPayloads.ts';
 import type { RunDocument, RunEvent } from '../../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 

@@ -9,8 +9,8 @@ import { explainDocument, explainRun, whyNoFailover } from '../../../src/analysi
 import type { Explanation } from '../../../src/analysis/explain/explanation.ts';
 import { explanationText } from '../../../src/cli/explanation/explanationText.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { explainableRun, runDocumentSchema } from '../../../src/input/runResults/explainableRun.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';

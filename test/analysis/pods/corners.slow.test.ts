@@ -12,9 +12,9 @@ import { cornerChangesOf, cornersOf } from '../../../src/domain/deployment/chang
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { edited, manifestFile } from '../../input/kubernetes/manifests.ts';
 import { runCli } from '../../support/cli.ts';
 import { WAITS_BETWEEN_PODS } from '../check/podRuleTable.ts';

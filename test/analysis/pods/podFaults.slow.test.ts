@@ -21,7 +21,7 @@ import { FAULT_KINDS, faultKindsFor } from '../../../src/experiment/arbitraries/
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { measureFault } from '../../../src/experiment/runner/measureFault.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { evaluateBuiltInChecks } from '../../../src/simulation/run/builtInChecks.ts';
 import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { failoverTestPlansOf } from '../../../src/simulation/run/failoverTestPlans.ts';

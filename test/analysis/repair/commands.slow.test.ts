@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { diagnoseTest } from '../../../src/analysis/repair/causeOfTest.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { FORMS } from '../../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../../mutations/layout.ts';

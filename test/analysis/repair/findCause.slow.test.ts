@@ -7,7 +7,7 @@ import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts'
 import { problemWithoutFaults } from '../../../src/analysis/check/problemWithoutFaults.ts';
 import { cureOf } from '../../../src/analysis/diagnosis/defects/defect.ts';
 import { diagnoseWorstRun } from '../../../src/analysis/repair/causeOfTest.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { runCli } from '../../support/cli.ts';
 import { namedProject, writeFiles } from '../../support/inputFiles.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { diffText } from '../../../src/commands/check/report/diffText.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { runCli } from '../../support/cli.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { deploymentReport } from '../../../src/commands/test/report/deploymentReport.ts';
 import { reportLines } from '../../../src/commands/test/report/reportLayout.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { type DeploymentShape, writeDeployment } from '../../support/composeDeployment.ts';
 import { searchTest } from '../../support/judging.ts';

@@ -8,7 +8,7 @@ import { propertiesOf } from '../../../properties/runner/propertiesOf.ts';
 import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { currentMaster } from '../../../src/simulation/run/nodeRoles.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';

@@ -4,7 +4,7 @@ import { judgeRun } from '../../../src/analysis/search/judgeRun.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { defineCluster, parseScenario } from '../../../src/index.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { writeFleet } from '../../support/fleet.ts';
 
 const CHECKS = { questions: ['writes-go-on'], properties: [], requirements: [] };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { generateRun } from '../../../src/analysis/search/generateRuns.ts';
 import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 test.each([
   [3, true],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { inspect } from '../../../src/analysis/trace/inspect.ts';
 import { MESSAGE_KINDS } from '../../../src/analysis/trace/messageKinds.ts';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 // r1 is down from 0 s to 30 s, and r2 replaces it.
 const prepared = prepare('examples/scenarios/master-kill.yaml');

@@ -3,7 +3,7 @@ import { ExchangeLog } from '../../../src/analysis/trace/exchangeLog.ts';
 import { MESSAGE_KINDS } from '../../../src/analysis/trace/messageKinds.ts';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { traceLines } from '../../../src/analysis/trace/traceLines.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 

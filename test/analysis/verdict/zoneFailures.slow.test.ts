@@ -4,7 +4,7 @@ import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { EVIDENCE, gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import { filesOf } from '../../../src/analysis/verdict/filesOf.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { inZones, PREFERRED_SPREAD, spread, zonedFile } from '../../input/kubernetes/zonedManifests.ts';
 import { runCli } from '../../support/cli.ts';

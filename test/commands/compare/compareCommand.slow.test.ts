@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/cli/usageError.ts';
 import type { CompareRequest } from '../../../src/commands/compare/arguments.ts';
 import { compareCommand } from '../../../src/commands/compare/command.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { adviceOf, cellOf } from '../../../src/commands/explore/shared/settingValues.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { studyOf } from '../../../src/study.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -2,7 +2,7 @@
 import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { plainTextOf } from '../../../src/commands/lab/richText.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 export const course = loadCourse(lessonFilesIn('examples/lessons'), (file) => loadLesson(file, prepare));
 

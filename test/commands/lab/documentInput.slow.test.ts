@@ -5,7 +5,7 @@ import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/e
 import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import { initialTimeOf, recordedRunView } from '../../../src/commands/lab/runView.ts';
 import { decodeShareLink, encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

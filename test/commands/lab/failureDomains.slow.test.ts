@@ -4,7 +4,7 @@ import { columnsOf, dividingSideOf } from '../../../src/commands/lab/diagramColu
 import { domainStateAt, failureDomainsOf } from '../../../src/commands/lab/failureDomains.ts';
 import { analyzeRun } from '../../../src/commands/lab/runView.ts';
 import { talliesAt } from '../../../src/commands/lab/tallies.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const base = prepare('examples/scenarios/data-centre-down.yaml');
 

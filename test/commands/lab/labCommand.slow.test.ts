@@ -7,7 +7,7 @@ import type { Output } from '../../../src/cli/printing.ts';
 import { labCommand } from '../../../src/commands/lab/command.ts';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { serveLab } from '../../../src/commands/lab/report/serveLab.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -5,7 +5,7 @@ import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
 import type { SimulatedInput } from '../../../src/commands/lab/labInput.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { plainTextOf } from '../../../src/commands/lab/richText.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -7,7 +7,7 @@ import { PARAMETERS, type ParameterName, parameterChoices } from '../../../src/c
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
 import { runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

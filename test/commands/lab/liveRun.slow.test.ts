@@ -4,7 +4,7 @@ import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
 import { liveSentenceAt, liveStatusAt } from '../../../src/commands/lab/liveSentence.ts';
 import { repairsOf } from '../../../src/commands/lab/repairs.ts';
 import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { LECTURE, LECTURE_MS, requestAt } from '../../support/lecture.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { replicaTalliesAt, talliesAt } from '../../../src/commands/lab/tallies.ts';
 import { timersAt } from '../../../src/commands/lab/timers.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const MAX_TICK_MS = 100;
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { narrationOf } from '../../../src/commands/lab/narration.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 test.each([
   ['master-kill', 'r1 crashes (SIGKILL)'],

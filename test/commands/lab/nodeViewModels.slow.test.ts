@@ -19,7 +19,7 @@ import {
   serverViewModel,
 } from '../../../src/commands/lab/nodeViewModels.ts';
 import type { ArbitraryRun } from '../../../src/experiment/arbitraries/printableRun.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { createEndpointResolver } from '../../../src/simulation/run/addressResolution.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { compareOutcomes } from '../../../src/commands/lab/outcomeSummary.ts';
 import { analysisWithoutNarration } from '../../../src/commands/lab/runView.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 test('a comparison marks an outage that has not ended', () => {

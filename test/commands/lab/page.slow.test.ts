@@ -10,7 +10,7 @@ import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/e
 import { inputScriptsOf } from '../../../src/commands/lab/inputScripts.ts';
 import { embedLab, runLink } from '../../../src/commands/lab/report/embeddedLab.ts';
 import { exportLab } from '../../../src/commands/lab/report/exportLab.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { html } from '../../../src/util/html/markup.ts';
 import { renderReportPage as reportPage } from '../../../src/util/html/reportPage.ts';

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { describeLab, open, secondsShown, textOf } from '../../support/labBrowser.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { judgeTest } from '../../support/judging.ts';
 import { describeLab, open, openLesson, openPage, textOf } from '../../support/labBrowser.ts';
 import { pickMenuItem, showLesson, waitForTitle } from '../../support/labPage.ts';

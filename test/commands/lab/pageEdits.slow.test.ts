@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { address, describeLab, open, openPage, textOf } from '../../support/labBrowser.ts';
 import { continueLesson, pickMenuItem, showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

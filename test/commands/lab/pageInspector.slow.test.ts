@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { formatBytes, formatNumber } from '../../../src/util/text/format.ts';

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { plainTextOf } from '../../../src/commands/lab/richText.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { browser, describeLab, open, openLesson, secondsShown, textOf } from '../../support/labBrowser.ts';
 import { exploreRun, pickMenuItem, showLesson } from '../../support/labPage.ts';
 import { shareOf } from '../../support/share.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nodeNamesOf } from '../../../src/commands/lab/failureDomains.ts';
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const prepared = prepare('examples/lessons/first-failover.yaml');
 const namesAfter = (...changes) => nodeNamesOf(applyChanges(prepared, changes).scenario.deployment).join(' ');

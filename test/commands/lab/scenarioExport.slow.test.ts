@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

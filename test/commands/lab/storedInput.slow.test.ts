@@ -7,7 +7,7 @@ import { inputScript } from '../../../src/commands/lab/inputScripts.ts';
 import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
 import { parseStoredInput } from '../../../src/commands/lab/storedInput.ts';
 import { withoutLocalPaths } from '../../../src/domain/secrets/localPaths.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { VERSION } from '../../../src/util/version.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -11,7 +11,7 @@ import {
 import { PRESETS } from '../../../src/commands/lab/layout/presets.ts';
 import { testLayout } from '../../../src/commands/lab/layout/testLayout.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { prepareLayout, withSettings } from '../../support/labLayouts.ts';
 
 function firstReportWith(layout, isEnough = (report) => report.verdict !== null) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { describeUnhealthyNodes } from '../../../src/commands/lab/unhealthyNodes.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 test('unhealthy nodes are described in full sentences', () => {
   expect(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { enumerateFailures, type Failure, topologiesOf } from '../../../src/commands/survive/failures.ts';
 import { analyzeSurvivors } from '../../../src/commands/survive/survivors.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 

@@ -5,7 +5,7 @@ import { surviveJson } from '../../../src/commands/survive/report/json.ts';
 import { survivePage } from '../../../src/commands/survive/report/page.ts';
 import { surviveText } from '../../../src/commands/survive/report/text.ts';
 import { type Survival, surviveSingleFailures } from '../../../src/commands/survive/survive.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { editedExample } from '../../support/editedExample.ts';

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { testCommand } from '../../../src/commands/test/command.ts';
 import { explainTest } from '../../../src/commands/test/explainTest.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandProject } from '../../analysis/repair/projects.ts';
 import { runBuiltCli, withHost } from '../../support/cli.ts';

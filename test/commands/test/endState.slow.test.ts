@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { testJunit } from '../../../src/commands/test/report/ciOutputs.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { judgeTest } from '../../support/judging.ts';
 import { runWithoutFix } from '../../support/stages.ts';

@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { propertiesOf } from '../../../properties/index.ts';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import type { TestRequest } from '../../../src/commands/test/arguments.ts';
 import { testCommand } from '../../../src/commands/test/command.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';

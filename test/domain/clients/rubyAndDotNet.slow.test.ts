@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { chooseLibrary } from '../../../src/domain/clients/libraryChoice.ts';
 import { PROFILES } from '../../../src/domain/clients/profiles.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const COMPOSE = `services:

@@ -6,7 +6,7 @@ import {
   operatorCredentials,
   sentinelClientCredentials,
 } from '../../../src/domain/deployment/credentials.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 

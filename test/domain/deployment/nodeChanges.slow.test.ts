@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 
 test('hosts and its older name machines spread the nodes in the same way', () => {
   const [hosts, machines] = ['hosts', 'machines'].map(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { pathOf } from '../../../models/network/conditions.ts';
 import { placementOf } from '../../../src/domain/deployment/placement.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 
 const optionsOf = (text: string) => ({

@@ -4,7 +4,7 @@ import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { canLoadRdb } from '../../../models/serverTraits.ts';
 import { parseServerName } from '../../../src/domain/deployment/versions/serverVersion.ts';
 import { rdbSupportOf } from '../../../src/domain/deployment/versions/versions.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

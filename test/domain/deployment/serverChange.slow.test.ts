@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulateTimeline } from '../../support/simulateTimeline.ts';
 
 function changed(...texts: string[]) {

@@ -4,8 +4,8 @@ import { harmText } from '../../../src/analysis/diagnosis/harmText.ts';
 import { lostWritesClause } from '../../../src/domain/metrics/countedLoss.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { summaryOf } from '../../../src/library/runSummary.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { APP, prepareTimeline, simulateTimeline } from '../../support/simulateTimeline.ts';
 

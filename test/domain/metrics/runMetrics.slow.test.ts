@@ -1,7 +1,7 @@
 /** Tests run metrics on 1 master, 2 replicas and 3 Sentinels with down-after 5 s. */
 import { expect, test } from 'vitest';
 import { runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { simulateTimeline } from '../../support/simulateTimeline.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { trialHarmOf } from '../../../src/domain/runResult/trialHarm.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { masterGroupOf } from '../../../src/simulation/run/masterGroups.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';

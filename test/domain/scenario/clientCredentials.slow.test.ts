@@ -8,7 +8,7 @@ import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { sentinelLoginProblem } from '../../../src/domain/scenario/clientCredentials.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
-import { loadScenario, parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

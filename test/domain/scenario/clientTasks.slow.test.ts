@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { taskValue } from '../../../src/domain/scenario/clientTasks.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 
 const SENTINEL = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 1'];

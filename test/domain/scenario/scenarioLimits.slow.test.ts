@@ -5,7 +5,7 @@ import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts'
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { studyOf } from '../../../src/commands/explore/defineStudy.ts';
 import { workloadOf } from '../../../src/domain/scenario/workload.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

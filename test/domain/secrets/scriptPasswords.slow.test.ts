@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { embeddedScenarioJson } from '../../../src/commands/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { passwordsInScripts } from '../../../src/domain/secrets/scriptPasswords.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { parseWithMaps } from '../../../src/util/text/jsonWithMaps.ts';

@@ -5,7 +5,7 @@ import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/e
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import { DEFAULT_PRESET, PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { explore, runJob, studyOf } from '../../../src/study.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';

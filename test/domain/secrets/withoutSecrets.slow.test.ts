@@ -9,7 +9,7 @@ import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { redactCommand } from '../../../src/domain/secrets/redactCommands.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { assumptionItems } from '../../../src/cli/footer.ts';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { soundProject } from '../../support/soundProject.ts';
 
 const itemsOf = (change, options = {}) =>
@@ -156,7 +156,7 @@ test.each([
   const files = { cert: 'node.crt', key: 'node.crt', 'ca-cert': 'ca.crt' };
   const replica = Object.entries(files).map(([name, file]) => `tls-${name}-file /etc/redis/${file}`);
   const folder = soundProject({ replica: ['tls-port 6380', ...replica] });
-  const pemOf = (names) => names.map((name) => readFileSync(`test/input/load/fixtures/${name}.crt`)).join('');
+  const pemOf = (names) => names.map((name) => readFileSync(`test/load/fixtures/${name}.crt`)).join('');
   writeFileSync(`${folder}/redis-1/node.crt`, pemOf(chain));
   writeFileSync(`${folder}/redis-1/ca.crt`, pemOf(authorities));
   const { scenario } = prepare(folder);

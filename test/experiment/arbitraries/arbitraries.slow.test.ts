@@ -11,8 +11,8 @@ import { isOperation } from '../../../src/domain/scenario/operations.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { phasedRunOf } from '../../../src/experiment/arbitraries/phases.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;

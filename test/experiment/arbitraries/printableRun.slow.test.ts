@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterOf, propertiesOf, runOf } from '../../../properties/index.ts';
 import { defineCluster } from '../../../src/index.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 

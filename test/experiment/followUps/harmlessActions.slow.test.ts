@@ -1,7 +1,7 @@
 /** No follow-up fault gives a warning by chance. */
 import { expect, test } from 'vitest';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { shareOf } from '../../support/share.ts';
 
 const TARGETS = [

@@ -6,7 +6,7 @@ import { afterOptions } from '../../../src/domain/runResult/followUpText.ts';
 import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { trialPlanOf, tryFaults } from '../../../src/simulation/run/faultTrial.ts';
 import { masterGroupOf } from '../../../src/simulation/run/masterGroups.ts';

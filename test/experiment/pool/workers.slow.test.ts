@@ -20,7 +20,7 @@ import {
   survivalScenarioOf,
 } from '../../../src/commands/survive/failureTask.ts';
 import { inProcessMsFor, Workers } from '../../../src/experiment/pool/workers.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 
 const WORKER = pathToFileURL(resolve('dist/worker.js'));
 const prepared = prepare('examples/redis-ha');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;

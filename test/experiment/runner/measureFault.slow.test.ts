@@ -3,7 +3,7 @@ import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/studyInjections.ts';
 import { parseApplication } from '../../../src/experiment/runner/applications.ts';
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { exampleStudy } from '../../commands/explore/exampleStudy.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

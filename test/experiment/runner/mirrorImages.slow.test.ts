@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createMirrorKey } from '../../../src/experiment/runner/mirrorImages.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { prepareTimeline } from '../../support/simulateTimeline.ts';
 
 const { deployment } = prepareTimeline({ timeline: [] }).scenario;

@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { ALL_NODES } from '../../../src/domain/scenario/operations.ts';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { judgeOperation } from '../../../src/experiment/runner/operationOutcome.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const sentinel = [

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { preparePods } from '../../platforms/kubernetes/podRuns.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

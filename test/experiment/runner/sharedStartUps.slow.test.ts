@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { shareStartUps } from '../../../src/experiment/runner/sharedStartUps.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { MANIFEST } from '../../platforms/kubernetes/podRuns.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { BUILT_IN_CHECKS, evaluateBuiltInChecks } from '../../../src/simulation/run/builtInChecks.ts';
 import { prepareTimeline } from '../../support/simulateTimeline.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { symmetryOf } from '../../../src/experiment/runner/takingTurns.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { withFileOverrides } from '../../../src/util/parsing/readFiles.ts';
 import { writeFleet } from '../../support/fleet.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { load, project, refusalOf, uncheckedOf } from './project.ts';
 

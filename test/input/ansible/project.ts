@@ -1,5 +1,5 @@
 /** A small Ansible project, to which a test adds lines and files. */
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 export const INVENTORY =

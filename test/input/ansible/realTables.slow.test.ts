@@ -7,7 +7,7 @@ import { coverageOf, kindOfModule } from '../../../src/input/ansible/coverage.ts
 import { unknownIn } from '../../../src/input/ansible/jinja/values.ts';
 import { findProject } from '../../../src/input/ansible/project.ts';
 import { renderWithinLimits } from '../../../src/input/ansible/readAnsible.ts';
-import { filesOfRepository } from '../../../src/input/load/ansibleSource.ts';
+import { filesOfRepository } from '../../../src/load/ansibleSource.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { ANSIBLE_PLAYBOOK, hasProgram } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -3,7 +3,7 @@ import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/
 import { isUnchanged } from '../../../src/commands/test/baseline/unchanged.ts';
 import { placementOf } from '../../../src/domain/deployment/placement.ts';
 import { prepare } from '../../../src/index.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
 

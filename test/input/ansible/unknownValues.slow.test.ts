@@ -10,7 +10,7 @@ import { withOtherValues } from '../../../src/analysis/verdict/unknownValues.ts'
 import { SENTINEL_DIRECTIVE_COVERAGE } from '../../../src/domain/deployment/config/directiveCoverage.ts';
 import { OTHER_VALUES } from '../../../src/domain/verdict/otherValues.ts';
 import { prepare } from '../../../src/index.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { runCli } from '../../support/cli.ts';
 import { runWithoutFix, runWithoutReplay } from '../../support/stages.ts';
 import { project, refusalOf, uncheckedOf } from './project.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 const CONF = 'sentinel resolve-hostnames yes\nsentinel monitor m one 6379 2\n';

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseApplication, selectApplications } from '../../../src/experiment/runner/applications.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 test('the declared options reach the library, and its --client argument repeats them', () => {

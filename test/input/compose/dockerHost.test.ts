@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runningSentinels } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

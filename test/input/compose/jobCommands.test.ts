@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { keepsChangingRedis, mayChangeRedis } from '../../../src/input/compose/jobCommands.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 const SENTINEL_CONF = 'sentinel resolve-hostnames yes\nsentinel monitor m r1 6379 1\n';

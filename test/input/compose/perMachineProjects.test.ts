@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 const FIXTURE = 'test/deployments/file-for-each-machine';

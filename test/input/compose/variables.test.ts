@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { readFixture, readRedisService, readValidProject, rejectionErrors } from './composeFixtures.ts';
 

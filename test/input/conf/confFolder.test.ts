@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { readConfFolder } from '../../../src/input/conf/confFolder.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { loadScenario } from '../../../src/input/load/loadScenario.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { loadScenario } from '../../../src/load/loadScenario.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 

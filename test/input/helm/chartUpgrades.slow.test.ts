@@ -7,7 +7,7 @@ import { upgradeNotesOf, withUpgrades } from '../../../src/commands/test/baselin
 import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { HELM, hasProgram } from '../../support/programs.ts';

@@ -7,7 +7,7 @@ import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/lo
 import { isUnchanged } from '../../../src/commands/test/baseline/unchanged.ts';
 import { defineCluster } from '../../../src/index.ts';
 import { renderChart } from '../../../src/input/helm/charts/renderChart.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { UNSUPPORTED_RULE } from '../../../src/util/parsing/problems.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { loadScenarioOrDeployment } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { loadScenarioOrDeployment } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';

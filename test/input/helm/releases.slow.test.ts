@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

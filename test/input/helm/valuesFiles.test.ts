@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { areHelmValues, mergeValuesFiles, valuesFileOf } from '../../../src/input/helm/valuesFiles.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { toPlain } from '../../../src/util/parsing/yamlTree.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 

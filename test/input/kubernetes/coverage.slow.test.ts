@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readManifests } from '../../../src/input/kubernetes/readManifests.ts';
-import { inPod, withObject, withPolicy } from '../load/clusterVariants.ts';
+import { inPod, withObject, withPolicy } from '../../load/clusterVariants.ts';
 import { edited } from './manifests.ts';
 
 const read = (edits) => readManifests('redis.yaml', [{ file: 'redis.yaml', text: edited(edits) }], {});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 import { knownFailuresOf } from '../../support/judging.ts';

@@ -18,10 +18,10 @@ import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf
 import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { loadScenario, parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { readBuild } from '../../../src/platforms/containers/images/dockerfile.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';

@@ -10,10 +10,10 @@ import { operationFailures } from '../../../src/analysis/verdict/operationFailur
 import { operationsJson } from '../../../src/cli/operationText.ts';
 import { formatEndpoint } from '../../../src/domain/liveState/liveState.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { loginsFrom, parseClusterUrl } from '../../../src/input/snapshot/connectionOptions.ts';
 import { snapshotFolderOf, writeSnapshotFolder } from '../../../src/input/snapshot/snapshotFolder.ts';
 import { simulate } from '../../../src/library/simulation.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { knownFailuresOf } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { LINE_OPTIONS, PROXY_KEYWORDS, SUBKEYWORDS } from '../../../src/domain/haproxy/keywords.ts';
 import { sectionsOf, splitCfgLines } from '../../../src/domain/haproxy/sections.ts';
 import { findStartErrors } from '../../../src/domain/haproxy/startErrors.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { hasProgram } from '../../support/programs.ts';
 import { type RealNode, startNode, stopAllNodes, stopNode, until } from '../../support/realNodes.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseLine } from '../../../src/domain/deployment/config/confFile.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { RedisLab } from '../../support/redisLab.ts';

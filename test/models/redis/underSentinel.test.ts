@@ -1,6 +1,6 @@
 /** What the replication reference says about data nodes and their clients when there are sentinels. */
 import { describe, expect, test } from 'vitest';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { APP, eventsNamed, finalViewOf, simulateTimeline } from '../../support/simulateTimeline.ts';
 

@@ -3,7 +3,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { scriptQuote } from '../../../src/util/text/shellCommand.ts';
 import { hasRedis } from '../../addons/runbooks/console/realRedisHarness.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

@@ -1,6 +1,6 @@
 /** A command that a script sends at the first start has its real effect, or is reported. */
 import { expect, test } from 'vitest';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { composeProject } from '../runtime/clusters.ts';
 
 const scripted = (script) => ({ image: 'redis:7.0', command: ['sh', '-c', script.replaceAll('$', '$$$$')] });

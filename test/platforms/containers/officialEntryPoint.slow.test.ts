@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { withAllRepairs } from '../../analysis/repair/repairedFiles.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

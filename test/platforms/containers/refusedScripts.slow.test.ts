@@ -1,7 +1,7 @@
 /** What the shell cannot simulate reaches the user, however the script hides failures. */
 import { expect, test } from 'vitest';
 import { runSimulated } from '../../../scripts/verify/shell/runShells.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { runWithoutFix } from '../../support/stages.ts';
 import { composeProject, manifests } from '../runtime/clusters.ts';
 

@@ -4,7 +4,7 @@ import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { stepSentence } from '../../../src/analysis/explain/explanation.ts';
 import { failoverTimeMs, promotionsOf, runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 import { between, preparePods, runPods } from './podRuns.ts';

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { readInjectedEntry } from '../../../src/domain/scenario/injectedEntry.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { kubeletOf } from '../../../src/platforms/kubernetes/kubelet.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { lazy } from '../../../src/util/memoize.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 test('only a server that has replaced its whole script needs no script at SIGTERM', () => {

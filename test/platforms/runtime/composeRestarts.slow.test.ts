@@ -4,7 +4,7 @@ import type { RedisState } from '../../../models/redis/index.ts';
 import { nodeLogOf } from '../../../src/addons/runbooks/console/nodeLog.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { Action } from '../../../src/domain/scenario/actionSyntax.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { currentMaster, processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { eventsNamed } from '../../support/simulateTimeline.ts';

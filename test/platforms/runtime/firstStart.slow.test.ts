@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { savedConfig } from '../../../models/sentinel/persistence.ts';
 import { createContainers } from '../../../src/addons/runbooks/host/containers/createContainers.ts';
 import { serviceArgs } from '../../../src/input/compose/serviceArgs.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runtimeOf } from '../../../src/platforms/runtime/containerRuntime.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import { logOf } from '../../../src/addons/runbooks/console/nodeLog.ts';
-import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { readFile } from '../../../src/platforms/containers/containerFiles.ts';
 import { runtimeOf } from '../../../src/platforms/runtime/containerRuntime.ts';
 import { currentMaster, processOf } from '../../../src/simulation/run/nodeRoles.ts';

@@ -23,7 +23,7 @@ test.each([
   ['src/index.ts', ['test/compatibility']],
   ['package.json', ['test/package']],
   ['action.yml', ['test/compatibility']],
-  ['test/deployments/new/README.md', ['test/input/load/deploymentFixtures.slow.test.ts']],
+  ['test/deployments/new/README.md', ['test/load/deploymentFixtures.slow.test.ts']],
   ['examples/basic/new.conf', ['test/examples']],
   ['test/cli/savedOutputs/new.txt', ['test/cli']],
   ['test/docs/links.slow.test.ts', ['test/docs/links.slow.test.ts']],

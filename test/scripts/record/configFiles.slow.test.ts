@@ -9,7 +9,7 @@ import { toServerVersion } from '../../../scripts/record/redisBinaries.ts';
 import { type ConfLine, parseLine } from '../../../src/domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 
 const LOCATION = { socketPath: '/tmp/x/s', folder: '/tmp/x', bind: null };

@@ -4,7 +4,7 @@ import { parseRecordArguments } from '../../../scripts/record/arguments.ts';
 import { parseVersion, versionMismatch } from '../../../scripts/record/redisBinaries.ts';
 import { assertRecordable } from '../../../scripts/record/unrecordable.ts';
 import { UsageError } from '../../../src/cli/usageError.ts';
-import { loadScenario, parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 

@@ -6,7 +6,7 @@ import { redisView, sentinelViews, singleMasterOf } from '../../../scripts/recor
 import { readLog } from '../../../scripts/record/logEvents.ts';
 import { planRecording } from '../../../scripts/record/recordingPlan.ts';
 import { buildRecordedDocument, type Observations } from '../../../scripts/record/toRunResult.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 
 const ID = 'a'.repeat(40);

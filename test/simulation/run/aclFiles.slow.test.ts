@@ -1,9 +1,9 @@
 /** What ACL SAVE and ACL LOAD do with the ACL files of deployments. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { namedProject, writeFiles } from '../../support/inputFiles.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { slowDnsWarning } from '../../../src/analysis/clients/slowDns.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { eventsNamed, simulateTimeline } from '../../support/simulateTimeline.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { intendedActionsOf, markAsDrawn } from '../../../src/domain/runResult/actions/ineffectiveActions.ts';
-import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
 import { defineCluster } from '../../../src/library/defineCluster.ts';
+import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 function simulationOf(faults, settings = {}) {

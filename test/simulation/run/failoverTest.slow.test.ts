@@ -1,6 +1,6 @@
 /** Tests the built-in failover test of a deployment: its actions and its verdicts. */
 import { describe, expect, it } from 'vitest';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import type { MasterVerdict } from '../../../src/simulation/run/failoverTestVerdicts.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { failoverStartAt, lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../../src/domain/metrics/splitBrain.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
-import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { defineCluster } from '../../../src/library/defineCluster.ts';
+import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { simulateTimeline } from '../../support/simulateTimeline.ts';
 

@@ -1,8 +1,8 @@
 /** Tests the ways in which acknowledged writes are lost (R-LOSS), on 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { APP, eventsNamed, finalViewOf, simulateTimeline } from '../../support/simulateTimeline.ts';
 

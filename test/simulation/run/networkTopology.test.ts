@@ -3,8 +3,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { eventsWithStartUp, type RunDocument } from '../../../src/domain/runResult/runDocument.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { eventsNamed, finalViewOf } from '../../support/simulateTimeline.ts';
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { defineCluster } from '../../../src/index.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { nextCrashOfRun } from '../../../src/simulation/run/simulation.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
-import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { injectEntry } from '../../../src/simulation/run/injectEntry.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 

@@ -4,8 +4,8 @@ import { resourceShortagesOf } from '../../../src/domain/scenario/resourceShorta
 import { withAssumedData } from '../../../src/domain/scenario/runConditions.ts';
 import { contextOfDeployment } from '../../../src/input/lint/repairs/repair.ts';
 import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
-import { containersValue } from '../../../src/input/load/topologyContainers.ts';
+import { containersValue } from '../../../src/input/topology/topologyContainers.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { runningRedis } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { runCli } from '../../support/cli.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { eventsNamed } from '../../support/simulateTimeline.ts';

@@ -1,7 +1,7 @@
 /** Tests the `Simulation` API on the example deployment: 1 master, 2 replicas and 3 Sentinels. */
 import { expect, test } from 'vitest';
 import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const SECOND_US = 1_000_000;

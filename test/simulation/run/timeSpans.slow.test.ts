@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { failoverTimeMs, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { simulate } from '../../../src/library/simulation.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 
 const run = (fields) =>
   simulate(

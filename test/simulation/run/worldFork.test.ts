@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SimulationEvent, World } from '../../../src/engine/world.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { prepare } from '../../../src/load/prepare.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 import { startDataNodes, startSentinels } from '../../../src/simulation/run/clusterStartup.ts';
 

@@ -6,7 +6,7 @@ import { MAX_PORT } from '../../../cli/options/integerOptions.ts';
 import { printConfigWarnings, printText, printToStderr } from '../../../cli/printing.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ServeRequest } from './arguments.ts';
 import { lowerSpeedWarning, notSimulatedWarning, servedClusterText } from './report/servedClusterText.ts';

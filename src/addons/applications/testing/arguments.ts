@@ -1,8 +1,8 @@
 /** Reads the arguments of `withCluster` and `forAllFaults`. */
 import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import { type PreparedRun, prepareScenario } from '../../../domain/scenario/preparedRun.ts';
-import { type ClusterTarget, isTarget, loadTarget } from '../../../input/load/clusterTarget.ts';
-import { parseScenario } from '../../../input/load/loadScenario.ts';
+import { type ClusterTarget, isTarget, loadTarget } from '../../../load/clusterTarget.ts';
+import { parseScenario } from '../../../load/loadScenario.ts';
 import { lazy } from '../../../util/memoize.ts';
 import {
   aDuration,

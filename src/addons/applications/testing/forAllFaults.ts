@@ -9,10 +9,10 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { FAULT_GROUPS, type FaultGroup } from '../../../experiment/arbitraries/faultKinds.ts';
 import { failureSiteOf } from '../../../experiment/shrinking/failureSite.ts';
 import { LENGTH_SAMPLE, longestFaultsOf } from '../../../experiment/shrinking/faultLengths.ts';
-import type { ClusterTarget } from '../../../input/load/clusterTarget.ts';
 import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../../library/furtherRuns.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
 import { startedRuns } from '../../../library/startedRuns.ts';
+import type { ClusterTarget } from '../../../load/clusterTarget.ts';
 import {
   aDuration,
   aString,

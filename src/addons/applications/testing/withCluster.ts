@@ -1,10 +1,10 @@
 /** Runs a test's body against a simulated cluster, in virtual time. */
 
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import type { ClusterTarget } from '../../../input/load/clusterTarget.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
 import { startedRuns } from '../../../library/startedRuns.ts';
 import { warnOfKnownFailures } from '../../../library/warnOfKnownFailures.ts';
+import type { ClusterTarget } from '../../../load/clusterTarget.ts';
 import { warnOfRejectedCommands } from '../../../simulation/run/injectEntry.ts';
 import { anObject, durationUs, listOf } from '../../../util/parsing/options.ts';
 import { ExternalSimulation } from '../external/externalSimulation.ts';

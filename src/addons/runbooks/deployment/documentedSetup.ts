@@ -3,7 +3,7 @@
 import { basename, join, resolve } from 'node:path';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
-import { listRepository } from '../../../input/load/repositoryFiles.ts';
+import { listRepository } from '../../../load/repositoryFiles.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { readText } from '../../../util/parsing/readFiles.ts';
 import { escapeRegExp } from '../../../util/text/escapeRegExp.ts';

@@ -6,8 +6,8 @@ import {
   findDefaultComposeFile,
   listRedisComposeFiles,
 } from '../../../input/compose/parser/findFiles.ts';
-import { findDeployments } from '../../../input/load/findDeployments.ts';
-import type { FoundDeployment } from '../../../input/load/foundDeployment.ts';
+import { findDeployments } from '../../../load/findDeployments.ts';
+import type { FoundDeployment } from '../../../load/foundDeployment.ts';
 import { listFolder, pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import type { Runbook } from '../parser/runbook.ts';
 

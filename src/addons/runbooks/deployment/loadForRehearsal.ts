@@ -3,8 +3,8 @@ import { basename, resolve } from 'node:path';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { findProjectFiles } from '../../../input/compose/parser/findFiles.ts';
-import { readDeploymentSource } from '../../../input/load/loadDeployment.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { readDeploymentSource } from '../../../load/loadDeployment.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { type Diagnostic, InputError, unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import {

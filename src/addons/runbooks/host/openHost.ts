@@ -1,7 +1,7 @@
 /** Creates the simulated Docker host of a deployment, with its containers running, at time zero. */
 import { dirname, resolve } from 'node:path';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { currentFileOverrides, pathKind, withFileOverrides } from '../../../util/parsing/readFiles.ts';
 import { startConsoleSimulation } from '../console/consoleSimulation.ts';
 import { hostCommands } from './commands/hostCommands.ts';

@@ -11,7 +11,7 @@ import {
   extendedRunLength,
   hasDerivedDuration,
 } from '../../../domain/scenario/timeSpans.ts';
-import { withFaults } from '../../../input/load/faultOptions.ts';
+import { withFaults } from '../../../load/faultOptions.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 
 export interface Fix {

@@ -12,7 +12,7 @@ import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import type { GoalAnswer } from '../shared/goalAnswer.ts';

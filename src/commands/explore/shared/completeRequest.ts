@@ -1,5 +1,5 @@
 /** What every kind of study adds to the user's request. */
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { passwordNumbering } from './dimensions.ts';
 import type { StudyRequest } from './studyFile.ts';
 import { suggestDimensions } from './suggestDimensions.ts';

@@ -2,9 +2,9 @@
 
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { withFaultOptions } from '../../../input/load/faultOptions.ts';
-import { prepare } from '../../../input/load/prepare.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
+import { withFaultOptions } from '../../../load/faultOptions.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../../../util/parsing/problems.ts';
 import { CLIENT, type RequestedSetting } from './dimensions.ts';

@@ -4,7 +4,7 @@
 
 import { APP_CLIENT_NAME } from '../../../experiment/faults/studyInjections.ts';
 import type { YearlyFault } from '../../../experiment/faults/yearlyRates.ts';
-import { loadSchedule } from '../../../input/load/loadScenario.ts';
+import { loadSchedule } from '../../../load/loadScenario.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import type { Variant } from './studyDefinition.ts';

@@ -14,7 +14,7 @@ import {
   parseApplication,
   selectApplications,
 } from '../../../experiment/runner/applications.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
 import { combinations } from '../../../util/combinations.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';

@@ -9,7 +9,7 @@ import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTimin
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
-import { withShortTimes } from '../../../input/load/faultText/faultWords.ts';
+import { withShortTimes } from '../../../load/faultText/faultWords.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { type RequestedSetting, standardName } from './dimensions.ts';

@@ -14,7 +14,7 @@ import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
 import { assignMachines } from '../../../experiment/faults/machines.ts';
-import { prepare } from '../../../input/load/prepare.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';

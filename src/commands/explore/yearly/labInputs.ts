@@ -1,5 +1,5 @@
-import { prepare } from '../../../input/load/prepare.ts';
 import { checkMasking } from '../../../input/scenarioWriter/checkMasking.ts';
+import { prepare } from '../../../load/prepare.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { LabInput } from '../../lab/labInput.ts';
 import type { Answer } from '../shared/studyResult.ts';

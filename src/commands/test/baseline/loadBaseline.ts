@@ -5,7 +5,7 @@ import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts
 import { UsageError } from '../../../cli/usageError.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { findDeployments } from '../../../input/load/findDeployments.ts';
+import { findDeployments } from '../../../load/findDeployments.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { resolveExample } from '../../../util/parsing/examples.ts';
 import {

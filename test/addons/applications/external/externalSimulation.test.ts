@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseRequest } from '../../../../models/parseRequest.ts';
 import { ExternalSimulation } from '../../../../src/addons/applications/external/externalSimulation.ts';
 import { readInjectedEntry } from '../../../../src/domain/scenario/injectedEntry.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 
 const SECOND_US = 1_000_000;
 const prepared = prepare('examples/scenarios/master-kill.yaml');

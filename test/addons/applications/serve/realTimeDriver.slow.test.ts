@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { ServedCluster } from '../../../../src/addons/applications/serve/servedCluster.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { smallCluster, until } from './servedTestCluster.ts';
 
 test('a speed that no machine keeps is reported once, with the speed reached', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ServedCluster } from '../../../../src/addons/applications/serve/servedCluster.ts';
 import { encodeRequest } from '../../../../src/domain/resp/encode.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { splitRedisArgs } from '../../../../src/util/text/redisCliQuoting.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/addons/applications/testing/faults/applicationFaults.ts';
 import { loadDocumentInput } from '../../../../src/commands/lab/runResultInput.ts';
 import { recordedRunView } from '../../../../src/commands/lab/runView.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { CounterexampleError, forAllFaults, withCluster } from '../../../../src/testing.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 import { ioredis } from './clients.ts';

@@ -11,7 +11,7 @@ import { Redis } from 'ioredis';
 import { createClient, createClientPool, createSentinel } from 'redis';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { runTest } from '../../../../src/addons/applications/testing/withCluster.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { withCluster } from '../../../../src/testing.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 import { ioredis, nodeRedis } from './clients.ts';

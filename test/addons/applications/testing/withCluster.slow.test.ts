@@ -3,7 +3,7 @@ import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
 import { prepareScenario } from '../../../../src/domain/scenario/preparedRun.ts';
-import { parseScenario } from '../../../../src/input/load/loadScenario.ts';
+import { parseScenario } from '../../../../src/load/loadScenario.ts';
 import { withCluster } from '../../../../src/testing.ts';
 import { ioredis, writeUntil } from './clients.ts';
 

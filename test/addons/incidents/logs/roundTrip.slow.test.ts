@@ -5,7 +5,7 @@ import { importLogs } from '../../../../src/addons/incidents/logs/importLogs.ts'
 import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import type { RunEvent } from '../../../../src/domain/runResult/runDocument.ts';
 import { faultsAround } from '../../../../src/experiment/arbitraries/faultTimelines.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');

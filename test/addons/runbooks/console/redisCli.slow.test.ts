@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { createConsoleSimulation } from '../../../../src/addons/runbooks/console/consoleSimulation.ts';
 import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import { type CliEnvironment, runRedisCli } from '../../../../src/addons/runbooks/console/redisCli.ts';
-import { parseScenario } from '../../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { parseScenario } from '../../../../src/load/loadScenario.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createConsoleSimulation } from '../../../../src/addons/runbooks/console/consoleSimulation.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import {
   hasRedis,
   normalizeOutput,

@@ -4,7 +4,7 @@ import { relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { clusterSnapshotOf } from '../../../../src/addons/runbooks/host/containers/clusterSnapshot.ts';
 import { openHost } from '../../../../src/addons/runbooks/host/openHost.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { composeProject } from '../../../platforms/runtime/clusters.ts';
 
 const GENERATE = `[ -e /state/s.conf ] || printf 'sentinel resolve-hostnames yes\\nsentinel monitor main r1 6379 2\\n' > /state/s.conf

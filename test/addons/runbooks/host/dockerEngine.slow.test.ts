@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { openHost } from '../../../../src/addons/runbooks/host/openHost.ts';
 import { actionValue } from '../../../../src/domain/scenario/actionSyntax.ts';
-import { parseScenario } from '../../../../src/input/load/loadScenario.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
 import { topologyValue } from '../../../../src/input/scenarioWriter/writeTopology.ts';
+import { parseScenario } from '../../../../src/load/loadScenario.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 
 function open({ main = {}, top = {}, more = {}, seed = 1 } = {}) {

@@ -1,7 +1,7 @@
 /** Tests `kubectl` on the pods of manifests. */
 import { describe, expect, test } from 'vitest';
 import { openHost } from '../../../../src/addons/runbooks/host/openHost.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { manifests } from '../../../platforms/runtime/clusters.ts';
 
 const prepared = prepare(manifests({ sidecars: [{ name: 'metrics', image: 'oliver006/redis_exporter' }] }));

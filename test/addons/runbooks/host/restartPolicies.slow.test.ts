@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { openHost } from '../../../../src/addons/runbooks/host/openHost.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 
 const FILE = fileURLToPath(new URL('./restartPolicies/docker-compose.yml', import.meta.url));
 

@@ -4,7 +4,7 @@ import { BUILTIN_COMMANDS } from '../../../../src/addons/runbooks/shell/builtinC
 import { completionsOf } from '../../../../src/addons/runbooks/shell/completion.ts';
 import { Drill } from '../../../../src/addons/runbooks/shell/drill.ts';
 import { PromptSession } from '../../../../src/addons/runbooks/shell/session.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
 import { composeProject } from '../../../platforms/runtime/clusters.ts';
 

@@ -5,7 +5,7 @@ import { withCausesTable } from '../../../../scripts/generate/causes/causesTable
 import { explainRun } from '../../../../src/analysis/explain/explain.ts';
 import { LOG_SIGNATURES } from '../../../../src/analysis/incidents/causes/matchSignatures.ts';
 import { CAUSES_BY_TOPIC, KNOWN_CAUSES } from '../../../../src/domain/causes/allCauses.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { explainPastes } from '../diagnosis/explainPastes.ts';
 import { causeFindingsOf, causesIn, simulateWithLogs } from './diagnoseLogs.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import { runRedisCli } from '../../../../src/addons/runbooks/console/redisCli.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 
 export type Files = Record<string, string>;

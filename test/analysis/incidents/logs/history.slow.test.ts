@@ -7,7 +7,7 @@ import { S_DOWN } from '../../../../models/sentinel/flags.ts';
 import type { SentinelState } from '../../../../models/sentinel/state.ts';
 import { nodeLogsOf } from '../../../../src/analysis/incidents/causes/nodeLogs.ts';
 import { FAULT_KINDS, faultsAround } from '../../../../src/experiment/arbitraries/faultTimelines.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { processOf } from '../../../../src/simulation/run/nodeRoles.ts';
 import { importTexts } from '../../../support/pastedLogs.ts';
 import { excerptOf, excerptPlans, simulateWithLogs } from './fullRun.ts';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FAULT_KINDS, faultsAround } from '../../../../src/experiment/arbitraries/faultTimelines.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { explainTexts } from '../../../support/pastedLogs.ts';
 import { contradictions } from './contradictions.ts';
 import { type ExcerptPlan, excerptOf, excerptPlans, simulateWithLogs } from './fullRun.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { groupBy } from '../../../../src/util/sorted.ts';
 import { formatDowntime, formatRoughTime } from '../../../../src/util/text/format.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';

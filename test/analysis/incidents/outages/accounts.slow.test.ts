@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stepSentence } from '../../../../src/analysis/explain/explanation.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 import { simulateWithLogs } from '../causes/diagnoseLogs.ts';
 import { explainPastes } from '../diagnosis/explainPastes.ts';

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { failedWorstFirst } from '../../../../src/analysis/verdict/faultSummary.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { runCli } from '../../../support/cli.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 import { searchTest } from '../../../support/judging.ts';

@@ -2,7 +2,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainRun, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 import { reportText } from './reportText.ts';

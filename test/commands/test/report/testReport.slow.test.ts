@@ -10,7 +10,7 @@ import { testAnnotations, testJson, testJunit } from '../../../../src/commands/t
 import { reportLines } from '../../../../src/commands/test/report/reportLayout.ts';
 import { searchReport } from '../../../../src/commands/test/report/testReport.ts';
 import { readRequirements } from '../../../../src/experiment/requirements/requirements.ts';
-import { prepare } from '../../../../src/input/load/prepare.ts';
+import { prepare } from '../../../../src/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
 import { expectGolden } from '../../run/report/golden.ts';
 

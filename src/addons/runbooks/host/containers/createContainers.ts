@@ -16,7 +16,7 @@ import { readProject } from '../../../../input/compose/readProject.ts';
 import { directContainerOf } from '../../../../input/compose/scriptedContainers.ts';
 import { buildsOf, imageOf } from '../../../../input/compose/serviceImages.ts';
 import { createInstances, type ServiceInstance } from '../../../../input/compose/serviceInstances.ts';
-import { readDeploymentSource } from '../../../../input/load/loadDeployment.ts';
+import { readDeploymentSource } from '../../../../load/loadDeployment.ts';
 import { healthCheckOf } from '../../../../platforms/containers/images/healthCheck.ts';
 import type { Image } from '../../../../platforms/containers/images/image.ts';
 import { imageVolumesOf } from '../../../../platforms/containers/images/image.ts';

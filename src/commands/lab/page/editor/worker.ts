@@ -1,5 +1,5 @@
 /** The worker that tests the editor's layout. A new request cancels the previous one. */
-import { prepare } from '../../../../input/load/prepare.ts';
+import { prepare } from '../../../../load/prepare.ts';
 import { LAYOUT_FILE } from '../../layout/layoutScenario.ts';
 import { type LayoutReport, testLayout } from '../../layout/testLayout.ts';
 import { mount } from '../../shims/fs.ts';

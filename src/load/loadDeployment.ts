@@ -1,0 +1,272 @@
+/** Validates what a reader has made of a target, and turns it into a deployment. */
+
+import { applicationLoginsOf } from '../input/lint/applicationWirings.ts';
+import '../platforms/install.ts';
+import { allowField } from '../domain/deployment/allowedRules.ts';
+import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
+import { podsWithNodes } from '../domain/deployment/changes/podChanges.ts';
+import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import { directivePositionsOf, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
+import { readPlacement } from '../domain/deployment/hostGroups.ts';
+import { type LoadOptions, loadOptionsToArgs } from '../domain/deployment/loadOptions.ts';
+import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
+import { withNodesDown } from '../domain/deployment/validation/blockedStarts.ts';
+import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
+import { checkFixedAddresses } from '../domain/deployment/validation/fixedAddresses.ts';
+import { withOriginalMasters } from '../domain/deployment/validation/outdatedRoles.ts';
+import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
+import { LOGIN_ADVICE, LOGIN_ITEM, refusedLogin, type Snapshot } from '../domain/liveState/snapshot.ts';
+import { applyChanges } from '../domain/scenario/applyChanges.ts';
+import { warnOfRatesIn } from '../domain/scenario/unitWarnings.ts';
+import { readWorkload } from '../domain/scenario/workloadSettings.ts';
+import { rememberOptionValues } from '../domain/secrets/optionValues.ts';
+import { withValuesToMask } from '../domain/secrets/ownSecrets.ts';
+import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
+import { copyState } from '../engine/copyState.ts';
+import type { ComposeDeployment } from '../input/compose/readNodes.ts';
+import { scriptedContainersOf } from '../input/compose/scriptedContainers.ts';
+import { distinctLibraries } from '../input/compose/usedLibraries.ts';
+import { pinnedApplications } from '../input/lint/composeServices.ts';
+import { sharedSentinelIds } from '../input/lint/configPersistence.ts';
+import { type ComposeContext, createLintContext } from '../input/lint/lintContext.ts';
+import { reportLoadTimeFindings } from '../input/lint/loadTimeRules.ts';
+import {
+  isAllowSetting,
+  readAllowKey,
+  readAllowSettings,
+  readCacheComments,
+  withAllowComments,
+} from '../input/lint/readAllowed.ts';
+import { uncheckedContainersOf } from '../input/lint/uncheckedContainers.ts';
+import { isRefutable, rejectUnknownRoles } from '../input/lint/unknownRoles.ts';
+import { rememberLaterPasswords } from '../platforms/runtime/laterPasswords.ts';
+import { resolveExample } from '../util/parsing/examples.ts';
+import type { Problems } from '../util/parsing/problems.ts';
+import {
+  addWarning,
+  fileStart,
+  hasErrors,
+  throwIfErrors,
+  uniqueDiagnostics,
+} from '../util/parsing/problems.ts';
+import { child } from '../util/parsing/yamlTree.ts';
+import { capitalizeAdvice } from '../util/text/format.ts';
+import { rememberPasswordsIn, withIsolatedSecrets } from '../util/text/knownPasswords.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
+import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
+import { cachedLoad } from './loadCache.ts';
+import { reportOutsideSetup } from './outsideSetup.ts';
+import { reportPossibleAddress } from './possibleAddresses.ts';
+import { readProjectThresholds } from './projectThresholds.ts';
+import { readTarget } from './readTarget.ts';
+import { withTlsFilesChecked } from './tlsFiles.ts';
+import { reportUncertainStarts } from './uncertainStarts.ts';
+import { reportUnknownStarts } from './unknownStarts.ts';
+import { reportUnreadFiles } from './unreadFiles.ts';
+import { reportUnreadInstructions } from './unreadInstructions.ts';
+
+/**
+ * Reads a deployment's files without validating the result. `check` sets `collectsAllErrors` to collect as many
+ * problems as possible.
+ */
+export function readDeploymentSource(
+  path: string,
+  options: LoadOptions,
+  collectsAllErrors = false,
+): DeploymentSource {
+  // `allow` applies to every format, and adds to what the files allow.
+  const { set: settings = [] } = options;
+  const set = settings.filter((each) => !isAllowSetting(each));
+  const source = readTarget(path, { ...options, set }, collectsAllErrors);
+  rememberDeployment(source.name, source.draft);
+  rememberOptionValues(set);
+  reportUnknownStarts(source);
+  reportOutsideSetup(path, source);
+  reportPossibleAddress(source);
+  reportUnreadFiles(path, source, options);
+  if (source.compose === undefined) {
+    source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));
+  }
+  const { kubernetes, snapshot } = source.draft;
+  const { readFiles = { withSection: [], others: [] } } = source;
+  const nodeFiles = filesOfNodes([...source.draft.redis, ...source.draft.sentinels]);
+  reportUnreadInstructions(
+    { ...readFiles, others: [...readFiles.others, ...nodeFiles] },
+    source.draft.problems,
+  );
+  reportUncertainStarts(source.draft, (source.compose ?? kubernetes ?? snapshot) !== undefined);
+  const checked = withTlsFilesChecked(source.draft, source.compose?.nodes.origins);
+  const allowed = [
+    ...readAllowKey(child(source.compose?.project.extension ?? undefined, 'allow')),
+    ...(source.draft.allowed ?? []),
+    ...readAllowSettings(settings),
+    ...readCacheComments(source.draft),
+  ];
+  return {
+    ...source,
+    draft: { ...draftWithServer(withOriginalMasters(checked), options.change), allowed },
+  };
+}
+
+/** The container details that lint rules need. */
+export function composeDetailsOf({ project, nodes }: ComposeDeployment): ComposeContext {
+  const { origins, failed, unrelated = [] } = nodes;
+  const isJudged = ({ name }: { readonly name: string }) => !unrelated.includes(name);
+  return {
+    project: { ...project, services: project.services.filter(isJudged) },
+    origins: new Map([...origins].filter(([, { instance }]) => isJudged(instance.service))),
+    failed,
+    files: project.files,
+    withUnrelated: { project, origins },
+  };
+}
+
+/**
+ * Loads and validates a deployment.
+ * @throws InputError with every problem that prevents simulation.
+ */
+export function loadDeployment(path: string, options: LoadOptions = {}): Deployment {
+  return locateDeployment(resolveExample(path), options).deployment;
+}
+
+/** A deployment, with the path and options that load it without a search. */
+export interface LocatedDeployment {
+  readonly deployment: Deployment;
+  readonly path: string;
+  readonly options: LoadOptions;
+}
+
+/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
+export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  return withIsolatedSecrets(() => readLocatedDeployment(path, options));
+}
+
+/** The deployment as its files have it, with the path and the options that a search has chosen. */
+const readUnchanged = cachedLoad((path, options): LocatedDeployment => {
+  const source = readDeploymentSource(path, options);
+  const { path: foundPath = path, overrides = [] } = source.found ?? {};
+  const profile = source.compose?.chosenProfiles;
+  const deployment = deploymentFrom(source, options);
+  rememberLaterPasswords(deployment);
+  return {
+    deployment,
+    path: foundPath,
+    options: { ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
+  };
+});
+
+function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  for (const argument of loadOptionsToArgs(options)) rememberPasswordsIn(argument);
+  // A program may modify what it gets.
+  const found = copyState(readUnchanged(path, options));
+  return {
+    deployment: withValuesToMask(withAllowComments(applyChanges(found.deployment, options))),
+    path: found.path,
+    options: { ...options, ...found.options },
+  };
+}
+
+function reportSnapshot({ nodes, assumptions }: Snapshot, folder: string, problems: Problems): void {
+  const servers = nodes.filter(({ kind }) => kind === 'server');
+  // Any failure of a simulation may then come from the default settings.
+  if (servers.some(refusedLogin) && servers.every(({ config }) => config === null))
+    addWarning(
+      problems,
+      fileStart(folder),
+      `the servers refused the login of the snapshot, so their settings are unknown. ${capitalizeAdvice(LOGIN_ADVICE)}`,
+      {
+        notChecked: LOGIN_ITEM,
+        code: 'unknown-roles',
+      },
+    );
+  addWarning(problems, fileStart(folder), assumptions.join('; '), {
+    hint: 'sentinelsim explain on this folder shows the state of the real cluster',
+  });
+}
+
+function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deployment {
+  const { name, draft: unchecked, containers, keepsNames, placement, libraries = [], compose } = source;
+  const { problems } = unchecked;
+  const { asIfMended = false, sentinelsOptional = false } = options;
+  if (asIfMended) removeFixableProblems(problems);
+  let draft = checkStructure(
+    asIfMended ? withResolveHostnames(unchecked) : unchecked,
+    !hasErrors(problems),
+    !sentinelsOptional,
+    options.keepsUnmonitored,
+  );
+  rejectUnknownRoles(problems);
+  if (draft.sentinels.length === 0 && draft.redis.length > 0 && !isRefutable('no-sentinel', problems))
+    addWarning(
+      problems,
+      fileStart(draft.file),
+      'there is no Sentinel, so no failover happens when a master fails',
+      {
+        hint: 'add three Sentinels on three hosts',
+        rule: 'no-sentinel',
+      },
+    );
+  if (draft.snapshot !== undefined) reportSnapshot(draft.snapshot, draft.file, problems);
+  const names = [...draft.redis, ...draft.sentinels].map(({ node }) => node.name);
+  const { boxes: hostGroups, ...siteFields } = readPlacement(placement, names, draft);
+  const workload = readWorkload(placement, problems);
+  warnOfRatesIn(placement, problems);
+  if (!hasErrors(problems)) {
+    checkFixedAddresses(draft);
+    addVersionNotes(draft);
+    const stoppedNodes = reportLoadTimeFindings(
+      { ...draft, ...siteFields },
+      hostGroups,
+      compose === undefined ? null : composeDetailsOf(compose),
+    );
+    if (asIfMended) removeFixableProblems(problems);
+    else draft = withNodesDown(draft, stoppedNodes);
+  }
+  throwIfErrors(problems);
+  const { redis, sentinels, aliases, addresses, wiring } = draft;
+  const context = createLintContext(
+    draft,
+    hostGroups,
+    compose === undefined ? null : composeDetailsOf(compose),
+  );
+  const pinned = compose === undefined ? [] : pinnedApplications(context);
+  const applicationLogins = applicationLoginsOf(context);
+  const running = { ...draft, ...podsWithNodes(draft, names) };
+  const { proxies = [], containerSetup: ofPods, kubernetes } = source.withProxies?.(running) ?? running;
+  throwIfErrors(problems);
+  const containerSetup = compose ? scriptedContainersOf(compose.nodes.origins, draft) : ofPods;
+  const ids = sharedSentinelIds(context);
+  const require = unchecked.require ?? readProjectThresholds(compose?.project.extension);
+  const deployment: Deployment = {
+    name,
+    redis: redis.map(({ node, places }) => ({ ...node, lines: directivePositionsOf(places) })),
+    sentinels: sentinels.map(({ node, places }) => {
+      const config = { ...node.config, myId: ids.get(node.name) ?? node.config.myId };
+      return { ...node, config, lines: directivePositionsOf(places) };
+    }),
+    boxes: hostGroups,
+    ...(draft.conditions && { conditions: draft.conditions }),
+    ...workload,
+    ...siteFields,
+    ...(draft.snapshot && { isSnapshot: true }),
+    ...(draft.hasChartTls && { hasChartTls: true }),
+    aliases,
+    addresses,
+    containers,
+    ...(keepsNames === undefined ? {} : { keepsNames }),
+    wiring,
+    ...(kubernetes && { kubernetes }),
+    ...(containerSetup && { containerSetup }),
+    ...(libraries.length === 0 ? {} : { libraries: distinctLibraries(libraries, pinned) }),
+    ...(pinned.length === 0 ? {} : { pinned }),
+    ...(applicationLogins.length > 0 && { applicationLogins }),
+    ...(proxies.length === 0 ? {} : { proxies }),
+    ...allowField(draft.allowed),
+    ...(require.length > 0 && { require }),
+    notes: uniqueDiagnostics([...problems, ...uncheckedContainersOf(context)]),
+  };
+  // Remove nodes that do not start from the networks as well.
+  const absent = [...wiring.networks.keys()].filter((node) => !names.includes(node));
+  return absent.reduce(withoutNode, deployment);
+}
