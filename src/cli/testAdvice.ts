@@ -16,7 +16,7 @@ import type { DeploymentTest } from '../analysis/verdict/testDeployment.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
-import { repairSentence } from '../input/lint/repairs/repair.ts';
+import { repairSentence } from '../lint/repairs/repair.ts';
 import { isSameLine } from '../util/parsing/diagnostic.ts';
 import { fileStart } from '../util/parsing/problems.ts';
 import {

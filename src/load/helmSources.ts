@@ -8,7 +8,7 @@ import { assertReadable, findReleases } from '../input/helm/releases.ts';
 import { mergeValuesFiles } from '../input/helm/valuesFiles.ts';
 import { isKustomization, type ManifestFile } from '../input/kubernetes/manifestFiles.ts';
 import { definesRedis } from '../input/kubernetes/relatedManifests.ts';
-import { readAllowKey } from '../input/lint/readAllowed.ts';
+import { readAllowKey } from '../lint/readAllowed.ts';
 import { addNote, addWarning, CHOICE_RULE, type Problems } from '../util/parsing/problems.ts';
 import { child, type YamlNode } from '../util/parsing/yamlTree.ts';
 import { formatList } from '../util/text/format.ts';

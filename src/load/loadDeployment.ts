@@ -1,6 +1,6 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
-import { applicationLoginsOf } from '../input/lint/applicationWirings.ts';
+import { applicationLoginsOf } from '../lint/applicationWirings.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
@@ -27,19 +27,19 @@ import { copyState } from '../engine/copyState.ts';
 import type { ComposeDeployment } from '../input/compose/readNodes.ts';
 import { scriptedContainersOf } from '../input/compose/scriptedContainers.ts';
 import { distinctLibraries } from '../input/compose/usedLibraries.ts';
-import { pinnedApplications } from '../input/lint/composeServices.ts';
-import { sharedSentinelIds } from '../input/lint/configPersistence.ts';
-import { type ComposeContext, createLintContext } from '../input/lint/lintContext.ts';
-import { reportLoadTimeFindings } from '../input/lint/loadTimeRules.ts';
+import { pinnedApplications } from '../lint/composeServices.ts';
+import { sharedSentinelIds } from '../lint/configPersistence.ts';
+import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
+import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import {
   isAllowSetting,
   readAllowKey,
   readAllowSettings,
   readCacheComments,
   withAllowComments,
-} from '../input/lint/readAllowed.ts';
-import { uncheckedContainersOf } from '../input/lint/uncheckedContainers.ts';
-import { isRefutable, rejectUnknownRoles } from '../input/lint/unknownRoles.ts';
+} from '../lint/readAllowed.ts';
+import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
+import { isRefutable, rejectUnknownRoles } from '../lint/unknownRoles.ts';
 import { rememberLaterPasswords } from '../platforms/runtime/laterPasswords.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
 import type { Problems } from '../util/parsing/problems.ts';

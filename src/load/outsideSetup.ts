@@ -3,8 +3,8 @@
 import { basename, dirname } from 'node:path';
 import { INCLUDE_ITEM, PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
-import { readLineAt } from '../input/lint/sourceLine.ts';
 import { COPY_HINT } from '../input/waysOut.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
 import { lazy } from '../util/memoize.ts';
 import { type Position, positionAt } from '../util/parsing/diagnostic.ts';
 import {

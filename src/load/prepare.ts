@@ -4,7 +4,7 @@ import { type LoadOptions, loadOptionsToArgs, onlyLoadOptions } from '../domain/
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { scenarioWithValuesToMask } from '../domain/secrets/ownSecrets.ts';
-import { readAllowSettings } from '../input/lint/readAllowed.ts';
+import { readAllowSettings } from '../lint/readAllowed.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
 import { rememberPasswordsIn, withIsolatedSecrets } from '../util/text/knownPasswords.ts';

@@ -23,7 +23,7 @@ import { withHaproxyWorkloads } from '../input/kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../input/kubernetes/manifestFiles.ts';
 import { firstWorkloadNameOf, readManifests } from '../input/kubernetes/readManifests.ts';
 import { definesRedis } from '../input/kubernetes/relatedManifests.ts';
-import { withoutProxyClients } from '../input/lint/applicationCode.ts';
+import { withoutProxyClients } from '../lint/applicationCode.ts';
 import { type InputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT } from '../util/parsing/examples.ts';
 import {

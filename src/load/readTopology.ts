@@ -24,11 +24,11 @@ import { readFrontends } from '../domain/haproxy/readFrontends.ts';
 import { splitAddress, splitCfgLines } from '../domain/haproxy/sections.ts';
 import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
 import { findNode } from '../input/haproxy/readProxies.ts';
-import { reportLoadTimeFindings } from '../input/lint/loadTimeRules.ts';
-import { readAllowKey } from '../input/lint/readAllowed.ts';
 import { type ContainerSettings, readContainers } from '../input/topology/topologyContainers.ts';
 import { readTopologyScripts } from '../input/topology/topologyScripts.ts';
 import { readWiring } from '../input/topology/topologyWiring.ts';
+import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
+import { readAllowKey } from '../lint/readAllowed.ts';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../util/parsing/problems.ts';
 import {
   child,

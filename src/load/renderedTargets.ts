@@ -1,7 +1,7 @@
 /** Targets whose files are templates. They are tried last, so that a path that loads without rendering keeps its meaning. */
 
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { readLineAt } from '../input/lint/sourceLine.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
 import { InputError, readOrError } from '../util/parsing/diagnostic.ts';
 import {
   addLimit,

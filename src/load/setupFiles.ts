@@ -1,8 +1,8 @@
 /** The files that set up Sentinel, or a proxy for it, and that a reader may have left out. */
 import { basename, join } from 'node:path';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
-import { readLineAt } from '../input/lint/sourceLine.ts';
 import { COPY_HINT } from '../input/waysOut.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
 import { type Diagnostic, type Position, positionAt } from '../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
 import { readText } from '../util/parsing/readFiles.ts';

@@ -3,8 +3,8 @@
 import { basename, dirname } from 'node:path';
 import { PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
 import { findStartupHintFiles } from '../input/compose/projectHints.ts';
-import { readLineAt } from '../input/lint/sourceLine.ts';
-import { RULES_OF_LINES } from '../input/lint/unknownRoles.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
+import { RULES_OF_LINES } from '../lint/unknownRoles.ts';
 import type { Diagnostic } from '../util/parsing/diagnostic.ts';
 import { addNote, fileStart, UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
 import { pathKind, readText } from '../util/parsing/readFiles.ts';

@@ -7,7 +7,7 @@ import { addNotChecked } from '../domain/deployment/coverage.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
 import { type BlockedStart, withBlockedStarts } from '../domain/deployment/validation/blockedStarts.ts';
 import type { NodeOrigin } from '../input/compose/containerNodes.ts';
-import { directivePosition } from '../input/lint/lintContext.ts';
+import { directivePosition } from '../lint/lintContext.ts';
 import { entryOf, mountOf, readFile, unlessFileError } from '../platforms/containers/containerFiles.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { expiryDayOf } from './certificateExpiry.ts';

@@ -3,7 +3,7 @@
 import { ACCEPT_COMMENT } from '../domain/deployment/allowedRules.ts';
 import { addNotChecked } from '../domain/deployment/coverage.ts';
 import { EXTENSION_KEYS } from '../input/compose/sentinelsimExtension.ts';
-import { allowedByComment } from '../input/lint/readAllowed.ts';
+import { allowedByComment } from '../lint/readAllowed.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import type { Problems } from '../util/parsing/problems.ts';
 import { readText } from '../util/parsing/readFiles.ts';

@@ -5,9 +5,9 @@ import { withConsequencesUnderCauses } from '../../src/analysis/check/consequenc
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { brokenClusterText } from '../../src/analysis/verdict/brokenCluster.ts';
-import { outcomeOfFinding } from '../../src/input/lint/findingOutcome.ts';
-import { replicaUnusable } from '../../src/input/lint/rules/replicaUnusable.ts';
-import { waitTooHigh } from '../../src/input/lint/rules/waitTooHigh.ts';
+import { outcomeOfFinding } from '../../src/lint/findingOutcome.ts';
+import { replicaUnusable } from '../../src/lint/rules/replicaUnusable.ts';
+import { waitTooHigh } from '../../src/lint/rules/waitTooHigh.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';

@@ -58,7 +58,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/analysis/explain/sentinelLoginFinding.ts': 'libraries',
   'src/domain/clients/profiles.ts': 'libraries',
   'src/domain/haproxy/formatConfig.ts': 'libraries',
-  'src/input/lint/failoverRights.ts': 'libraries',
+  'src/lint/failoverRights.ts': 'libraries',
   'src/simulation/run/proxies.ts': 'libraries',
   'src/analysis/explain/podFindings.ts': 'containers',
   'src/analysis/explain/podSteps.ts': 'containers',

@@ -4,7 +4,7 @@
  */
 
 import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
-import { NOT_SIMULATED_REASONS } from '../../../src/input/lint/rule.ts';
+import { NOT_SIMULATED_REASONS } from '../../../src/lint/rule.ts';
 
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';

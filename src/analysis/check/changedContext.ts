@@ -7,7 +7,7 @@ import type { Deployment, RedisNode, SentinelNode } from '../../domain/deploymen
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
-import { createLintContext, deploymentOf, type LintContext } from '../../input/lint/lintContext.ts';
+import { createLintContext, deploymentOf, type LintContext } from '../../lint/lintContext.ts';
 
 /** The lines that an override stands for, so that a finding about the setting points at the option. */
 function overriddenLines(

@@ -1,8 +1,8 @@
 /** What the simulated costs of `check` assume. */
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import { deploymentOf } from '../../input/lint/lintContext.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import { deploymentOf } from '../../lint/lintContext.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { RARE_WRITES } from './outages/podOutages.ts';
 import { buildSimulatedDeployment } from './simulatedDeployment.ts';

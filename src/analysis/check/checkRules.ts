@@ -1,10 +1,10 @@
 /** The rules of `check`: those that read the files, and those that need a simulation. */
 
-import { FILE_RULES } from '../../input/lint/allRules.ts';
-import type { LintRule } from '../../input/lint/rule.ts';
-import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
-import { graceTooShort } from '../../input/lint/rules/graceTooShort.ts';
-import { scaledByHand } from '../../input/lint/rules/scaledByHand.ts';
+import { FILE_RULES } from '../../lint/allRules.ts';
+import type { LintRule } from '../../lint/rule.ts';
+import { clientNotFollowing } from '../../lint/rules/clientNotFollowing.ts';
+import { graceTooShort } from '../../lint/rules/graceTooShort.ts';
+import { scaledByHand } from '../../lint/rules/scaledByHand.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
 import { proxyStopsWrites } from './proxyStopsWrites.ts';
 import { resyncLoop } from './resyncLoop.ts';

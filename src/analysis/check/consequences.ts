@@ -1,7 +1,7 @@
 /** Lists the findings that merely follow from another under that one, without a fix of their own. */
 
-import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { outcomeOfFinding } from '../../lint/findingOutcome.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 

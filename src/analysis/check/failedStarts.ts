@@ -2,7 +2,7 @@
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isStartError } from '../../input/lint/findingOutcome.ts';
+import { isStartError } from '../../lint/findingOutcome.ts';
 import { prepare } from '../../load/prepare.ts';
 import { readScenarioSource } from '../../load/scenarioSource.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';

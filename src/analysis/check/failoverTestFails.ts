@@ -1,6 +1,6 @@
 /** Lint rule: says what the built-in failover test showed, where no other rule knows why it fails. */
-import { directivePosition, nameOf } from '../../input/lint/lintContext.ts';
-import type { StaticRule } from '../../input/lint/rule.ts';
+import { directivePosition, nameOf } from '../../lint/lintContext.ts';
+import type { StaticRule } from '../../lint/rule.ts';
 import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { formatExactMs } from '../../util/text/format.ts';

@@ -6,11 +6,11 @@ import { FOLLOW_UP_FAULTS } from '../../domain/runResult/followUp.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
-import { FILE_RULES } from '../../input/lint/allRules.ts';
-import type { FindingFault } from '../../input/lint/findingFault.ts';
-import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import type { Hit, Severity } from '../../input/lint/rule.ts';
+import { FILE_RULES } from '../../lint/allRules.ts';
+import type { FindingFault } from '../../lint/findingFault.ts';
+import { outcomeOfFinding } from '../../lint/findingOutcome.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import type { Hit, Severity } from '../../lint/rule.ts';
 import {
   breaksLinks,
   findAll,
@@ -18,8 +18,8 @@ import {
   type LintResult,
   losesData,
   runRules,
-} from '../../input/lint/runRules.ts';
-import { isRefutable } from '../../input/lint/unknownRoles.ts';
+} from '../../lint/runRules.ts';
+import { isRefutable } from '../../lint/unknownRoles.ts';
 import { memoize } from '../../util/memoize.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';

@@ -3,9 +3,9 @@
 import { draftWithServer } from '../../domain/deployment/changes/serverChange.ts';
 import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
 import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
-import { FILE_RULES } from '../../input/lint/allRules.ts';
-import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { FILE_RULES } from '../../lint/allRules.ts';
+import { createLintContext, type LintContext } from '../../lint/lintContext.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 
 /** Those that Linux distributions ship beside 7.0. */

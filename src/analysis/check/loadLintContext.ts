@@ -10,7 +10,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
-import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
+import { createLintContext, type LintContext } from '../../lint/lintContext.ts';
 import type { DeploymentSource } from '../../load/deploymentSource.ts';
 import { cachedLoad } from '../../load/loadCache.ts';
 import { composeDetailsOf, readDeploymentSource } from '../../load/loadDeployment.ts';

@@ -1,6 +1,6 @@
 /** Merges the findings that say the same about different lines, nodes or masters. */
-import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { type LintContext, nameOf } from '../../lint/lintContext.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 
 const WORD = /[\w-]+(?:\.[\w-]+)*/g;
 

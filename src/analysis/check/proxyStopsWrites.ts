@@ -1,8 +1,8 @@
 /** Lint rule: the cluster fails over, but a client behind its HAProxy cannot write. */
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { PROXY_RULE } from '../../domain/haproxy/readFrontends.ts';
-import { hitsFromDiagnostics } from '../../input/lint/hits.ts';
-import type { StaticRule } from '../../input/lint/rule.ts';
+import { hitsFromDiagnostics } from '../../lint/hits.ts';
+import type { StaticRule } from '../../lint/rule.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 
 export const proxyStopsWrites: StaticRule = {

@@ -3,10 +3,10 @@
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
-import { COMMON_RULES } from '../../input/lint/allRules.ts';
-import { isStartError, outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import { breaksLinks, type LintFinding } from '../../input/lint/runRules.ts';
+import { COMMON_RULES } from '../../lint/allRules.ts';
+import { isStartError, outcomeOfFinding } from '../../lint/findingOutcome.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import { breaksLinks, type LintFinding } from '../../lint/runRules.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
 import { costRankOf } from './severity.ts';

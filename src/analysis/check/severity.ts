@@ -4,10 +4,10 @@
  */
 
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
-import { failoverObstaclesOf, linksBrokenBy } from '../../input/lint/failoverBlockers.ts';
-import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
-import { findWriteObstacles, type WriteObstacle } from '../../input/lint/writeObstacles.ts';
+import { failoverObstaclesOf, linksBrokenBy } from '../../lint/failoverBlockers.ts';
+import { type LintContext, nameOf } from '../../lint/lintContext.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
+import { findWriteObstacles, type WriteObstacle } from '../../lint/writeObstacles.ts';
 
 const keyOf = ({ cause, master, lost }: WriteObstacle) => `${cause} ${nameOf(master)} ${lost.name}`;
 

@@ -7,13 +7,9 @@ import { podsWithNodes } from '../../domain/deployment/changes/podChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { scriptedContainersOf } from '../../input/compose/scriptedContainers.ts';
-import {
-  configPersistenceOf,
-  replacesSharedFile,
-  sentinelConfigKey,
-} from '../../input/lint/configPersistence.ts';
-import { deploymentOf, type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import { findNodesFailingToStart } from '../../input/lint/startupFailures.ts';
+import { configPersistenceOf, replacesSharedFile, sentinelConfigKey } from '../../lint/configPersistence.ts';
+import { deploymentOf, type LintContext, nameOf } from '../../lint/lintContext.ts';
+import { findNodesFailingToStart } from '../../lint/startupFailures.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 
 /**

@@ -4,11 +4,11 @@ import { changedServerOf } from '../../domain/deployment/changes/serverChange.ts
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { type ServerVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
 import { type ConfKind, readSingleConfFile } from '../../input/conf/singleConfFile.ts';
-import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
-import { readAllowSettings } from '../../input/lint/readAllowed.ts';
-import type { LintRule } from '../../input/lint/rule.ts';
-import { type LintResult, runRules } from '../../input/lint/runRules.ts';
-import { LINE_RULES, PARTLY_JUDGED, WHOLE_FILE_RULES } from '../../input/lint/singleFileRules.ts';
+import { createLintContext, type LintContext } from '../../lint/lintContext.ts';
+import { readAllowSettings } from '../../lint/readAllowed.ts';
+import type { LintRule } from '../../lint/rule.ts';
+import { type LintResult, runRules } from '../../lint/runRules.ts';
+import { LINE_RULES, PARTLY_JUDGED, WHOLE_FILE_RULES } from '../../lint/singleFileRules.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
 import { asPlaceholderLimit } from '../../load/setupFiles.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';

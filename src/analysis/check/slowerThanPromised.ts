@@ -1,10 +1,10 @@
 /**
  * Lint rule: a simulated master crash causes more downtime than the `promise` under `x-sentinelsim` allows.
  */
-import { adviseValue } from '../../input/lint/advice.ts';
-import type { FindingFault } from '../../input/lint/findingFault.ts';
-import { nameOf } from '../../input/lint/lintContext.ts';
-import type { SimulatedRule } from '../../input/lint/rule.ts';
+import { adviseValue } from '../../lint/advice.ts';
+import type { FindingFault } from '../../lint/findingFault.ts';
+import { nameOf } from '../../lint/lintContext.ts';
+import type { SimulatedRule } from '../../lint/rule.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
 import { formatExactMs } from '../../util/text/format.ts';

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import type { Hit, LintRule } from '../../input/lint/rule.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import type { Hit, LintRule } from '../../lint/rule.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice } from '../../util/text/format.ts';
 import { adviceText } from '../incidents/diagnosis/advice.ts';

@@ -5,8 +5,8 @@ import { parseInstance, parseQuorum, parseSwitch } from '../../domain/runResult/
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
 import { createEventContext, type EventContext, findMonitoredMaster } from './eventContext.ts';
 import type { MasterView } from './masterView.ts';
 import { type ObservedRun, observeRun, type SentinelObservation } from './observeRun.ts';

@@ -2,12 +2,12 @@
 
 import type { Cause } from '../../domain/causes/cause.ts';
 import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
-import { failoverObstaclesOf } from '../../input/lint/failoverBlockers.ts';
-import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
-import { type LintContext, nameOf, serversOf } from '../../input/lint/lintContext.ts';
-import { type LintFinding, losesData } from '../../input/lint/runRules.ts';
-import { nodesConfiguredAt } from '../../input/lint/startupFailures.ts';
-import type { WriteObstacle } from '../../input/lint/writeObstacles.ts';
+import { failoverObstaclesOf } from '../../lint/failoverBlockers.ts';
+import { outcomeOfFinding } from '../../lint/findingOutcome.ts';
+import { type LintContext, nameOf, serversOf } from '../../lint/lintContext.ts';
+import { type LintFinding, losesData } from '../../lint/runRules.ts';
+import { nodesConfiguredAt } from '../../lint/startupFailures.ts';
+import type { WriteObstacle } from '../../lint/writeObstacles.ts';
 
 export interface RunSymptom {
   /** The node that shows it. */

@@ -1,6 +1,6 @@
 /** Explanation steps for the handover in a coordinated failover, and for ACL rights that an attempt lacks. */
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
-import { type MissingRights, missingFailoverRights } from '../../input/lint/failoverRights.ts';
+import { type MissingRights, missingFailoverRights } from '../../lint/failoverRights.ts';
 import type { EventContext } from './eventContext.ts';
 import { type Evidence, eventsIn } from './evidence.ts';
 import { type Step, step } from './explanation.ts';

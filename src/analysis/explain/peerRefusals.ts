@@ -1,7 +1,7 @@
 /** Finds the Sentinels that do not answer a peer's question about the master, because of their configuration. */
 import type { SentinelNode } from '../../domain/deployment/deployment.ts';
 import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
-import { peerRefusal } from '../../input/lint/aclRights.ts';
+import { peerRefusal } from '../../lint/aclRights.ts';
 import { formatList } from '../../util/text/format.ts';
 import { concernsNode, type Evidence } from './evidence.ts';
 

@@ -12,9 +12,9 @@ import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versio
 import { isAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import { replicaMonitorsOf } from '../../input/lint/rules/replicaMonitored.ts';
-import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import { replicaMonitorsOf } from '../../lint/rules/replicaMonitored.ts';
+import { defectOf, type LintFinding } from '../../lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { groupBy } from '../../util/sorted.ts';

@@ -7,9 +7,9 @@ import type { Deployment, RedisNode, SentinelNode } from '../../domain/deploymen
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
 import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
-import { configPersistenceOf } from '../../input/lint/configPersistence.ts';
-import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import { podConfigFile, podDataFolder } from '../../input/lint/podDetails.ts';
+import { configPersistenceOf } from '../../lint/configPersistence.ts';
+import { type LintContext, nameOf } from '../../lint/lintContext.ts';
+import { podConfigFile, podDataFolder } from '../../lint/podDetails.ts';
 import {
   type NodeDraft,
   nodeDraftsOf,
@@ -17,9 +17,9 @@ import {
   type RepairCandidate,
   type RepairId,
   withRepair,
-} from '../../input/lint/repairs/repair.ts';
-import { outlierRepairs, revertRepairs } from '../../input/lint/repairs/reverts.ts';
-import { tableRepairs } from '../../input/lint/repairs/table.ts';
+} from '../../lint/repairs/repair.ts';
+import { outlierRepairs, revertRepairs } from '../../lint/repairs/reverts.ts';
+import { tableRepairs } from '../../lint/repairs/table.ts';
 import { isScriptedNode } from '../../simulation/run/scriptedNodes.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';

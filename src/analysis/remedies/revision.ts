@@ -5,19 +5,19 @@ import { settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { changesOtherServices } from '../../input/edit/otherServices.ts';
-import { waysToWrite } from '../../input/edit/writeOperation.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import type { Repair, RepairCandidate, RepairOperation } from '../../input/lint/repairs/repair.ts';
+import { changesOtherServices } from '../../lint/edit/otherServices.ts';
+import { waysToWrite } from '../../lint/edit/writeOperation.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import type { Repair, RepairCandidate, RepairOperation } from '../../lint/repairs/repair.ts';
 import {
   contextOfDeployment,
   findNodeDraft,
   missingSettings,
   nodeDraftsOf,
   withRepair,
-} from '../../input/lint/repairs/repair.ts';
-import { PER_NODE_SETTING } from '../../input/lint/repairs/reverts.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+} from '../../lint/repairs/repair.ts';
+import { PER_NODE_SETTING } from '../../lint/repairs/reverts.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { prepare } from '../../load/prepare.ts';
 import { lazy } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';

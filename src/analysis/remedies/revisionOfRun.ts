@@ -3,8 +3,8 @@
 import { settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { deploymentOf } from '../../input/lint/lintContext.ts';
-import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
+import { deploymentOf } from '../../lint/lintContext.ts';
+import { contextOfDeployment } from '../../lint/repairs/repair.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 import { deploymentSource, Revision } from './revision.ts';
 

@@ -1,12 +1,12 @@
 /** Applies any selection of repairs to one revision, in a fixed order. */
 
 import { minimizeChanges } from '../../experiment/changeSearch.ts';
-import { deploymentOf } from '../../input/lint/lintContext.ts';
-import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
-import { isUnsafeRepair, withRepair } from '../../input/lint/repairs/repair.ts';
-import { revertRepairs } from '../../input/lint/repairs/reverts.ts';
-import { tableRepairs } from '../../input/lint/repairs/table.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { deploymentOf } from '../../lint/lintContext.ts';
+import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
+import { isUnsafeRepair, withRepair } from '../../lint/repairs/repair.ts';
+import { revertRepairs } from '../../lint/repairs/reverts.ts';
+import { tableRepairs } from '../../lint/repairs/table.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { Revision } from './revision.ts';

@@ -1,7 +1,7 @@
 /** The sets of repairs to try against failing runs, the likeliest first. */
 
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
-import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
+import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
 import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import type { RepairSelector, Selection } from '../remedies/selection.ts';

@@ -3,8 +3,8 @@
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
-import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
-import { isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
+import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
+import { isUnsafeRepair } from '../../lint/repairs/repair.ts';
 import type { DowntimePart } from '../../simulation/conditions/breakdown.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { isSameLine } from '../../util/parsing/diagnostic.ts';

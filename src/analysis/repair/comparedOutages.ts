@@ -5,8 +5,8 @@ import {
   operationCasesOf,
   operationCaseText,
 } from '../../experiment/runner/operationRuns.ts';
-import type { FindingFault, OutageName } from '../../input/lint/findingFault.ts';
-import { nameOf } from '../../input/lint/lintContext.ts';
+import type { FindingFault, OutageName } from '../../lint/findingFault.ts';
+import { nameOf } from '../../lint/lintContext.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { OUTAGES } from '../check/outages/allOutages.ts';
 import { CLIENT_OUTAGES } from '../check/outages/clientOutages.ts';

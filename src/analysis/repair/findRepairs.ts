@@ -4,9 +4,9 @@
  */
 
 import { searchChanges } from '../../experiment/changeSearch.ts';
-import { isStartError } from '../../input/lint/findingOutcome.ts';
-import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { isStartError } from '../../lint/findingOutcome.ts';
+import type { RepairCandidate } from '../../lint/repairs/repair.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import type { Defect } from '../diagnosis/defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { RepairSelector, type Selection, type WithheldRepair, without } from '../remedies/selection.ts';

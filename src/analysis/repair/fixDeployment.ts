@@ -1,8 +1,8 @@
 /** Chooses what `check --fix` writes: the plan that `test` advises, and then the repairs of the warnings. */
 
-import { fixFlagFor } from '../../input/edit/writeOperation.ts';
-import { isUnsafeRepair, type Repair, type RepairCandidate } from '../../input/lint/repairs/repair.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { fixFlagFor } from '../../lint/edit/writeOperation.ts';
+import { isUnsafeRepair, type Repair, type RepairCandidate } from '../../lint/repairs/repair.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { Revision } from '../remedies/revision.ts';

@@ -1,6 +1,6 @@
 /** Measures what repairs cost: the worst figures of `test` that they worsen. */
 
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatBytes, formatDowntime, formatNumber } from '../../util/text/format.ts';
 import type { Revision } from '../remedies/revision.ts';

@@ -1,5 +1,5 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
+import { contextOfDeployment } from '../../lint/repairs/repair.ts';
 import { deploymentSource, Revision, type RevisionSource } from '../remedies/revision.ts';
 import { filesOf } from '../verdict/filesOf.ts';
 

@@ -1,9 +1,9 @@
 /** The errors with which a deployment does not start, so that no other repair can be tested. */
 
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
-import { isStartError } from '../../input/lint/findingOutcome.ts';
-import { allServicesOf } from '../../input/lint/lintContext.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
+import { isStartError } from '../../lint/findingOutcome.ts';
+import { allServicesOf } from '../../lint/lintContext.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import type { Revision } from '../remedies/revision.ts';
 
 /** In files that can be simulated, only a node that exits counts. */

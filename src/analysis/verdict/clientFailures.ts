@@ -8,7 +8,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../../experiment/runner/clientOutcomes.ts';
-import { isAllowedAt } from '../../input/lint/readAllowed.ts';
+import { isAllowedAt } from '../../lint/readAllowed.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { type Clauses, paragraphOf } from '../../util/text/clauses.ts';
 import { formatDowntime, formatNumber } from '../../util/text/format.ts';

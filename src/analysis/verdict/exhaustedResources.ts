@@ -11,7 +11,7 @@ import {
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { placeSuffix } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
-import { isAllowedAt } from '../../input/lint/readAllowed.ts';
+import { isAllowedAt } from '../../lint/readAllowed.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatBytes, pluralize, withoutFullStop } from '../../util/text/format.ts';

@@ -5,9 +5,9 @@ import { withCertainZones, zoneConditionOf, zonesOf } from '../../domain/deploym
 import { ZONES_ITEM } from '../../domain/deployment/platforms/kubernetes.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
-import { majorityOnOneMachine } from '../../input/lint/rules/majorityOnOneMachine.ts';
-import { replicasOnOneMachine } from '../../input/lint/rules/replicasOnOneMachine.ts';
-import { findAll } from '../../input/lint/runRules.ts';
+import { majorityOnOneMachine } from '../../lint/rules/majorityOnOneMachine.ts';
+import { replicasOnOneMachine } from '../../lint/rules/replicasOnOneMachine.ts';
+import { findAll } from '../../lint/runRules.ts';
 import { capitalize } from '../../util/text/format.ts';
 import type { Facts } from './facts.ts';
 import { faultSummary } from './faultSummary.ts';

@@ -17,7 +17,7 @@ import { POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
-import { addRightsText, missingFailoverRights } from '../../input/lint/failoverRights.ts';
+import { addRightsText, missingFailoverRights } from '../../lint/failoverRights.ts';
 import { formatDowntime, formatList, pluralize, withoutFullStop } from '../../util/text/format.ts';
 import {
   laggingReplicaPromotedNote,

@@ -2,10 +2,10 @@
 
 import { bySeverity } from '../../analysis/check/findings.ts';
 import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
-import type { LintContext } from '../../input/lint/lintContext.ts';
-import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
-import { findAll, type LintResult } from '../../input/lint/runRules.ts';
+import { applicationWiringsOf } from '../../lint/applicationWirings.ts';
+import type { LintContext } from '../../lint/lintContext.ts';
+import { clientNotFollowing } from '../../lint/rules/clientNotFollowing.ts';
+import { findAll, type LintResult } from '../../lint/runRules.ts';
 import { prepare } from '../../load/prepare.ts';
 import { lineText, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import type { CheckRequest } from './arguments.ts';

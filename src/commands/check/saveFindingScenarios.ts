@@ -5,9 +5,9 @@
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
-import type { LintFinding } from '../../input/lint/runRules.ts';
 import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
 import { savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
+import type { LintFinding } from '../../lint/runRules.ts';
 import { makeFolder } from '../../util/files/folders.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 

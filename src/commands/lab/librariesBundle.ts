@@ -12,5 +12,5 @@ export {
   addRightsText,
   canCoordinateFailover,
   missingFailoverRights,
-} from '../../input/lint/failoverRights.ts';
+} from '../../lint/failoverRights.ts';
 export { proxyPrograms } from '../../simulation/run/proxies.ts';

@@ -4,9 +4,9 @@ import { applyChange, type Change } from '../../domain/deployment/changes/change
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { assignMachines, machineWith } from '../../experiment/faults/machines.ts';
-import type { RepairId } from '../../input/lint/repairs/repair.ts';
-import { contextOfDeployment, withRepair } from '../../input/lint/repairs/repair.ts';
-import { tableRepairs } from '../../input/lint/repairs/table.ts';
+import type { RepairId } from '../../lint/repairs/repair.ts';
+import { contextOfDeployment, withRepair } from '../../lint/repairs/repair.ts';
+import { tableRepairs } from '../../lint/repairs/table.ts';
 import { machineName, type Topology } from './failures.ts';
 
 export interface CandidateChange {

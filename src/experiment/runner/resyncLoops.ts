@@ -5,7 +5,7 @@ import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';
-import { outputLimitMegabytesOf } from '../../input/lint/repairs/replicationBuffers.ts';
+import { outputLimitMegabytesOf } from '../../lint/repairs/replicationBuffers.ts';
 import { withFaults } from '../../load/faultOptions.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { Experiment } from './experiment.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { scriptNotExecutable } from '../../../src/input/lint/rules/scriptNotExecutable.ts';
+import { scriptNotExecutable } from '../../../src/lint/rules/scriptNotExecutable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 test('a config file as the command of an official image need not be executable', () => {

@@ -1,7 +1,7 @@
 /** Tests how chmod and chown in a Dockerfile decide whether Redis may rewrite its config file. */
 import { expect, test } from 'vitest';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { rolesNotKept } from '../../../src/input/lint/rules/rolesNotKept.ts';
+import { rolesNotKept } from '../../../src/lint/rules/rolesNotKept.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const COMPOSE = `

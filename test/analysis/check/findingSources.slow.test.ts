@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import type { LintFinding } from '../../../src/input/lint/runRules.ts';
+import type { LintFinding } from '../../../src/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {

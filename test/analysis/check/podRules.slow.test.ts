@@ -4,7 +4,7 @@ import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { simulateCost } from '../../../src/analysis/check/simulateCost.ts';
-import { runRules } from '../../../src/input/lint/runRules.ts';
+import { runRules } from '../../../src/lint/runRules.ts';
 import { type Edits, edited, manifestFile } from '../../input/kubernetes/manifests.ts';
 import { shareOf } from '../../support/share.ts';
 import { POD_RULE_TABLE, WAITS_BETWEEN_PODS } from './podRuleTable.ts';

@@ -9,7 +9,7 @@ import { withLintRulesTable } from '../../../scripts/generate/check/lintRulesTab
 import { DEFECT_RULES, LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { runRules } from '../../../src/input/lint/runRules.ts';
+import { runRules } from '../../../src/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { POD_RULE_TABLE } from './podRuleTable.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';

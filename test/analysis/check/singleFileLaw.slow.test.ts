@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { checkSingleFile } from '../../../src/analysis/check/singleFile.ts';
 import { confKindOf } from '../../../src/input/conf/singleConfFile.ts';
-import { FILE_RULES } from '../../../src/input/lint/allRules.ts';
+import { FILE_RULES } from '../../../src/lint/allRules.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
+import { revertRepairs } from '../../../src/lint/repairs/reverts.ts';
 import { FORMS } from '../../mutations/forms.ts';
 import { set, soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findRepairs } from '../../../src/analysis/repair/findRepairs.ts';
 import { Trials } from '../../../src/analysis/repair/trials.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../../src/cli/testSetup.ts';
-import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
+import { tableRepairs } from '../../../src/lint/repairs/table.ts';
 import { commandProject } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 

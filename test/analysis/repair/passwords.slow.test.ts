@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
+import { revertRepairs } from '../../../src/lint/repairs/reverts.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { instructionsFor } from '../../../src/input/lint/repairs/steps.ts';
+import { instructionsFor } from '../../../src/lint/repairs/steps.ts';
 import { unlessInputError } from '../../../src/util/parsing/diagnostic.ts';
 import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { encodeVerbatim } from '../../../src/util/text/rawBytes.ts';

@@ -1,6 +1,6 @@
 import { deploymentSource, Revision } from '../../../src/analysis/remedies/revision.ts';
 import { RepairSelector } from '../../../src/analysis/remedies/selection.ts';
-import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
+import { tableRepairs } from '../../../src/lint/repairs/table.ts';
 
 /** A deployment before and after all repairs that can be written, or those of `ids`. None is simulated. */
 export function withAllRepairs(path, options = {}, { ids = undefined, allowsUnsafe = true } = {}) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { instructionsFor } from '../../../src/input/lint/repairs/steps.ts';
+import { instructionsFor } from '../../../src/lint/repairs/steps.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 

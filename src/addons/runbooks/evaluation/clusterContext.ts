@@ -3,7 +3,7 @@
  * command.
  */
 
-import { type MissingRights, missingFailoverRights } from '../../../input/lint/failoverRights.ts';
+import { type MissingRights, missingFailoverRights } from '../../../lint/failoverRights.ts';
 import { nodeAt } from '../../../simulation/run/addressResolution.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { hasSent } from '../host/commandEffects.ts';

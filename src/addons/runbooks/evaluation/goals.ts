@@ -1,5 +1,5 @@
 /** Checks that a manual failover reaches its goal: another master, or the one that the text asks for. */
-import { addRightsText } from '../../../input/lint/failoverRights.ts';
+import { addRightsText } from '../../../lint/failoverRights.ts';
 import type { Step } from '../parser/runbook.ts';
 import type { StepRun } from '../stepRun.ts';
 import { MASTER_WORD } from './claimPatterns.ts';

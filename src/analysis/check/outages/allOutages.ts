@@ -1,6 +1,6 @@
 /** All outages that `check` can simulate, by name. */
 
-import type { OutageName } from '../../../input/lint/findingFault.ts';
+import type { OutageName } from '../../../lint/findingFault.ts';
 import { CLIENT_OUTAGES } from './clientOutages.ts';
 import { INITIAL_MASTER_OUTAGES } from './initialMasterOutages.ts';
 import type { Outage } from './outage.ts';

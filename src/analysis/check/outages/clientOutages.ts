@@ -4,7 +4,7 @@ import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.t
 import { gapsOfAll, totalOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import type { OutageCost } from '../../../input/lint/findingFault.ts';
+import type { OutageCost } from '../../../lint/findingFault.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import {
   beginAtMs,

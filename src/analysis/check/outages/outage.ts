@@ -13,7 +13,7 @@ import type { ClientPlan, LibraryPlan, TimelineEntry } from '../../../domain/sce
 import { recoveryMs } from '../../../domain/scenario/timeSpans.ts';
 import { containerCrash, crash, type Fault, RESTART_MS } from '../../../experiment/faults/catalogue.ts';
 import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
-import type { OutageCost } from '../../../input/lint/findingFault.ts';
+import type { OutageCost } from '../../../lint/findingFault.ts';
 import { formatExactMs, formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 
 /** The nodes and parameters that an outage is simulated with. */

@@ -9,10 +9,7 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
 import { faultRunMs, POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
-import {
-  ADVISED_MIN_READY_MS,
-  isParallelStatefulSet,
-} from '../../../input/lint/rules/rollingUpdateTooFast.ts';
+import { ADVISED_MIN_READY_MS, isParallelStatefulSet } from '../../../lint/rules/rollingUpdateTooFast.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
   beginAtMs,

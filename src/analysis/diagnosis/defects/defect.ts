@@ -3,9 +3,9 @@
  */
 
 import { briefTradeOff, unmeasuredTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
-import type { RepairCandidate } from '../../../input/lint/repairs/repair.ts';
-import type { LintFinding } from '../../../input/lint/runRules.ts';
-import { defectOf, losesData, remarkOutsideCheck } from '../../../input/lint/runRules.ts';
+import type { RepairCandidate } from '../../../lint/repairs/repair.ts';
+import type { LintFinding } from '../../../lint/runRules.ts';
+import { defectOf, losesData, remarkOutsideCheck } from '../../../lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { formatList, joinSentences, withoutFullStop } from '../../../util/text/format.ts';

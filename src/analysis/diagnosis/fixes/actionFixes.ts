@@ -4,7 +4,7 @@ import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { commandName } from '../../../domain/runResult/actions/unsimulatedCommands.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
+import { canCoordinateFailover } from '../../../lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';

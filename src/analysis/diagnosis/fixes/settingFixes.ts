@@ -10,7 +10,7 @@ import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetri
 import { longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { clientFixesOf } from '../../../domain/scenario/clientFixes.ts';
-import { outputLimitMegabytesOf } from '../../../input/lint/repairs/replicationBuffers.ts';
+import { outputLimitMegabytesOf } from '../../../lint/repairs/replicationBuffers.ts';
 import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
 import { figuresOf, sizeOf } from '../../explain/figures.ts';

@@ -2,7 +2,7 @@
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { ConfigExcerpt, Directive } from '../../../domain/liveState/liveState.ts';
-import { checkExcerpts } from '../../../input/lint/excerpts.ts';
+import { checkExcerpts } from '../../../lint/excerpts.ts';
 import type { Fact, Facts, MemberEntry } from './fact.ts';
 import { sentence } from './notes.ts';
 

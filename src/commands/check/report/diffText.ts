@@ -5,7 +5,7 @@ import type { Revision } from '../../../analysis/remedies/revision.ts';
 import { fileText } from '../../../cli/positionText.ts';
 import type { Redact } from '../../../domain/secrets/redactCommands.ts';
 import { storedWordFilter } from '../../../domain/secrets/storedWords.ts';
-import { allServicesOf, deploymentOf } from '../../../input/lint/lintContext.ts';
+import { allServicesOf, deploymentOf } from '../../../lint/lintContext.ts';
 import { child, toPlain } from '../../../util/parsing/yamlTree.ts';
 import { maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';

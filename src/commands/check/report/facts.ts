@@ -2,7 +2,7 @@
 
 import { ownFirst } from '../../../analysis/check/reportOrder.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
-import type { LintFinding } from '../../../input/lint/runRules.ts';
+import type { LintFinding } from '../../../lint/runRules.ts';
 
 /** The findings that one change removes. The first is the most severe, and stands for all. */
 export type Fact = readonly [LintFinding, ...LintFinding[]];

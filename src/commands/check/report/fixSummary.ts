@@ -10,7 +10,7 @@ import { operationAdviceTexts } from '../../../cli/operationText.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/testAdvice.ts';
 import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
-import type { Repair } from '../../../input/lint/repairs/repair.ts';
+import type { Repair } from '../../../lint/repairs/repair.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 

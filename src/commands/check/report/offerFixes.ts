@@ -10,9 +10,9 @@ import { type Output, printText, startProgress } from '../../../cli/printing.ts'
 import { DEFAULT_TEST, setupWith } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
-import type { LintContext } from '../../../input/lint/lintContext.ts';
-import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../input/lint/repairs/steps.ts';
-import type { LintFinding } from '../../../input/lint/runRules.ts';
+import type { LintContext } from '../../../lint/lintContext.ts';
+import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../lint/repairs/steps.ts';
+import type { LintFinding } from '../../../lint/runRules.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';

@@ -1,6 +1,6 @@
 /** Names the trade-off of a finding's fix, and the `explore` command that measures it. */
 import { describeTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
-import type { LintFinding } from '../../../input/lint/runRules.ts';
+import type { LintFinding } from '../../../lint/runRules.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 
 /** The target and load options for a suggested command. Null if other commands cannot load the deployment. */

@@ -4,7 +4,7 @@ import { subjectOf } from '../../../analysis/search/recordedSearch.ts';
 import type { Check } from '../../../analysis/search/searchPlan.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { electionFaultsOf } from '../../../experiment/runner/elections.ts';
-import { FAILOVER_TIMEOUT_MS } from '../../../input/lint/repairs/table.ts';
+import { FAILOVER_TIMEOUT_MS } from '../../../lint/repairs/table.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import {
   type Limits,

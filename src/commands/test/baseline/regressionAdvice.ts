@@ -22,7 +22,7 @@ import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/c
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../../domain/verdict/propertyVerdict.ts';
-import { defectOf } from '../../../input/lint/runRules.ts';
+import { defectOf } from '../../../lint/runRules.ts';
 import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';

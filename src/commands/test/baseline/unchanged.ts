@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
+import { applicationWiringsOf } from '../../../lint/applicationWirings.ts';
 import { toPlain } from '../../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { type ChangedLines, folderOf } from './changedLines.ts';

@@ -23,7 +23,7 @@ import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/cl
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
-import type { LintContext } from '../../../input/lint/lintContext.ts';
+import type { LintContext } from '../../../lint/lintContext.ts';
 import { formatNumber, formatRoughTime, formatTime, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';

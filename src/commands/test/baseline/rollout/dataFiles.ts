@@ -5,8 +5,8 @@ import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import type { RedisNode } from '../../../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../../../domain/deployment/platforms/pods.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
-import { hasPersistence } from '../../../../input/lint/dataFolders.ts';
-import { podDataFolder } from '../../../../input/lint/podDetails.ts';
+import { hasPersistence } from '../../../../lint/dataFolders.ts';
+import { podDataFolder } from '../../../../lint/podDetails.ts';
 import {
   composeNodesOf,
   dataFileNameOf,

@@ -1,7 +1,7 @@
 /** What the comparisons of all formats share. */
 
 import type { Deployment } from '../../../../../domain/deployment/deployment.ts';
-import type { LintContext } from '../../../../../input/lint/lintContext.ts';
+import type { LintContext } from '../../../../../lint/lintContext.ts';
 import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 
 export interface UncheckedChange {

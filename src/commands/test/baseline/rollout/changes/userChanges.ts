@@ -6,12 +6,8 @@ import { mayWrite, passwordsOf } from '../../../../../domain/deployment/credenti
 import type { RedisNode, SentinelNode } from '../../../../../domain/deployment/deployment.ts';
 import { acceptedLogin } from '../../../../../domain/logins/applicationLogins.ts';
 import { lackingRules, userOn } from '../../../../../domain/logins/loginCorrection.ts';
-import { applicationWiringsOf } from '../../../../../input/lint/applicationWirings.ts';
-import {
-  PEER_COMMANDS,
-  replicaCommands,
-  sentinelCommandsOf,
-} from '../../../../../input/lint/requiredCommands.ts';
+import { applicationWiringsOf } from '../../../../../lint/applicationWirings.ts';
+import { PEER_COMMANDS, replicaCommands, sentinelCommandsOf } from '../../../../../lint/requiredCommands.ts';
 import type { Comparison } from './comparison.ts';
 
 type Node = RedisNode | SentinelNode;

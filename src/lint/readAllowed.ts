@@ -1,0 +1,77 @@
+/** Reads which rules the user allows: `allow` keys, `--set allow=RULE` and `# sentinelsim: allow RULE`. */
+
+import {
+  ALLOW_COMMENT,
+  type AllowedRule,
+  canDeclareCacheByComment,
+  DATA_LOSS_RULE,
+} from '../domain/deployment/allowedRules.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import { type DeploymentDraft, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
+import type { Setting } from '../domain/deployment/loadOptions.ts';
+import { notCheckedOf } from '../domain/verdict/notChecked.ts';
+import type { Position } from '../util/parsing/diagnostic.ts';
+import { fileStart } from '../util/parsing/problems.ts';
+import { readText } from '../util/parsing/readFiles.ts';
+import { entriesOf, itemsOf, type YamlNode } from '../util/parsing/yamlTree.ts';
+
+/** Reads `[rule]` or `{ rule: reason }`. */
+export function readAllowKey(node: YamlNode | undefined): readonly AllowedRule[] {
+  return node?.kind === 'mapping'
+    ? entriesOf(node).map(([id, { keyAt }]) => ({ id, at: keyAt }))
+    : itemsOf(node).map((item) => ({ id: item.kind === 'scalar' ? item.text : '', at: item.at }));
+}
+
+export function isAllowSetting({ key }: Setting): boolean {
+  return key === 'allow' || key.startsWith('allow.');
+}
+
+/** Reads `allow=rule,rule` and `allow.rule=reason`. */
+export function readAllowSettings(settings: readonly Setting[]): readonly AllowedRule[] {
+  return settings
+    .filter(isAllowSetting)
+    .flatMap(({ key, value }) => (key === 'allow' ? value.split(',') : key.slice('allow.'.length)))
+    .map((id) => ({ id: id.trim(), at: fileStart('--set') }));
+}
+
+/** The rules of a comment such as `# sentinelsim: allow RULE, RULE`. */
+export function allowedByComment(line: string): readonly string[] {
+  return ALLOW_COMMENT.exec(line)?.[1]?.split(/\s*,\s*/) ?? [];
+}
+
+/** The numbers of the lines that have a comment which allows the rule. */
+function allowCommentLines(file: string, id: string): readonly number[] {
+  const opened = readText(file);
+  if ('error' in opened) return [];
+  return opened.text
+    .split('\n')
+    .flatMap((line, index) => (allowedByComment(line).includes(id) ? index + 1 : []));
+}
+
+/** Replication spreads a loss to all servers, so this comment counts anywhere in the files of any of them. */
+export function readCacheComments({ file, redis, sentinels }: DeploymentDraft): readonly AllowedRule[] {
+  if (!canDeclareCacheByComment(sentinels.map(({ node }) => node))) return [];
+  return [...new Set([file, ...filesOfNodes(redis)])].flatMap((each) =>
+    allowCommentLines(each, DATA_LOSS_RULE).map((line) => ({
+      id: DATA_LOSS_RULE,
+      at: { file: each, line, column: 1 },
+    })),
+  );
+}
+
+/** Adds the unchecked items that comments allow, because later steps no longer read the files. */
+export function withAllowComments(deployment: Deployment): Deployment {
+  const ids = notCheckedOf(deployment).flatMap(({ at, code, allow = code }) => {
+    const [rule, item] = allow.split('/');
+    return isAllowedAt(at!, rule!, item && allow) ? allow : [];
+  });
+  return ids.length === 0
+    ? deployment
+    : { ...deployment, allow: [...new Set([...(deployment.allow ?? []), ...ids])] };
+}
+
+/** Whether a comment on or above the line allows the rule, or a comment anywhere in the file allows `itemId`. */
+export function isAllowedAt({ file, line }: Position, rule: string, itemId?: string): boolean {
+  if (itemId !== undefined && allowCommentLines(file, itemId).length > 0) return true;
+  return allowCommentLines(file, rule).some((each) => each === line || each === line - 1);
+}

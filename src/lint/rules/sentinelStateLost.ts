@@ -1,0 +1,46 @@
+import { staleSentinels } from '../../domain/causes/sentinelCauses.ts';
+import { configPersistenceOf } from '../configPersistence.ts';
+import { groupOfSentinels, nameOf } from '../lintContext.ts';
+import type { SimulatedRule } from '../rule.ts';
+
+export const sentinelStateLost: SimulatedRule = {
+  id: 'sentinel-state-lost',
+  severity: 'warning',
+  when: "Sentinel's config is regenerated at every start, or is a single-file mount (Redis 6.0.9 or later).",
+  costs: 'A restarted Sentinel monitors the initial master again, under a new ID.',
+  cause: staleSentinels,
+  repairs: ['sentinel-config-volumes'],
+  source: 'rewriteConfigOverwriteFile, sentinelFlushConfig; S-PERSIST-1',
+  find: (context) => {
+    const lossy = context.draft.sentinels
+      .filter(({ node }) => node.config.masters.length > 0)
+      .map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }))
+      // A single-file mount loses the state even once the file has the right owner.
+      .filter(({ sentinel, loss }) =>
+        loss === 'not-owned'
+          ? sentinel.node.configFile === 'not-replaceable'
+          : loss === 'mounted-alone' || loss === 'written-anew',
+      );
+    const [first] = lossy;
+    if (first === undefined) return [];
+    const why =
+      first.loss !== 'written-anew'
+        ? 'Sentinel cannot rewrite a config file that is a single-file bind mount'
+        : 'Every start regenerates the Sentinel config file';
+    const group = groupOfSentinels(context, [nameOf(first.sentinel)]);
+    const subject = lossy.length === 1 ? nameOf(first.sentinel) : 'a Sentinel';
+    return [
+      {
+        at: first.at,
+        fault: {
+          outage: 'sentinels-restart',
+          group,
+          nodes: lossy.map(({ sentinel }) => nameOf(sentinel)),
+          nextMasterCandidates: group?.replicas.map(nameOf) ?? [],
+        },
+        message: `${why}.`,
+        detail: `After a restart, ${subject} has no record of earlier failovers and monitors the initial master again.`,
+      },
+    ];
+  },
+};
