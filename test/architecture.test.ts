@@ -125,7 +125,7 @@ test('the checkers of quorum, elections, min-replicas-to-write and timing import
 });
 
 test('only the table of evidence imports a source of warnings', () => {
-  const table = 'src/analysis/verdict/evidence.ts';
+  const table = 'src/verdict/evidence.ts';
   const sourcesIn = (file) =>
     textOf(file)
       .split(/^export (?:function|const) /m)
@@ -145,7 +145,7 @@ test('no command, and nothing else above the analyses, makes a warning of its ow
   const makers = sources.filter((file) =>
     /\bsource: '(check|library|snapshot|run|input)'/.test(textOf(file)),
   );
-  expect(makers).toContain('src/analysis/verdict/evidence.ts');
+  expect(makers).toContain('src/verdict/evidence.ts');
   expect(makers.filter((file) => layerOf(file) < LAYERS.indexOf('src/analysis'))).toEqual([]);
 });
 

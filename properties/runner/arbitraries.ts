@@ -1,6 +1,5 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
 
-import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import { parseServerName } from '../../src/domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
@@ -34,6 +33,7 @@ import {
   warnOnce,
   withLenientOptions,
 } from '../../src/util/parsing/options.ts';
+import { gatherEvidence } from '../../src/verdict/evidence.ts';
 
 const KNOWN_KINDS = [...FAULT_KINDS, ...POD_KINDS, ...Object.keys(FAULT_GROUPS)];
 const COUNTS = {

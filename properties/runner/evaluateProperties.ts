@@ -3,11 +3,11 @@
  * import them.
  */
 
-import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../../src/analysis/search/searchPlan.ts';
-import { createSearchTaskHandler } from '../../src/analysis/search/searchTasks.ts';
-import { SUBJECT_PROPERTIES } from '../../src/analysis/search/subjectFigures.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
+import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../../src/verdict/search/searchPlan.ts';
+import { createSearchTaskHandler } from '../../src/verdict/search/searchTasks.ts';
+import { SUBJECT_PROPERTIES } from '../../src/verdict/search/subjectFigures.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { CheckerSet } from './checkRun.ts';

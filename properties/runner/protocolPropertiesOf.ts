@@ -1,7 +1,6 @@
 /** Exposes the property catalogue as fast-check properties of one deployment. */
 
 import fc from 'fast-check';
-import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
@@ -9,6 +8,7 @@ import type { DeploymentProperty } from '../../src/library/deploymentProperties.
 import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import { lazy } from '../../src/util/memoize.ts';
 import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';
+import { gatherEvidence } from '../../src/verdict/evidence.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { runOf } from './arbitraries.ts';

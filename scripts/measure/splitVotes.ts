@@ -9,12 +9,12 @@ import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { rateOf } from '../../src/analysis/search/splitVote.ts';
 import { crash } from '../../src/experiment/faults/catalogue.ts';
 import type { ElectionCounts } from '../../src/experiment/runner/elections.ts';
 import { sampleElections } from '../../src/experiment/runner/elections.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
+import { rateOf } from '../../src/verdict/search/splitVote.ts';
 
 const [sentinels = 2, delayMs = 10, clusters = 20, electionsEach = 12, firstPort = 21_000] = process.argv
   .slice(2)

@@ -32,12 +32,7 @@ const INTEGRATION_TESTS = [
   'test/examples/surprises',
   'test/properties/tickFolding.slow.test.ts',
 ];
-const SLOW_TESTS = [
-  'test/commands/run/report',
-  'test/analysis/explain',
-  'test/analysis/incidents',
-  'test/conformance',
-];
+const SLOW_TESTS = ['test/commands/run/report', 'test/explain', 'test/explain/incidents', 'test/conformance'];
 
 /**
  * Test paths for each of four stages: the tests that name the mutant's rule or are named after the mutated

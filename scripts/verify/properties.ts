@@ -6,9 +6,6 @@
 
 import { Command, CommanderError } from 'commander';
 import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
-import { saveCounterexamples } from '../../src/analysis/search/saveCounterexamples.ts';
-import { search } from '../../src/analysis/search/search.ts';
-import type { SearchPlan } from '../../src/analysis/search/searchPlan.ts';
 import {
   integerParser,
   parseFirstSeed,
@@ -28,6 +25,9 @@ import { assertWritableFolder } from '../../src/util/files/folders.ts';
 import { LIMITS } from '../../src/util/limits.ts';
 import { formatMs, pluralize } from '../../src/util/text/format.ts';
 import { createPaint } from '../../src/util/text/terminalColours.ts';
+import { saveCounterexamples } from '../../src/verdict/search/saveCounterexamples.ts';
+import { search } from '../../src/verdict/search/search.ts';
+import type { SearchPlan } from '../../src/verdict/search/searchPlan.ts';
 
 interface Options {
   readonly time?: number;

@@ -1,15 +1,15 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
-import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
-import { generateRun } from '../analysis/search/generateRuns.ts';
-import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
-import { isNextCrashFailure } from '../analysis/verdict/followUpFailures.ts';
-import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
-import { type JudgedTest, type TestSetup, testDeployment } from '../analysis/verdict/testDeployment.ts';
+import type { OperationAdvice } from '../diagnosis/repair/adviseOnOperations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { interruptibly } from '../util/interruptibly.ts';
+import { isResultBehind } from '../verdict/clientFailures.ts';
+import { isNextCrashFailure } from '../verdict/followUpFailures.ts';
+import { isOperationFailure } from '../verdict/operationFailures.ts';
+import { generateRun } from '../verdict/search/generateRuns.ts';
+import { type JudgedTest, type TestSetup, testDeployment } from '../verdict/testDeployment.ts';
 import { operationAdviceTexts } from './operationText.ts';
 import { causeTexts, diagnosisTexts } from './testAdvice.ts';
 
@@ -30,8 +30,8 @@ async function adviceOnRun(
   seed: number,
   outcome?: BadOutcome,
 ): Promise<Partial<KnownFailure>> {
-  const { replay } = await import('../analysis/diagnosis/replay.ts');
-  const { diagnoseCause, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
+  const { replay } = await import('../diagnosis/replay.ts');
+  const { diagnoseCause, figureOfOutcome } = await import('../diagnosis/cause.ts');
   const missed = [outcome ? figureOfOutcome(outcome) : 'spoiltFailover'] as const;
   return causeTexts(await interruptibly(() => diagnoseCause(replay(prepared, seed), { missed })));
 }

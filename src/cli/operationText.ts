@@ -1,16 +1,16 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
-import { causeText } from '../analysis/diagnosis/causeText.ts';
-import { defectsFixText } from '../analysis/diagnosis/defects/defect.ts';
-import { notSimulated } from '../analysis/explain/fixText.ts';
-import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
-import { durationCell } from '../analysis/verdict/measuredValues.ts';
+import { causeText } from '../diagnosis/causeText.ts';
+import { defectsFixText } from '../diagnosis/defects/defect.ts';
+import type { OperationAdvice } from '../diagnosis/repair/adviseOnOperations.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { operationTitle, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
+import { notSimulated } from '../explain/fixText.ts';
 import { groupBy } from '../util/sorted.ts';
 import { formatList, joinSentences } from '../util/text/format.ts';
+import { durationCell } from '../verdict/measuredValues.ts';
 import { asSentence } from './causeAndFix.ts';
 
 export interface OperationRow {

@@ -1,21 +1,17 @@
 /** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
-import type { RunCause } from '../analysis/diagnosis/cause.ts';
-import { causeText, reasonsText } from '../analysis/diagnosis/causeText.ts';
-import type { Defect, FoundDefects } from '../analysis/diagnosis/defects/defect.ts';
-import { cureOf, defectsFixText, defectsText, defectText } from '../analysis/diagnosis/defects/defect.ts';
-import { notSimulated, triedFixText } from '../analysis/explain/fixText.ts';
-import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
-import type { FirstDiagnosis } from '../analysis/repair/causeOfTest.ts';
-import type { RepairCost } from '../analysis/repair/repairCosts.ts';
-import { failedChecksOf } from '../analysis/repair/trials.ts';
-import type { SearchSummary } from '../analysis/search/search.ts';
-import { titleOf } from '../analysis/search/searchPlan.ts';
-import { durationCell } from '../analysis/verdict/measuredValues.ts';
-import type { DeploymentTest } from '../analysis/verdict/testDeployment.ts';
+import type { RunCause } from '../diagnosis/cause.ts';
+import { causeText, reasonsText } from '../diagnosis/causeText.ts';
+import type { Defect, FoundDefects } from '../diagnosis/defects/defect.ts';
+import { cureOf, defectsFixText, defectsText, defectText } from '../diagnosis/defects/defect.ts';
+import type { FailureAdvice } from '../diagnosis/repair/adviseOnFailure.ts';
+import type { FirstDiagnosis } from '../diagnosis/repair/causeOfTest.ts';
+import type { RepairCost } from '../diagnosis/repair/repairCosts.ts';
+import { failedChecksOf } from '../diagnosis/repair/trials.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
+import { notSimulated, triedFixText } from '../explain/fixText.ts';
 import { repairSentence } from '../lint/repairs/repair.ts';
 import { isSameLine } from '../util/parsing/diagnostic.ts';
 import { fileStart } from '../util/parsing/problems.ts';
@@ -27,6 +23,10 @@ import {
   pluralize,
   withoutFullStop,
 } from '../util/text/format.ts';
+import { durationCell } from '../verdict/measuredValues.ts';
+import type { SearchSummary } from '../verdict/search/search.ts';
+import { titleOf } from '../verdict/search/searchPlan.ts';
+import type { DeploymentTest } from '../verdict/testDeployment.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
 import { fileText, placeText } from './positionText.ts';
 
@@ -167,7 +167,7 @@ export async function diagnosisTexts(
   test: DeploymentTest,
   isBrief = false,
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const { diagnoseWorstRun } = await import('../analysis/repair/causeOfTest.ts');
+  const { diagnoseWorstRun } = await import('../diagnosis/repair/causeOfTest.ts');
   return causeTexts((await diagnoseWorstRun(prepared, test)).cause, isBrief);
 }
 

@@ -6,8 +6,6 @@
 import type { Property as CataloguedProperty } from '../../properties/definition/property.ts';
 import { subjectProperties, toSearchProperty } from '../../properties/runner/evaluateProperties.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
-import { turnsFor } from '../analysis/search/judgeRun.ts';
-import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
 import { FAULT_NAMES } from '../domain/scenario/faultTable.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -31,6 +29,8 @@ import { type PlanningOptions, singleFaultCases } from '../experiment/runner/sin
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';
+import { turnsFor } from '../verdict/search/judgeRun.ts';
+import type { PropertyInfo, SearchPlan } from '../verdict/search/searchPlan.ts';
 import type { ClientOption } from './options/deploymentOptions.ts';
 import { requestedApplications } from './options/deploymentOptions.ts';
 import { UsageError } from './usageError.ts';

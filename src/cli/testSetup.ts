@@ -1,16 +1,16 @@
 /** How `test` and `check --fix` run the test. */
 
 import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
-import type { SearchOptions } from '../analysis/search/search.ts';
-import type { SearchPlan } from '../analysis/search/searchPlan.ts';
-import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
-import type { TestSetup } from '../analysis/verdict/testDeployment.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../domain/scenario/workload.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
 import { isRefinement } from '../experiment/runner/singleFaults.ts';
 import { LIMITS } from '../util/limits.ts';
+import type { SearchOptions } from '../verdict/search/search.ts';
+import type { SearchPlan } from '../verdict/search/searchPlan.ts';
+import { DEFAULT_RUNS } from '../verdict/search/sharedRuns.ts';
+import type { TestSetup } from '../verdict/testDeployment.ts';
 import type { CommandHost } from './command.ts';
 import { withTypicalFault } from './longWork.ts';
 import type { Progress } from './printing.ts';

@@ -1,7 +1,6 @@
 /** A run of a defined cluster, which a test advances by hand. */
 
 import type { EventName } from '../../models/events.ts';
-import { explainRun } from '../analysis/explain/explain.ts';
 import { situationsOf } from '../domain/metrics/situations.ts';
 import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
@@ -14,6 +13,7 @@ import { asDerived, defaultDurationUs, extendedRunLength } from '../domain/scena
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { clusterOriginOf, printableRun, scenarioText } from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
+import { explainRun } from '../explain/explain.ts';
 import { breakdownOf } from '../simulation/conditions/breakdown.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';

@@ -1,7 +1,6 @@
 /** A cluster that is defined in code. */
 
 import { lookUp } from '../../models/lookUp.ts';
-import { gatherEvidence } from '../analysis/verdict/evidence.ts';
 import { withoutScope } from '../domain/deployment/changeScope.ts';
 import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
@@ -39,6 +38,7 @@ import {
   warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
+import { gatherEvidence } from '../verdict/evidence.ts';
 import { basicCluster } from './basicCluster.ts';
 import { ClusterRun, type ConfiguredClusterRun } from './clusterRun.ts';
 import {

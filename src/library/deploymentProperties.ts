@@ -1,12 +1,6 @@
 /** The built-in checks and user requirements of a deployment, as fast-check properties. */
 
 import fc from 'fast-check';
-import { adviceOn, howToExercise } from '../analysis/search/checkAdvice.ts';
-import { expectationsOf, originOfTarget } from '../analysis/search/saveCounterexamples.ts';
-import { type Check, titleOf } from '../analysis/search/searchPlan.ts';
-import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../analysis/search/sharedRuns.ts';
-import { EVIDENCE, gatherEvidence } from '../analysis/verdict/evidence.ts';
-import { failedOperationsOf } from '../analysis/verdict/operationFailures.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import { isAsLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { refutingInputOf } from '../domain/verdict/notChecked.ts';
@@ -22,6 +16,12 @@ import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
 import type { Clauses } from '../util/text/clauses.ts';
+import { EVIDENCE, gatherEvidence } from '../verdict/evidence.ts';
+import { failedOperationsOf } from '../verdict/operationFailures.ts';
+import { adviceOn, howToExercise } from '../verdict/search/checkAdvice.ts';
+import { expectationsOf, originOfTarget } from '../verdict/search/saveCounterexamples.ts';
+import { type Check, titleOf } from '../verdict/search/searchPlan.ts';
+import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../verdict/search/sharedRuns.ts';
 import type { SyncProperty } from './fastCheckTypes.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 

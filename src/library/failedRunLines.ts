@@ -1,10 +1,10 @@
 /** What happened in the run of a failed property, and why. */
 
-import { diagnoseCause } from '../analysis/diagnosis/cause.ts';
-import { causeText } from '../analysis/diagnosis/causeText.ts';
-import { harmsOf } from '../analysis/diagnosis/harms.ts';
-import { harmText } from '../analysis/diagnosis/harmText.ts';
-import { type Replay, replayOf } from '../analysis/diagnosis/replay.ts';
+import { diagnoseCause } from '../diagnosis/cause.ts';
+import { causeText } from '../diagnosis/causeText.ts';
+import { harmsOf } from '../diagnosis/harms.ts';
+import { harmText } from '../diagnosis/harmText.ts';
+import { type Replay, replayOf } from '../diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import { isRepair } from '../domain/runResult/actions/classifyActions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';

@@ -1,9 +1,9 @@
-import { gatherEvidence } from '../analysis/verdict/evidence.ts';
 import { intendedActionsOf } from '../domain/runResult/actions/ineffectiveActions.ts';
 import { prepareScenario } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { scriptAssumptionsOf } from '../simulation/run/scriptAssumptions.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
+import { gatherEvidence } from '../verdict/evidence.ts';
 
 /** What is not checked in the input, the scripts and commands that the run has not simulated so far, and its actions without effect. */
 export function notCheckedIn(

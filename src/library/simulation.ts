@@ -1,6 +1,5 @@
 /** `Simulation` and `simulate` as the library exports them: they take any target, and check their arguments. */
 
-import { gatherEvidence } from '../analysis/verdict/evidence.ts';
 import type { FinalView } from '../domain/runResult/runDocument.ts';
 import { ACTION_NAMES } from '../domain/scenario/actionTable.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
@@ -16,6 +15,7 @@ import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
 import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
+import { gatherEvidence } from '../verdict/evidence.ts';
 
 function readArguments(caller: string, target: ClusterTarget, seed: number): PreparedRun {
   if (!Number.isInteger(seed)) warnOnce(`${caller}: the second argument must be the seed, a whole number.`);

@@ -1,7 +1,7 @@
 /** Says in one sentence why the event of a `waitFor` did not come. */
 
-import type { Finding } from '../analysis/explain/explanation.ts';
 import type { RunDocument, RunEvent } from '../domain/runResult/runDocument.ts';
+import type { Finding } from '../explain/explanation.ts';
 import { formatMs, pluralize } from '../util/text/format.ts';
 
 interface FailedWait {

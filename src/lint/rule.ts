@@ -22,7 +22,7 @@ export interface SettingAdvice extends SettingMove {
   readonly vary: readonly string[];
 }
 
-/** What a violation does after one fault or none. `src/analysis/check/severity.ts` makes the fatal ones errors. */
+/** What a violation does after one fault or none. `src/verdict/check/severity.ts` makes the fatal ones errors. */
 export type Consequence =
   | 'stops-writes'
   | 'loses-data'

@@ -1,14 +1,14 @@
 /** The laws of the breakdown of downtime, and of the fixes that come from it. namedCauses has one more. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { replay } from '../../src/analysis/diagnosis/replay.ts';
-import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/figures.ts';
-import { lostMsOf } from '../../src/analysis/search/runEnding.ts';
+import { replay } from '../../src/diagnosis/replay.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
+import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/explain/figures.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { breakDownGap, breakdownOf } from '../../src/simulation/conditions/breakdown.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';
+import { lostMsOf } from '../../src/verdict/search/runEnding.ts';
 import { FORMS } from '../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../mutations/layout.ts';
 import { DEFECTS } from '../mutations/mutations.ts';

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { generateRun } from '../../src/analysis/search/generateRuns.ts';
 import { defineCluster, prepare, simulate } from '../../src/index.ts';
+import { generateRun } from '../../src/verdict/search/generateRuns.ts';
 import { runCli } from '../support/cli.ts';
 import { judgeTest } from '../support/judging.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

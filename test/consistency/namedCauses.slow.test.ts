@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { explainRun } from '../../src/analysis/explain/explain.ts';
-import { decisiveSteps } from '../../src/analysis/explain/ranking.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
+import { explainRun } from '../../src/explain/explain.ts';
+import { decisiveSteps } from '../../src/explain/ranking.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { largestPartOfRun } from '../../src/simulation/conditions/breakdown.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';

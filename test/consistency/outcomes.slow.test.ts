@@ -1,14 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withConsequencesUnderCauses } from '../../src/analysis/check/consequences.ts';
-import { lintDeployment } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { brokenClusterText } from '../../src/analysis/verdict/brokenCluster.ts';
 import { outcomeOfFinding } from '../../src/lint/findingOutcome.ts';
 import { replicaUnusable } from '../../src/lint/rules/replicaUnusable.ts';
 import { waitTooHigh } from '../../src/lint/rules/waitTooHigh.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { brokenClusterText } from '../../src/verdict/brokenCluster.ts';
+import { withConsequencesUnderCauses } from '../../src/verdict/check/consequences.ts';
+import { lintDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { knownFailuresOf } from '../support/judging.ts';

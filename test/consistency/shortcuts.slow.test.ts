@@ -12,13 +12,13 @@ import {
   compareWaits,
 } from '../../scripts/measure/shortcuts/differences.ts';
 import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
-import { builtInChecksOf, judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { lazy } from '../../src/util/memoize.ts';
 import { firstOfEach } from '../../src/util/sorted.ts';
+import { builtInChecksOf, judgeCase, judgeRun } from '../../src/verdict/search/judgeRun.ts';
 import { runCli } from '../support/cli.ts';
 import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

@@ -1,11 +1,11 @@
 /** A printed Replay, Try or Next command runs, keeps the thresholds, and shows the figure beside which it stands. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { saveCounterexamples } from '../../src/analysis/search/saveCounterexamples.ts';
 import { lostWritesOf } from '../../src/domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { formatDowntime } from '../../src/util/text/format.ts';
+import { saveCounterexamples } from '../../src/verdict/search/saveCounterexamples.ts';
 import { searchTest } from '../support/judging.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 import {

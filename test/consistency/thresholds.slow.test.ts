@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { judgeRun } from '../../src/verdict/search/judgeRun.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';

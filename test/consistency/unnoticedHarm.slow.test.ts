@@ -1,13 +1,13 @@
 /** A harm that `run` shows is not missed by `test` or `check`. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { checkDeployment } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { keysAtTimeZeroOf } from '../../src/domain/scenario/runConditions.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { worstOutcomeOf } from '../../src/simulation/run/runOutcome.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { unlessInputError } from '../../src/util/parsing/diagnostic.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { add } from '../mutations/layout.ts';
 import { judgeTest } from '../support/judging.ts';
 import { defective, law, seeds, soundDeployments, writeDeployment } from './laws.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { COMMAND_EVIDENCE, EVIDENCE, ROWS } from '../../src/analysis/verdict/evidence.ts';
+import { COMMAND_EVIDENCE, EVIDENCE, ROWS } from '../../src/verdict/evidence.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
 const PAGE = new URL('../../docs/reference/checks.md', import.meta.url);

@@ -1,8 +1,8 @@
 /** Tests that examples/recommended passes the commands that judge a deployment. */
 import { expect, test } from 'vitest';
-import { checkDeployment } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { judgeSurvive } from '../support/judging.ts';
 import { runWithoutFix } from '../support/stages.ts';
 

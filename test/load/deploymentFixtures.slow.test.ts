@@ -5,14 +5,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { lintContextOf } from '../../src/analysis/check/loadLintContext.ts';
-import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
+import { explainRun, whyNoFailover } from '../../src/explain/explain.ts';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { configuredMastersOf } from '../../src/simulation/run/masterGroups.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';
+import { lintContextOf } from '../../src/verdict/check/loadLintContext.ts';
 import { reportText } from '../commands/run/report/reportText.ts';
 import { diagnosticsOf } from '../support/inputFiles.ts';
 

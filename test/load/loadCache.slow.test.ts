@@ -12,12 +12,12 @@ import {
 } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { unprovenFindingsOf } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { defineCluster, loadDeployment } from '../../src/index.ts';
 import { readOrError } from '../../src/util/parsing/diagnostic.ts';
 import { EXAMPLE_DEPLOYMENTS } from '../../src/util/parsing/examples.ts';
 import { forgetPasswords, maskKnownPasswords } from '../../src/util/text/knownPasswords.ts';
+import { unprovenFindingsOf } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { CHART } from '../input/helm/chart.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';

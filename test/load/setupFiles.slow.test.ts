@@ -2,11 +2,11 @@
 import { appendFileSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkDeployment, unprovenFindingsOf } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { UNSUPPORTED_RULE } from '../../src/util/parsing/problems.ts';
+import { checkDeployment, unprovenFindingsOf } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { runCli } from '../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../support/inputFiles.ts';
 

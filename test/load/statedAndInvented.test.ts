@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { withVersionMarks } from '../../src/analysis/check/guessedVersion.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { assertTimersFit } from '../../src/domain/scenario/scenarioLimits.ts';
 import { FILE_RULES } from '../../src/lint/allRules.ts';
 import { findAll } from '../../src/lint/runRules.ts';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { withVersionMarks } from '../../src/verdict/check/guessedVersion.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { diagnosticsOf, namedProject, writeFiles } from '../support/inputFiles.ts';
 
 const findingsOf = (files) => findAll(loadLintContext(namedProject(files), {}), FILE_RULES);

@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { parseDimension } from '../../src/commands/explore/shared/dimensions.ts';
 import { unitWarningsOf } from '../../src/commands/explore/shared/unitWarnings.ts';
 import { parseRate, rateText } from '../../src/domain/scenario/byteRates.ts';
@@ -10,6 +9,7 @@ import { counterexampleText } from '../../src/input/scenarioWriter/counterexampl
 import { defineCluster } from '../../src/library/defineCluster.ts';
 import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 function scenarioWith(extension, keys, change = []) {

@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { propertiesOf } from '../../properties/index.ts';
-import { checkDeployment } from '../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { verdictOfSearch } from '../../src/analysis/search/search.ts';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { verdictOfSearch } from '../../src/verdict/search/search.ts';
 import { runCli } from '../support/cli.ts';
 import { diagnosisOf } from '../support/diagnosis.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';

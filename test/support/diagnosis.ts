@@ -1,6 +1,7 @@
 /** What `run` and `explain` find out about a run, as data. Each function takes the arguments of `run`. */
-import { diagnoseRun } from '../../src/analysis/diagnosis/diagnoseRun.ts';
+
 import { prepareRun } from '../../src/commands/run/prepareRun.ts';
+import { diagnoseRun } from '../../src/diagnosis/diagnoseRun.ts';
 import { withFurtherChanges } from '../../src/load/furtherChanges.ts';
 import { parseArguments } from '../../src/main.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';

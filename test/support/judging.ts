@@ -1,17 +1,17 @@
 /** Results as data, without the cost of the later stages. */
 
-import { deploymentSource, Revision } from '../../src/analysis/remedies/revision.ts';
-import { fixDeployment } from '../../src/analysis/repair/fixDeployment.ts';
-import { Trials } from '../../src/analysis/repair/trials.ts';
-import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
-import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
 import { fixSummaryLines } from '../../src/commands/check/report/fixSummary.ts';
 import { createSurviveTaskHandler } from '../../src/commands/survive/failureTask.ts';
 import { judgeSurvival } from '../../src/commands/survive/judgeSurvival.ts';
 import { survivalVerdictOf } from '../../src/commands/survive/survive.ts';
 import { differencesOf, verdictOfDifferences } from '../../src/commands/test/baseline/differences.ts';
+import { deploymentSource, Revision } from '../../src/diagnosis/remedies/revision.ts';
+import { fixDeployment } from '../../src/diagnosis/repair/fixDeployment.ts';
+import { Trials } from '../../src/diagnosis/repair/trials.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
+import { gatherEvidence } from '../../src/verdict/evidence.ts';
+import { testDeployment } from '../../src/verdict/testDeployment.ts';
 import { NO_WORKER } from './commandHost.ts';
 
 /** What stands against a PASS in the files alone. */

@@ -1,7 +1,7 @@
 /** Imports and explains logs that are given as text. */
 
 import { importLogs } from '../../src/addons/incidents/logs/importLogs.ts';
-import { diagnose } from '../../src/analysis/incidents/diagnose.ts';
+import { diagnose } from '../../src/explain/incidents/diagnose.ts';
 import { explainableRun, runDocumentSchema } from '../../src/input/runResults/explainableRun.ts';
 
 /** `files` maps a file name to its text. */

@@ -3,8 +3,6 @@
 import { runAlerts } from '../../src/addons/alerts/command.ts';
 import { reportAlerts } from '../../src/addons/alerts/report/reportAlerts.ts';
 import { reportRehearsal, runRehearsal } from '../../src/addons/runbooks/command.ts';
-import { prepareDespiteFailedStarts } from '../../src/analysis/check/failedStarts.ts';
-import { maxFailingEventsOf } from '../../src/analysis/search/eventLimits.ts';
 import { resolveTargets } from '../../src/cli/resolveTargets.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { runExplore } from '../../src/commands/explore/command.ts';
@@ -13,6 +11,8 @@ import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
 import { explainWithProgress } from '../../src/commands/test/report/progress.ts';
 import { COMMANDS, parseArguments } from '../../src/main.ts';
+import { prepareDespiteFailedStarts } from '../../src/verdict/check/failedStarts.ts';
+import { maxFailingEventsOf } from '../../src/verdict/search/eventLimits.ts';
 import { parseOutput, runCli, withHost } from './cli.ts';
 import { commandHost } from './commandHost.ts';
 import { judgeTest } from './judging.ts';

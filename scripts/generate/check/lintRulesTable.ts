@@ -3,8 +3,8 @@
  * page.
  */
 
-import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { NOT_SIMULATED_REASONS } from '../../../src/lint/rule.ts';
+import { LINT_RULES } from '../../../src/verdict/check/checkRules.ts';
 
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';

@@ -3,8 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { bitsOf } from '../../../models/random.ts';
-import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
-import { gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import type { Verdict } from '../../../src/domain/verdict/verdict.ts';
@@ -18,6 +16,8 @@ import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { finalViews as simulatedViews } from '../../../src/simulation/run/nodeViews.ts';
 import { isInputError } from '../../../src/util/parsing/diagnostic.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
+import { gatherEvidence } from '../../../src/verdict/evidence.ts';
+import { judgeSingleFault } from '../../../src/verdict/search/judgeRun.ts';
 import { sendRequest } from '../../record/controlSocket.ts';
 import { finalViews } from '../../record/finalViews.ts';
 import { type Session, withSession } from '../../record/recordRun.ts';

@@ -8,8 +8,6 @@ import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
 import { sampleFaults } from '../../../src/addons/alerts/sampleFaults.ts';
 import { assessAlerts } from '../../../src/addons/alerts/verdicts.ts';
-import { judgeCase, judgeRun, judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
-import { checksOf } from '../../../src/analysis/search/searchPlan.ts';
 import { DEFAULT_POD_RUNS } from '../../../src/commands/survive/arguments.ts';
 import { FailureRunner } from '../../../src/commands/survive/failureRunner.ts';
 import {
@@ -38,6 +36,8 @@ import { prepare } from '../../../src/load/prepare.ts';
 import { builtInChecksFor } from '../../../src/simulation/run/builtInChecks.ts';
 import { distFile } from '../../../src/util/distFile.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
+import { judgeCase, judgeRun, judgeSingleFault } from '../../../src/verdict/search/judgeRun.ts';
+import { checksOf } from '../../../src/verdict/search/searchPlan.ts';
 
 export interface Comparison {
   readonly differences: readonly string[];

@@ -1,10 +1,11 @@
 /** Compares the limits that `explore` finds with a plain sweep: whole runs of each value, with none of its search. */
-import { judgeRun } from '../../../src/analysis/search/judgeRun.ts';
+
 import { argumentOf } from '../../../src/commands/explore/shared/valueRange.ts';
 import { situationsOf } from '../../../src/domain/metrics/situations.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { explore, studyOf } from '../../../src/study.ts';
+import { judgeRun } from '../../../src/verdict/search/judgeRun.ts';
 
 type Question = readonly [vary: string, fault: string, require: readonly string[], change?: string];
 

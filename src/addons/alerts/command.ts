@@ -2,7 +2,6 @@
  * `sentinelsim alerts`: simulates a scenario, or each fault of a deployment, and reports which alerts fire.
  */
 
-import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -25,6 +24,7 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../util/text/wrapAnywhere.ts';
+import { gatherEvidence } from '../../verdict/evidence.ts';
 import { warnOfAbsentSeries } from './absentSeries.ts';
 import { type AlertJob, type AlertRun, type AlertRunResult, createAlertWorker } from './alertWorker.ts';
 import type { AlertsRequest } from './arguments.ts';

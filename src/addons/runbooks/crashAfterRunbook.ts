@@ -1,6 +1,5 @@
 /** Tries the next crash and the other follow-up faults at the end of a runbook. */
 
-import { worstAfterRun } from '../../analysis/verdict/followUpFailures.ts';
 import { asSentence } from '../../cli/causeAndFix.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import { worseningText } from '../../domain/runResult/followUpText.ts';
@@ -12,6 +11,7 @@ import { judgeNextCrash } from '../../simulation/run/nextCrash.ts';
 import type { Simulate } from '../../simulation/run/referenceRun.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { joinSentences } from '../../util/text/format.ts';
+import { worstAfterRun } from '../../verdict/followUpFailures.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { changesCluster } from './leftoverState.ts';
 import type { Runbook, Step } from './parser/runbook.ts';

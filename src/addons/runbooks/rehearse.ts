@@ -1,8 +1,6 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import { relative, resolve } from 'node:path';
-import { COMMAND_EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import { isNextCrashFailure } from '../../analysis/verdict/followUpFailures.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
@@ -16,6 +14,8 @@ import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { COMMAND_EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
+import { isNextCrashFailure } from '../../verdict/followUpFailures.ts';
 import { answerChecklist, type CheckedStatement, findFalseClaims } from './checklist/answerChecklist.ts';
 import { collectEvidence } from './checklist/evidence.ts';
 import { findDeploymentFor } from './deployment/findDeployment.ts';

@@ -1,11 +1,6 @@
 /** Formats an explanation as text: in full, or as a summary that fits a given number of lines. */
-import {
-  type Explanation,
-  type Finding,
-  type Step,
-  stepSentence,
-} from '../../analysis/explain/explanation.ts';
-import { decisiveSteps, rankFindings } from '../../analysis/explain/ranking.ts';
+import { type Explanation, type Finding, type Step, stepSentence } from '../../explain/explanation.ts';
+import { decisiveSteps, rankFindings } from '../../explain/ranking.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';

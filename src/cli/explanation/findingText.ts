@@ -1,6 +1,6 @@
 /** Formats one finding of `explain`: its title, steps and notes, 100 columns wide. */
 
-import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
+import { type Finding, type Step, stepSentence } from '../../explain/explanation.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeAdvice, withoutFullStop } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';

@@ -1,5 +1,5 @@
 /** The times and the footer rows of an explanation of imported logs. */
-import type { Explanation, LogCoverage } from '../../analysis/explain/explanation.ts';
+import type { Explanation, LogCoverage } from '../../explain/explanation.ts';
 import { formatLogTimestamp } from '../../util/text/calendar.ts';
 import { formatTime, pluralize } from '../../util/text/format.ts';
 import { cappedRow, labelledRow } from '../footer.ts';

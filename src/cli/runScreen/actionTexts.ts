@@ -1,5 +1,9 @@
 /** The words for a restart and for a command, in the story and in the grid of nodes. */
 
+import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RespJson, RunAction } from '../../domain/runResult/runDocument.ts';
+import { type Predicate, regular } from '../../domain/scenario/actionMeaning.ts';
+import { changesMembership } from '../../domain/scenario/actionTable.ts';
 import {
   demotedAfter,
   type EventContext,
@@ -7,11 +11,7 @@ import {
   findRedisNode,
   promotedAfter,
   startsAsReplica,
-} from '../../analysis/explain/eventContext.ts';
-import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
-import type { RespJson, RunAction } from '../../domain/runResult/runDocument.ts';
-import { type Predicate, regular } from '../../domain/scenario/actionMeaning.ts';
-import { changesMembership } from '../../domain/scenario/actionTable.ts';
+} from '../../explain/eventContext.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
 

@@ -1,15 +1,15 @@
 /** The parts of the downtime, the Cause and the Fix of one run. */
 
-import { type DefectFix, type RunAdvice, unlessHarmful } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../analysis/diagnosis/causeText.ts';
-import { defectOfFinding, defectText } from '../../analysis/diagnosis/defects/defect.ts';
-import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
-import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
-import { LOSS_FIGURES } from '../../analysis/explain/figures.ts';
-import { fixWithoutCostText } from '../../analysis/explain/fixText.ts';
+import { type DefectFix, type RunAdvice, unlessHarmful } from '../../diagnosis/adviseOnRun.ts';
+import { causeText } from '../../diagnosis/causeText.ts';
+import { defectOfFinding, defectText } from '../../diagnosis/defects/defect.ts';
+import type { LossPart } from '../../diagnosis/lossParts.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { costText } from '../../domain/runResult/followUpText.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { type Step, stepSentence, type TriedFix } from '../../explain/explanation.ts';
+import { LOSS_FIGURES } from '../../explain/figures.ts';
+import { fixWithoutCostText } from '../../explain/fixText.ts';
 import {
   type DowntimeBreakdown,
   type DowntimePart,

@@ -1,7 +1,5 @@
 /** The table of write downtime and lost writes under three faults, with one row per client library. */
 
-import type { Forecast, Forecasts } from '../../analysis/clients/libraryForecasts.ts';
-import { clientOutcomeText } from '../../analysis/verdict/clientFailures.ts';
 import {
   CLIENT_FAULT_NAMES,
   CLIENT_FAULTS,
@@ -10,6 +8,8 @@ import {
 import { formatDowntime } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+import { clientOutcomeText } from '../../verdict/clientFailures.ts';
+import type { Forecast, Forecasts } from '../../verdict/clients/libraryForecasts.ts';
 import { moreLineFor, RANK, type Section } from './screenLayout.ts';
 
 const COLUMN_GAP = 2;

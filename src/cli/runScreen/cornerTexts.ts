@@ -1,10 +1,10 @@
 /** Reports what `run` finds in the fastest and the slowest cluster. */
 
-import { hasFailed } from '../../analysis/pods/podRestarts.ts';
-import { podFaultText, podRestartFailures } from '../../analysis/verdict/podFailures.ts';
 import { type TimingDependence, timingDependenceOf } from '../../domain/deployment/changes/timingCorners.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { formatList } from '../../util/text/format.ts';
+import { podFaultText, podRestartFailures } from '../../verdict/podFailures.ts';
+import { hasFailed } from '../../verdict/pods/podRestarts.ts';
 import type { ReportContext } from './reportContext.ts';
 
 export type PodRuns = Pick<ReportContext, 'podRestarts' | 'cornerTests'>;

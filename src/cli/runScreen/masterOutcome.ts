@@ -1,7 +1,7 @@
 /** Describes the result of the built-in failover test for one master. */
 
-import type { NoFailover, PermanentProblem } from '../../analysis/explain/explanation.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { NoFailover, PermanentProblem } from '../../explain/explanation.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { formatDowntime, formatExactMs, pluralize } from '../../util/text/format.ts';

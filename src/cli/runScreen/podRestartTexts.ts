@@ -1,8 +1,8 @@
 /** Reports what a container crash and a pod deletion do to a master, beside the built-in failover test. */
 
-import type { PodRestart, PodRestartRun } from '../../analysis/pods/podRestarts.ts';
-import { shareOfRunsText } from '../../analysis/verdict/podFailures.ts';
 import { formatDowntime, formatNumber } from '../../util/text/format.ts';
+import { shareOfRunsText } from '../../verdict/podFailures.ts';
+import type { PodRestart, PodRestartRun } from '../../verdict/pods/podRestarts.ts';
 
 const LABELS: Readonly<Record<PodRestart['kind'], string>> = {
   'crash-container': 'Container crash',

@@ -1,10 +1,10 @@
 /** The decisive events of Kubernetes pods, for the default screen. */
 import type { PodEventName } from '../../../models/events.ts';
 import { lookUp } from '../../../models/lookUp.ts';
-import type { EventContext } from '../../analysis/explain/eventContext.ts';
-import { podServerText } from '../../analysis/explain/podSteps.ts';
 import { podEventText } from '../../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import type { EventContext } from '../../explain/eventContext.ts';
+import { podServerText } from '../../explain/podSteps.ts';
 import { RANK } from './screenLayout.ts';
 
 export interface StoryEvent {

@@ -3,12 +3,12 @@
  * not apply.
  */
 
-import { type EventContext, eventsOf, findMonitoredMaster } from '../../analysis/explain/eventContext.ts';
 import { commandsText, FORCE_FAILOVER } from '../../domain/causes/manualRepairs.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { type EventContext, eventsOf, findMonitoredMaster } from '../../explain/eventContext.ts';
 import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import { defectNote, type RunNote, remark, warning } from './runNote.ts';
 

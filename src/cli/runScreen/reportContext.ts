@@ -1,16 +1,16 @@
 /** What the reports of a run need besides its run result. */
 
-import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
-import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
-import type { RunCause } from '../../analysis/diagnosis/cause.ts';
-import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
-import type { Explanation, NoFailover, Step } from '../../analysis/explain/explanation.ts';
-import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
-import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import type { RunAdvice } from '../../diagnosis/adviseOnRun.ts';
+import type { RunCause } from '../../diagnosis/cause.ts';
+import type { OtherEndings } from '../../diagnosis/otherEndings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';
+import type { Explanation, NoFailover, Step } from '../../explain/explanation.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import type { Forecasts } from '../../verdict/clients/libraryForecasts.ts';
+import type { ExhaustedResource } from '../../verdict/exhaustedResources.ts';
+import type { VerdictContext } from '../../verdict/runVerdict.ts';
 import type { Footer } from '../footer.ts';
 import type { RunNote } from './runNote.ts';
 

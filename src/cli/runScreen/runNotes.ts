@@ -3,6 +3,10 @@
  * note, or null if it does not apply.
  */
 
+import { POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
+import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
+import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
 import {
   demotedAfter,
   type EventContext,
@@ -11,12 +15,8 @@ import {
   findReplacingFailover,
   promotedAfter,
   startsAsReplica,
-} from '../../analysis/explain/eventContext.ts';
-import { deniedRightsOf } from '../../analysis/explain/handoverSteps.ts';
-import { POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
-import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
-import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
-import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
+} from '../../explain/eventContext.ts';
+import { deniedRightsOf } from '../../explain/handoverSteps.ts';
 import { addRightsText, missingFailoverRights } from '../../lint/failoverRights.ts';
 import { formatDowntime, formatList, pluralize, withoutFullStop } from '../../util/text/format.ts';
 import {

@@ -1,9 +1,9 @@
 /** The default screen of `run` and `explain`: the harm, the story, the parts of the downtime, one Cause and one Fix. */
 
-import { eventsOfCause } from '../../analysis/diagnosis/cause.ts';
-import { createEventContext, type EventContext } from '../../analysis/explain/eventContext.ts';
-import { notSimulated } from '../../analysis/explain/fixText.ts';
+import { eventsOfCause } from '../../diagnosis/cause.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { createEventContext, type EventContext } from '../../explain/eventContext.ts';
+import { notSimulated } from '../../explain/fixText.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { joinSentences, pluralize } from '../../util/text/format.ts';
 import { createPaint, type Paint } from '../../util/text/terminalColours.ts';

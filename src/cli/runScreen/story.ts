@@ -1,16 +1,6 @@
 /** The decisive events of a run, one sentence each, for the default screen. */
 
-import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
-import {
-  actionMentions,
-  configuredVotesNeeded,
-  demotedAfter,
-  type EventContext,
-  eventsOf,
-  findEventNear,
-  isFirstReport,
-  votesFor,
-} from '../../analysis/explain/eventContext.ts';
+import type { LossPart } from '../../diagnosis/lossParts.ts';
 import { hasFailedStart } from '../../domain/metrics/failedServers.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -32,6 +22,16 @@ import type { RunAction, RunEvent, RunFailover } from '../../domain/runResult/ru
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
 import { failedSwitchesOf } from '../../domain/runResult/stateSpans.ts';
 import { is, type Predicate } from '../../domain/scenario/actionMeaning.ts';
+import {
+  actionMentions,
+  configuredVotesNeeded,
+  demotedAfter,
+  type EventContext,
+  eventsOf,
+  findEventNear,
+  isFirstReport,
+  votesFor,
+} from '../../explain/eventContext.ts';
 import { firstOfEach, groupBy } from '../../util/sorted.ts';
 import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { commandText, restartPredicate } from './actionTexts.ts';

@@ -1,11 +1,6 @@
 /** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
 
-import { harmText } from '../../analysis/diagnosis/harmText.ts';
-import type { NoFailover } from '../../analysis/explain/explanation.ts';
-import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
-import type { ExhaustedResource } from '../../analysis/verdict/exhaustedResources.ts';
-import { isFollowUpFailure } from '../../analysis/verdict/followUpFailures.ts';
-import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import { harmText } from '../../diagnosis/harmText.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
@@ -22,6 +17,7 @@ import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
 import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
+import type { NoFailover } from '../../explain/explanation.ts';
 import { proxyClientName } from '../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
@@ -30,6 +26,10 @@ import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import type { Sentence } from '../../util/text/clauses.ts';
 import { asLowerBound, capitalize, formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
+import { BROKEN_CLUSTER } from '../../verdict/brokenCluster.ts';
+import type { ExhaustedResource } from '../../verdict/exhaustedResources.ts';
+import { isFollowUpFailure } from '../../verdict/followUpFailures.ts';
+import { overallVerdictOf, type VerdictContext } from '../../verdict/runVerdict.ts';
 import { asSentence } from '../causeAndFix.ts';
 import { headlineOf, knownFailureTexts } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';

@@ -1,13 +1,13 @@
 /** Adds to the findings of `check` the applications that only a run shows to be unable to write. */
 
-import { bySeverity } from '../../analysis/check/findings.ts';
-import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import { applicationWiringsOf } from '../../lint/applicationWirings.ts';
 import type { LintContext } from '../../lint/lintContext.ts';
 import { clientNotFollowing } from '../../lint/rules/clientNotFollowing.ts';
 import { findAll, type LintResult } from '../../lint/runRules.ts';
 import { prepare } from '../../load/prepare.ts';
 import { lineText, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { bySeverity } from '../../verdict/check/findings.ts';
+import { EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
 import type { CheckRequest } from './arguments.ts';
 
 export function withApplicationFindings(

@@ -4,12 +4,6 @@
  */
 
 import { basename, dirname, resolve } from 'node:path';
-import { checkAssumptions } from '../../analysis/check/checkAssumptions.ts';
-import { checkDeployment } from '../../analysis/check/findings.ts';
-import { loadLintContext } from '../../analysis/check/loadLintContext.ts';
-import { timingDependenceOfFindings } from '../../analysis/check/simulateCost.ts';
-import { checkSingleFile, type SingleFileScope } from '../../analysis/check/singleFile.ts';
-import { notJudgedIn } from '../../analysis/check/snapshotRules.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { announceManyNodes } from '../../cli/longWork.ts';
@@ -36,6 +30,12 @@ import { isPackageFile } from '../../util/parsing/examples.ts';
 import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
+import { checkAssumptions } from '../../verdict/check/checkAssumptions.ts';
+import { checkDeployment } from '../../verdict/check/findings.ts';
+import { loadLintContext } from '../../verdict/check/loadLintContext.ts';
+import { timingDependenceOfFindings } from '../../verdict/check/simulateCost.ts';
+import { checkSingleFile, type SingleFileScope } from '../../verdict/check/singleFile.ts';
+import { notJudgedIn } from '../../verdict/check/snapshotRules.ts';
 import { withApplicationFindings } from './applicationFindings.ts';
 import type { CheckRequest } from './arguments.ts';
 import { checkAnnotations, checkJson, checkJunit, checkSarif } from './report/checkFormats.ts';

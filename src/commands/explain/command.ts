@@ -1,11 +1,6 @@
 /** `sentinelsim explain`: explains logs, a run result, a scenario or a deployment, or looks up an event or a rule. */
 
 import { isatty } from 'node:tty';
-import { diagnoseRun, type RunDiagnosis } from '../../analysis/diagnosis/diagnoseRun.ts';
-import { explainWithFixes } from '../../analysis/diagnosis/explainWithFixes.ts';
-import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
-import { diagnose } from '../../analysis/incidents/diagnose.ts';
-import { gatherEvidence, REFUTING_ROWS } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import {
@@ -20,6 +15,9 @@ import { warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
 import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
+import { diagnoseRun, type RunDiagnosis } from '../../diagnosis/diagnoseRun.ts';
+import { explainWithFixes } from '../../diagnosis/explainWithFixes.ts';
+import type { Reload } from '../../diagnosis/fixes/fix.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
@@ -29,6 +27,7 @@ import {
   withSharedThresholds,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
+import { diagnose } from '../../explain/incidents/diagnose.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
 import { withFurtherChanges } from '../../load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
@@ -39,6 +38,7 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
+import { gatherEvidence, REFUTING_ROWS } from '../../verdict/evidence.ts';
 import type { ExplainRequest } from './arguments.ts';
 import { readExplainInput } from './explainInput.ts';
 import type { ExplainOutcome, IncidentReader } from './incidentReader.ts';

@@ -1,17 +1,17 @@
 /** Judges the thresholds of `explain --require`, and finds the reason for each figure. */
 
-import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
-import { explainRun } from '../../analysis/explain/explain.ts';
-import { rankFindings } from '../../analysis/explain/ranking.ts';
 import { ineffectiveActionText } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { CheckStatus } from '../../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../../experiment/requirements/runThresholds.ts';
+import { explainRun } from '../../explain/explain.ts';
+import { rankFindings } from '../../explain/ranking.ts';
 import { largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate, withActualDuration } from '../../simulation/run/simulate.ts';
+import { lintContextOf } from '../../verdict/check/loadLintContext.ts';
 
 export interface JudgedThreshold {
   readonly text: string;

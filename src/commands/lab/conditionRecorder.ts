@@ -1,8 +1,8 @@
 /** Notes the unmet condition for each client's writes while a run goes on, as `run` would if the run ended there. */
 
-import type { Track } from '../../analysis/trace/recordTrace.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import type { Track } from '../../explain/trace/recordTrace.ts';
 import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
 import { toMs } from '../../util/time.ts';
 import {

@@ -1,5 +1,5 @@
 /** Sentences about the servers' data at one instant: what was discarded, and what has no second copy. */
-import type { DataSnapshot, StreamPart } from '../../analysis/trace/serverData.ts';
+import type { DataSnapshot, StreamPart } from '../../explain/trace/serverData.ts';
 import { formatList, formatTimeRange, pluralize } from '../../util/text/format.ts';
 
 type ServersData = readonly (DataSnapshot & { readonly name: string })[];

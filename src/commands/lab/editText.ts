@@ -1,6 +1,6 @@
 /** The sandbox's sentence on an edit that is no event of the run: Undo, or a change to the whole run. */
 
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { settingChangedBy, settingTextAt } from './liveSettings.ts';
 import type { ScenarioChange } from './scenarioChanges.ts';
 

@@ -1,6 +1,5 @@
 /** The sites, hosts and pods of a run: how they nest, their state over time, and the actions that hit them. */
 
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
@@ -13,6 +12,7 @@ import {
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf, isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { isDownAt, isolationAt } from './nodeViewModels.ts';
 
 export interface FailureDomain {

@@ -1,6 +1,6 @@
 /** Joins the traces of two consecutive parts of a run. */
 
-import type { Trace, Track } from '../../analysis/trace/recordTrace.ts';
+import type { Trace, Track } from '../../explain/trace/recordTrace.ts';
 import { appendIfChanged } from './simulatorApi.ts';
 
 function joinTracks<Snapshot>(past: Track<Snapshot>, next: Track<Snapshot>): Track<Snapshot> {

@@ -1,6 +1,7 @@
 /** Reads which messages a step plays: from its `arrows` lines, or else from its text. */
-import { MESSAGE_TOPICS, type MessageTopic } from '../../analysis/trace/messageLabels.ts';
+
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { MESSAGE_TOPICS, type MessageTopic } from '../../explain/trace/messageLabels.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { nodeNamesOf } from './failureDomains.ts';

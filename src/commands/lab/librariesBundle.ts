@@ -4,10 +4,10 @@
  */
 
 export { findLibrary, libraryBehaviour } from '../../../models/client/libraries/index.ts';
-export { isAttemptInProgress, obstacleOf } from '../../analysis/explain/failoverObstacle.ts';
-export { sentinelLoginFinding } from '../../analysis/explain/sentinelLoginFinding.ts';
 export { PROFILES } from '../../domain/clients/profiles.ts';
 export { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
+export { isAttemptInProgress, obstacleOf } from '../../explain/failoverObstacle.ts';
+export { sentinelLoginFinding } from '../../explain/sentinelLoginFinding.ts';
 export {
   addRightsText,
   canCoordinateFailover,

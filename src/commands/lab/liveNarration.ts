@@ -1,10 +1,10 @@
 /** The steps of the sandbox: each action, each step of a failover once and with its messages, and each loss. */
 
-import type { Step } from '../../analysis/explain/explanation.ts';
-import type { MessageTopic } from '../../analysis/trace/messageLabels.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import type { Step } from '../../explain/explanation.ts';
+import type { MessageTopic } from '../../explain/trace/messageLabels.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatTimeRange, pluralize } from '../../util/text/format.ts';
 import type { MessageSelector } from './lessonSteps.ts';

@@ -3,10 +3,10 @@
  * does not simulate all that came before it. Its events are those of the same scenario simulated in one go.
  */
 
-import type { Field } from '../../analysis/trace/messageFields.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import type { Field } from '../../explain/trace/messageFields.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { ConditionRecorder } from './conditionRecorder.ts';
 import { type CrashForecast, crashForecastOf } from './crashForecast.ts';

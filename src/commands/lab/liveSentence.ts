@@ -1,6 +1,6 @@
 /** What the sandbox says at an instant: whether writes succeed, with the reason or the cost, and what happens. */
 
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
 import { groupBy } from '../../util/sorted.ts';
 import {

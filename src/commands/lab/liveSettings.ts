@@ -1,7 +1,7 @@
 /** The settings that SENTINEL SET changes in a running cluster, and their values at an instant. */
 
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatExactMs, formatList } from '../../util/text/format.ts';
 import { focusedMasterAt, trackEntryAt } from './nodeViewModels.ts';

@@ -2,8 +2,8 @@
 
 import { writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
-import type { LossPeriod } from '../../analysis/trace/lossPeriods.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import type { LossPeriod } from '../../explain/trace/lossPeriods.ts';
 import { toMs } from '../../util/time.ts';
 import type { MissingWrites } from './runView.ts';
 import {

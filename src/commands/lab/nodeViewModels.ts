@@ -1,7 +1,7 @@
 /** View models for the cluster diagram: the labels and the shape of each node at a given time. */
 
-import type { ClientSnapshot, SentinelSnapshot, ServerSnapshot } from '../../analysis/trace/nodeSnapshots.ts';
-import type { Trace, Track } from '../../analysis/trace/recordTrace.ts';
+import type { ClientSnapshot, SentinelSnapshot, ServerSnapshot } from '../../explain/trace/nodeSnapshots.ts';
+import type { Trace, Track } from '../../explain/trace/recordTrace.ts';
 import { formatRoughTime } from '../../util/text/format.ts';
 
 export type Tone = 'plain' | 'good' | 'bad';

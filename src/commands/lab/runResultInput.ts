@@ -3,10 +3,10 @@
  * shown as recorded.
  */
 
-import { diagnose } from '../../analysis/incidents/diagnose.ts';
-import { isImported } from '../../analysis/incidents/logs/logView.ts';
 import { workloadOf } from '../../domain/scenario/workload.ts';
 import { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { diagnose } from '../../explain/incidents/diagnose.ts';
+import { isImported } from '../../explain/incidents/logs/logView.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';

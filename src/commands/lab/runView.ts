@@ -3,10 +3,6 @@
  * analysis. Both are computed in the Web Worker.
  */
 
-import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
-import type { Explanation } from '../../analysis/explain/explanation.ts';
-import { buildMessageTable } from '../../analysis/trace/messageTable.ts';
-import { TRACE_LEAD_MS, type Trace, type Track } from '../../analysis/trace/recordTrace.ts';
 import { assumptionItems } from '../../cli/footer.ts';
 import { type FailoverPhases, phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { type RunMetrics, runMetricsOf } from '../../domain/metrics/runMetrics.ts';
@@ -15,6 +11,10 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
+import { explainDocument, explainRun } from '../../explain/explain.ts';
+import type { Explanation } from '../../explain/explanation.ts';
+import { buildMessageTable } from '../../explain/trace/messageTable.ts';
+import { TRACE_LEAD_MS, type Trace, type Track } from '../../explain/trace/recordTrace.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import type { UnmetCondition } from '../../simulation/conditions/breakdown.ts';
 import { judgeExpectation } from '../../simulation/run/evaluateExpectations.ts';

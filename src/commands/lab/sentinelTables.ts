@@ -1,7 +1,7 @@
 /** Tables of what Sentinels know: the nodes that each has discovered, and the replicas that a leader compares. */
 import { compareCandidates, type Ineligibility } from '../../../models/sentinel/selection.ts';
-import type { ReplicaView } from '../../analysis/explain/masterView.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { ReplicaView } from '../../explain/masterView.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { formatNumber, formatRoughTime } from '../../util/text/format.ts';
 import { focusedMasterAt } from './nodeViewModels.ts';
 

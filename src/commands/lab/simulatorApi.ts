@@ -3,13 +3,13 @@
  * the state of the first, such as the installed platforms.
  */
 
-export { explainDocument } from '../../analysis/explain/explain.ts';
-export { ExchangeLog } from '../../analysis/trace/exchangeLog.ts';
-export { periodsOfLostWrites } from '../../analysis/trace/lossPeriods.ts';
-export { messageFields } from '../../analysis/trace/messageFields.ts';
-export { rowsOf } from '../../analysis/trace/messageTable.ts';
-export { appendIfChanged, recordFrom, TRACE_LEAD_MS } from '../../analysis/trace/recordTrace.ts';
 export { assertFitsInLab } from '../../domain/scenario/scenarioLimits.ts';
+export { explainDocument } from '../../explain/explain.ts';
+export { ExchangeLog } from '../../explain/trace/exchangeLog.ts';
+export { periodsOfLostWrites } from '../../explain/trace/lossPeriods.ts';
+export { messageFields } from '../../explain/trace/messageFields.ts';
+export { rowsOf } from '../../explain/trace/messageTable.ts';
+export { appendIfChanged, recordFrom, TRACE_LEAD_MS } from '../../explain/trace/recordTrace.ts';
 export { unmetConditionAt } from '../../simulation/conditions/breakdown.ts';
 export { obstacleOfNextCrash } from '../../simulation/conditions/trialObstacle.ts';
 export { lostAckTimesUs, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';

@@ -1,7 +1,7 @@
 /** Finds the messages that a step of a lesson names in the trace of a run. */
-import type { MessageLabel, MessageTopic } from '../../analysis/trace/messageLabels.ts';
-import { firstRowFrom } from '../../analysis/trace/messageTable.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { MessageLabel, MessageTopic } from '../../explain/trace/messageLabels.ts';
+import { firstRowFrom } from '../../explain/trace/messageTable.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { withFigures } from './lessonRun.ts';
 import type { MessageSelector, TimedStep } from './lessonSteps.ts';
 import { isBlockedAt, isDownAt } from './nodeViewModels.ts';

@@ -1,7 +1,7 @@
 /** Down reports, votes and good replicas at one instant, as the nodes themselves count them. */
 import { majority } from '../../../models/sentinel/quorum.ts';
-import type { SentinelSnapshot } from '../../analysis/trace/nodeSnapshots.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { SentinelSnapshot } from '../../explain/trace/nodeSnapshots.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { focusedMasterAt, trackEntryAt } from './nodeViewModels.ts';
 
 export interface Tally {

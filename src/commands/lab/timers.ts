@@ -1,5 +1,5 @@
 /** The timers that the cluster is waiting for at one instant, each against its setting. */
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { focusedMasterAt, MIN_SHOWN_SILENCE_MS, silenceMsAt, trackEntryAt } from './nodeViewModels.ts';
 
 export interface Timer {

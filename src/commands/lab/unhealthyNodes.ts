@@ -1,6 +1,6 @@
 /** Describes in sentences what is wrong with the cluster at a given time. */
-import type { ServerSnapshot } from '../../analysis/trace/nodeSnapshots.ts';
-import type { Trace } from '../../analysis/trace/recordTrace.ts';
+import type { ServerSnapshot } from '../../explain/trace/nodeSnapshots.ts';
+import type { Trace } from '../../explain/trace/recordTrace.ts';
 import { formatList } from '../../util/text/format.ts';
 import { sentinelViewModel, serverViewModel, trackEntryAt } from './nodeViewModels.ts';
 

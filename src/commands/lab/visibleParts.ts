@@ -1,5 +1,5 @@
 /** The parts of the page that a lesson or one of its steps shows. */
-import type { MessageKind } from '../../analysis/trace/messageKinds.ts';
+import type { MessageKind } from '../../explain/trace/messageKinds.ts';
 
 /** Each group has one look in the diagram, and one entry in its legend. */
 export const MESSAGE_GROUP_BY_KIND = {

@@ -1,20 +1,14 @@
 /** Runs the analyses whose results the report of one run shows, and decides on its footer. */
 
-import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
-import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
-import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
-import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
-import { hasFailover } from '../../analysis/diagnosis/noFailover.ts';
-import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
-import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
-import { exhaustedResourcesOf } from '../../analysis/verdict/exhaustedResources.ts';
-import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import { type Footer, unreadOptionItems } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import { requireArgs } from '../../cli/options/questionOptions.ts';
 import { type PodRuns, podRunAssumptions, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
 import type { ReportContext } from '../../cli/runScreen/reportContext.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { diagnoseRun } from '../../diagnosis/diagnoseRun.ts';
+import type { Reload } from '../../diagnosis/fixes/fix.ts';
+import { hasFailover } from '../../diagnosis/noFailover.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -25,9 +19,15 @@ import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
+import { waitSummaries } from '../../explain/clientWaitFinding.ts';
+import { evidenceOfRun } from '../../explain/evidence.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { capitalize } from '../../util/text/format.ts';
+import { findWorkingFailover, forecastsOf } from '../../verdict/clients/libraryForecasts.ts';
+import { slowDnsWarning } from '../../verdict/clients/slowDns.ts';
+import { exhaustedResourcesOf } from '../../verdict/exhaustedResources.ts';
+import type { FurtherEvidence } from '../../verdict/runVerdict.ts';
 import type { RunRequest } from './arguments.ts';
 import { replayNotesOf } from './replayNotes.ts';
 

@@ -1,14 +1,5 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
-import { defectFixOf, unlessHarmful } from '../../analysis/diagnosis/adviseOnRun.ts';
-import { causeText } from '../../analysis/diagnosis/causeText.ts';
-import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
-import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
-import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
-import { afterRunsOf } from '../../analysis/verdict/followUpFailures.ts';
-import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
-import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
-import { independentFailuresOfRun } from '../../analysis/verdict/unknownValues.ts';
 import { afterLines } from '../../cli/afterRow.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
@@ -37,6 +28,10 @@ import { configWarningsOf, isLoadNote, withCautions } from '../../cli/runScreen/
 import { runSeeds } from '../../cli/runSeeds.ts';
 import { EXIT_CLOSED_PIPE, isStdoutClosed } from '../../cli/standardStreams.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { defectFixOf, unlessHarmful } from '../../diagnosis/adviseOnRun.ts';
+import { causeText } from '../../diagnosis/causeText.ts';
+import { diagnoseRun } from '../../diagnosis/diagnoseRun.ts';
+import type { Reload } from '../../diagnosis/fixes/fix.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
@@ -70,6 +65,11 @@ import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
+import { EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
+import { afterRunsOf } from '../../verdict/followUpFailures.ts';
+import type { VerdictContext } from '../../verdict/runVerdict.ts';
+import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../verdict/runVerdict.ts';
+import { independentFailuresOfRun } from '../../verdict/unknownValues.ts';
 import { embeddedScenarioJson } from '../lab/embeddedScenario.ts';
 import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
@@ -93,7 +93,7 @@ export async function runCommand(
   assertWithinLimits(prepared);
   if (request.lab) assertFitsInLab(prepared);
   if (request.trace !== undefined) {
-    const { traceLines } = await import('../../analysis/trace/traceLines.ts');
+    const { traceLines } = await import('../../explain/trace/traceLines.ts');
     for (const line of traceLines(prepared, request.seed)) {
       if (isStdoutClosed()) break;
       await printChunk(output, `${line}\n`);

@@ -1,12 +1,12 @@
 /** The notes of a run report that need more than its run result. */
 
-import type { Replay } from '../../analysis/diagnosis/replay.ts';
-import { ignoredSwitchesOf } from '../../analysis/explain/clientWaitFinding.ts';
-import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
-import { stepSentence } from '../../analysis/explain/explanation.ts';
 import { type RunNote, warning } from '../../cli/runScreen/runNote.ts';
+import type { Replay } from '../../diagnosis/replay.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { ignoredSwitchesOf } from '../../explain/clientWaitFinding.ts';
+import { evidenceOfRun } from '../../explain/evidence.ts';
+import { stepSentence } from '../../explain/explanation.ts';
 import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
 import { formatRoughTime, pluralize } from '../../util/text/format.ts';
 

@@ -1,7 +1,5 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
-import { adviseOnOperations } from '../../analysis/repair/adviseOnOperations.ts';
-import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { explainFailures } from '../../cli/explainFailures.ts';
@@ -13,6 +11,7 @@ import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../cli/testSetup.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
+import { adviseOnOperations } from '../../diagnosis/repair/adviseOnOperations.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
@@ -26,6 +25,7 @@ import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
+import { failedOperationsOf, isOperationFailure } from '../../verdict/operationFailures.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
 import { enumerateFailures, topologiesOf } from './failures.ts';
 import { createSurviveTaskHandler, survivalScenarioOf } from './failureTask.ts';

@@ -1,12 +1,12 @@
 /** The part of `survive` that decides its verdict. Double failures and improvements do not change it. */
 
-import { gatherEvidence, LEADING_ROWS } from '../../analysis/verdict/evidence.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { gatherEvidence, LEADING_ROWS } from '../../verdict/evidence.ts';
 import type { SurviveOptions } from './failureRunner.ts';
 import { type SingleFailureStage, survivalVerdictOf, surviveSingleFailures } from './survive.ts';
 

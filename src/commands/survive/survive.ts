@@ -2,10 +2,10 @@
  * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
  */
 
-import { diagnoseCause } from '../../analysis/diagnosis/cause.ts';
-import { causeText } from '../../analysis/diagnosis/causeText.ts';
-import { defectsFixText } from '../../analysis/diagnosis/defects/defect.ts';
-import { replay } from '../../analysis/diagnosis/replay.ts';
+import { diagnoseCause } from '../../diagnosis/cause.ts';
+import { causeText } from '../../diagnosis/causeText.ts';
+import { defectsFixText } from '../../diagnosis/defects/defect.ts';
+import { replay } from '../../diagnosis/replay.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import { zonesOf } from '../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';

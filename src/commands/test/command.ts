@@ -1,14 +1,6 @@
 /** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
 
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
-import { prepareDespiteFailedStarts } from '../../analysis/check/failedStarts.ts';
-import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
-import { maxFailingEventsOf } from '../../analysis/search/eventLimits.ts';
-import type { SearchFinding, SearchSummary } from '../../analysis/search/search.ts';
-import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
-import { BROKEN_CLUSTER, brokenClusterClauses } from '../../analysis/verdict/brokenCluster.ts';
-import { failureClauses } from '../../analysis/verdict/faultSummary.ts';
-import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -39,6 +31,14 @@ import { interruptibly } from '../../util/interruptibly.ts';
 import { clausesText } from '../../util/text/clauses.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
+import { BROKEN_CLUSTER, brokenClusterClauses } from '../../verdict/brokenCluster.ts';
+import { prepareDespiteFailedStarts } from '../../verdict/check/failedStarts.ts';
+import { failureClauses } from '../../verdict/faultSummary.ts';
+import { outcomeOfCheck } from '../../verdict/search/checkAdvice.ts';
+import { maxFailingEventsOf } from '../../verdict/search/eventLimits.ts';
+import type { SearchFinding, SearchSummary } from '../../verdict/search/search.ts';
+import type { SearchPlan } from '../../verdict/search/searchPlan.ts';
+import { type JudgedTest, testDeployment } from '../../verdict/testDeployment.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
 import { changedRow } from './baseline/report.ts';

@@ -1,8 +1,17 @@
 /** Saves the runs of a judged test, finds its Cause, and then searches for its Fix. */
 
-import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
-import type { OperationAdvice } from '../../analysis/repair/adviseOnOperations.ts';
-import type { FirstDiagnosis } from '../../analysis/repair/causeOfTest.ts';
+import { explainFailures } from '../../cli/explainFailures.ts';
+import type { TestSettings } from '../../cli/testPlan.ts';
+import type { FailureAdvice } from '../../diagnosis/repair/adviseOnFailure.ts';
+import type { OperationAdvice } from '../../diagnosis/repair/adviseOnOperations.ts';
+import type { FirstDiagnosis } from '../../diagnosis/repair/causeOfTest.ts';
+import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isStartFailure } from '../../domain/verdict/verdict.ts';
+import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
+import { InterruptedError } from '../../util/environmentError.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
+import { failedOperationsOf, isOperationFailure } from '../../verdict/operationFailures.ts';
 import {
   originOfTarget,
   type SavedCounterexample,
@@ -10,18 +19,9 @@ import {
   saveCounterexamples,
   saveRun,
   saveSplitVote,
-} from '../../analysis/search/saveCounterexamples.ts';
-import { verdictOfSearch } from '../../analysis/search/search.ts';
-import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
-import type { JudgedTest, TestSetup } from '../../analysis/verdict/testDeployment.ts';
-import { explainFailures } from '../../cli/explainFailures.ts';
-import type { TestSettings } from '../../cli/testPlan.ts';
-import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isStartFailure } from '../../domain/verdict/verdict.ts';
-import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
-import { InterruptedError } from '../../util/environmentError.ts';
-import { interruptibly } from '../../util/interruptibly.ts';
+} from '../../verdict/search/saveCounterexamples.ts';
+import { verdictOfSearch } from '../../verdict/search/search.ts';
+import type { JudgedTest, TestSetup } from '../../verdict/testDeployment.ts';
 import type { OperationReport } from './report/operationReport.ts';
 
 export interface ExplainedTest extends JudgedTest {
@@ -64,9 +64,9 @@ async function diagnoseOperations(
   };
   const replay = folder === null ? null : saveRun(run, originOfTarget(base), folder, texts);
   const { adviseOnOperations, causeOfOperations } = await import(
-    '../../analysis/repair/adviseOnOperations.ts'
+    '../../diagnosis/repair/adviseOnOperations.ts'
   );
-  const { revisionOfRun } = await import('../../analysis/remedies/revisionOfRun.ts');
+  const { revisionOfRun } = await import('../../diagnosis/remedies/revisionOfRun.ts');
   const revision = revisionOfRun(base);
   const cause = await interruptibly(() => causeOfOperations(operations, revision));
   const reportWith = (advice: OperationAdvice) => ({ ...operations, failure: { ...advice, state, replay } });
@@ -136,9 +136,9 @@ export async function explainTest(
   };
   try {
     if (!judged.summary.interrupted && hasFailedCheck(judged)) {
-      const { diagnoseTest } = await import('../../analysis/repair/causeOfTest.ts');
+      const { diagnoseTest } = await import('../../diagnosis/repair/causeOfTest.ts');
       const diagnosis = await diagnoseTest(base, judged, tellCause);
-      const { adviseOnFailure } = await import('../../analysis/repair/adviseOnFailure.ts');
+      const { adviseOnFailure } = await import('../../diagnosis/repair/adviseOnFailure.ts');
       const isDefaultTest = judged.plan.space.kind === 'single' && require.length === 0 && !client?.length;
       const advice = await adviseOnFailure(base, judged, diagnosis, setup, isDefaultTest);
       // A search that was cut short shows nothing, not even that there is no fix.

@@ -1,13 +1,13 @@
 /** The runs that `test --lab` opens. */
 
-import { findRelevantCauses } from '../../analysis/search/counterexampleCauses.ts';
-import { generateRun } from '../../analysis/search/generateRuns.ts';
-import type { SavedCounterexample } from '../../analysis/search/saveCounterexamples.ts';
-import type { SearchFinding } from '../../analysis/search/search.ts';
-import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { prepare } from '../../load/prepare.ts';
 import { withoutFullStop } from '../../util/text/format.ts';
+import { findRelevantCauses } from '../../verdict/search/counterexampleCauses.ts';
+import { generateRun } from '../../verdict/search/generateRuns.ts';
+import type { SavedCounterexample } from '../../verdict/search/saveCounterexamples.ts';
+import type { SearchFinding } from '../../verdict/search/search.ts';
+import type { SearchPlan } from '../../verdict/search/searchPlan.ts';
 import { createLabInput } from '../lab/createLabInput.ts';
 import type { LabInput } from '../lab/labInput.ts';
 import { reportedRunIndexes } from './report/testReport.ts';

@@ -1,8 +1,8 @@
 /** Tests `sentinelsim check` with a single config file. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkSingleFile } from '../../../src/analysis/check/singleFile.ts';
 import { confKindOf } from '../../../src/input/conf/singleConfFile.ts';
+import { checkSingleFile } from '../../../src/verdict/check/singleFile.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

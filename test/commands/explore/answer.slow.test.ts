@@ -11,7 +11,7 @@ import { splitCommandLine } from '../../../src/input/compose/parser/commandLine.
 import { studyOf } from '../../../src/study.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
-import { unwrapped } from '../../analysis/diagnosis/screenRows.ts';
+import { unwrapped } from '../../diagnosis/screenRows.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { answerWith, variantAt } from './yearly/report/answerFixtures.ts';

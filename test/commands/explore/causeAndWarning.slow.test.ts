@@ -5,7 +5,7 @@ import { faultStudyPage } from '../../../src/commands/explore/faults/report/page
 import { faultStudyMarkdown, faultStudyText } from '../../../src/commands/explore/faults/report/text.ts';
 import { splitCommandLine } from '../../../src/input/compose/parser/commandLine.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
-import { rowOf, unwrapped } from '../../analysis/diagnosis/screenRows.ts';
+import { rowOf, unwrapped } from '../../diagnosis/screenRows.ts';
 import { runCli } from '../../support/cli.ts';
 import { onlyFaultsArgs } from '../../support/fewFaults.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

@@ -1,6 +1,5 @@
 /** The built-in course: its order, and its answers and steps under every offered edit. */
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { keyFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
 import { dataNotesOf } from '../../../src/commands/lab/dataNotes.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../../src/commands/lab/lessonRun.ts';
@@ -13,6 +12,7 @@ import { analysisWithoutNarration, heldConditionsOf } from '../../../src/command
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
 import { discoveryTableAt, selectionTableAt } from '../../../src/commands/lab/sentinelTables.ts';
 import { talliesAt } from '../../../src/commands/lab/tallies.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { course, laterTermsIn, textOf } from './builtInCourse.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { columnsOf, dividingSideOf } from '../../../src/commands/lab/diagramColumns.ts';
 import { domainStateAt, failureDomainsOf } from '../../../src/commands/lab/failureDomains.ts';
 import { analyzeRun } from '../../../src/commands/lab/runView.ts';
 import { talliesAt } from '../../../src/commands/lab/tallies.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 
 const base = prepare('examples/scenarios/data-centre-down.yaml');

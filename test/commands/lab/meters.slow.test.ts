@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { replicaTalliesAt, talliesAt } from '../../../src/commands/lab/tallies.ts';
 import { timersAt } from '../../../src/commands/lab/timers.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 
 const MAX_TICK_MS = 100;

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { narrationOf } from '../../../src/commands/lab/narration.ts';
+import { explainRun } from '../../../src/explain/explain.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 
 test.each([

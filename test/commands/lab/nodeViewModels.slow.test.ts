@@ -10,7 +10,6 @@ import { expect, it } from 'vitest';
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
 import { type RedisState, whyWritesRefused } from '../../../models/redis/index.ts';
-import { recordTrace, type Trace } from '../../../src/analysis/trace/recordTrace.ts';
 import {
   clientViewModel,
   focusedMasterAt,
@@ -19,13 +18,14 @@ import {
   serverViewModel,
 } from '../../../src/commands/lab/nodeViewModels.ts';
 import type { ArbitraryRun } from '../../../src/experiment/arbitraries/printableRun.ts';
+import { recordTrace, type Trace } from '../../../src/explain/trace/recordTrace.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { createEndpointResolver } from '../../../src/simulation/run/addressResolution.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { formatRoughTime } from '../../../src/util/text/format.ts';
-import { OBSTACLE_SCENARIOS, WAIT_SCENARIOS } from '../../analysis/explain/explainScenarios.ts';
-import { textFragmentsOf } from '../../analysis/explain/textFragments.ts';
+import { OBSTACLE_SCENARIOS, WAIT_SCENARIOS } from '../../explain/explainScenarios.ts';
+import { textFragmentsOf } from '../../explain/textFragments.ts';
 import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 
 const SURPRISES = 'examples/surprises';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { compareOutcomes } from '../../../src/commands/lab/outcomeSummary.ts';
 import { analysisWithoutNarration } from '../../../src/commands/lab/runView.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

@@ -1,12 +1,12 @@
 /** Over random actions of the sandbox's menus, what it shows at an instant equals what `run` shows if it ends there. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { MIN_SAMPLE_INTERVAL_US } from '../../../src/analysis/trace/recordTrace.ts';
 import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
 import { liveStatusAt } from '../../../src/commands/lab/liveSentence.ts';
 import { EVENT_SHOWN_MS, endingAt, stepAt } from '../../../src/commands/lab/sandbox.ts';
 import { quorumAndMajorityAt } from '../../../src/commands/lab/tallies.ts';
 import { MIN_GAP_US } from '../../../src/domain/runResult/measureClient.ts';
+import { MIN_SAMPLE_INTERVAL_US } from '../../../src/explain/trace/recordTrace.ts';
 import { breakdownOf, STEP_MS, unmetConditionAt } from '../../../src/simulation/conditions/breakdown.ts';
 import { findClientLostWrites } from '../../../src/simulation/run/clientLostWrites.ts';
 import { nextCrashOfRun, Simulation } from '../../../src/simulation/run/simulation.ts';

@@ -1,6 +1,5 @@
 /** The picture of every step of the built-in course, as data. */
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { arrowsImpliedBy } from '../../../src/commands/lab/lessonArrows.ts';
 import { conditionsOf } from '../../../src/commands/lab/lessonRun.ts';
 import { timeSteps, withKeptArrows } from '../../../src/commands/lab/lessonSteps.ts';
@@ -12,6 +11,7 @@ import { covers, sideAreasOf } from '../../../src/commands/lab/page/diagram/part
 import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { messageRoundsOf } from '../../../src/commands/lab/stepMessages.ts';
 import { talliesAt } from '../../../src/commands/lab/tallies.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { course } from './builtInCourse.ts';
 
 const REAL_TIME = {

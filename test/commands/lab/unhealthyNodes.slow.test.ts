@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { describeUnhealthyNodes } from '../../../src/commands/lab/unhealthyNodes.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 
 test('unhealthy nodes are described in full sentences', () => {

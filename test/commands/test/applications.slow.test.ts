@@ -1,8 +1,8 @@
 import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EVIDENCE, gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { EVIDENCE, gatherEvidence } from '../../../src/verdict/evidence.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { soundProject } from '../../support/soundProject.ts';

@@ -6,7 +6,7 @@ import { testCommand } from '../../../src/commands/test/command.ts';
 import { explainTest } from '../../../src/commands/test/explainTest.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
-import { commandProject } from '../../analysis/repair/projects.ts';
+import { commandProject } from '../../diagnosis/repair/projects.ts';
 import { runBuiltCli, withHost } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { writeFleet } from '../../support/fleet.ts';

@@ -1,12 +1,12 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
 import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rolloutPlan.ts';
 import { simulateRollout } from '../../../src/commands/test/baseline/rollout/simulateRollout.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
+import { explainRun } from '../../../src/explain/explain.ts';
 import { prepare, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { copyOf, type Edit, versionLoader, withNodes } from '../../support/editedExamples.ts';

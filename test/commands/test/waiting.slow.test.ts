@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { passingProject } from '../../analysis/repair/projects.ts';
+import { passingProject } from '../../diagnosis/repair/projects.ts';
 import { writeFleet } from '../../support/fleet.ts';
 
 function start(cwd, ...flags) {

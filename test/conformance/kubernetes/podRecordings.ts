@@ -12,7 +12,6 @@ import {
   type PodFault,
 } from '../../../scripts/record/kubernetes/plan.ts';
 import type { PodRecording } from '../../../scripts/record/kubernetes/summarize.ts';
-import { judgeCase } from '../../../src/analysis/search/judgeRun.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { hasLostEarlierWrites } from '../../../src/domain/metrics/earlierWrites.ts';
 import { lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
@@ -29,6 +28,7 @@ import { prepare } from '../../../src/load/prepare.ts';
 import { isHealthy } from '../../../src/simulation/run/clusterHealth.ts';
 import { firstMaster } from '../../../src/simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
+import { judgeCase } from '../../../src/verdict/search/judgeRun.ts';
 
 export const SEEDS = 20;
 /** From this pressure on, the machine split votes and caused TILT. Such runs are kept, but not compared. */

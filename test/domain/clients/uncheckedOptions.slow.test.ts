@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findLibrary, LIBRARIES } from '../../../models/client/libraries/index.ts';
 import { isOption } from '../../../models/client/libraries/options.ts';
-import { EVIDENCE, gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import { parseApplication, withClientLibraries } from '../../../src/experiment/runner/applications.ts';
 import { defineCluster, prepare } from '../../../src/index.ts';
+import { EVIDENCE, gatherEvidence } from '../../../src/verdict/evidence.ts';
 import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { harmText } from '../../../src/analysis/diagnosis/harmText.ts';
+import { harmText } from '../../../src/diagnosis/harmText.ts';
 import { lostWritesClause } from '../../../src/domain/metrics/countedLoss.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';

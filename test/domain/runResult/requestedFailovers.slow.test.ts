@@ -1,9 +1,9 @@
 /** A report tells of SENTINEL FAILOVER only if someone has sent it. */
 import { describe, expect, test } from 'vitest';
-import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
-import { explainDocument, explainRun } from '../../../src/analysis/explain/explain.ts';
 import { storySection } from '../../../src/cli/runScreen/story.ts';
 import { failoversOf } from '../../../src/domain/runResult/failovers.ts';
+import { createEventContext } from '../../../src/explain/eventContext.ts';
+import { explainDocument, explainRun } from '../../../src/explain/explain.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { prepareTimeline, simulateTimeline } from '../../support/simulateTimeline.ts';
 

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { studyOf } from '../../../src/commands/explore/defineStudy.ts';
 import { workloadOf } from '../../../src/domain/scenario/workload.ts';
+import { recordTrace } from '../../../src/explain/trace/recordTrace.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const range = (count) => Array.from({ length: count }, (_, index) => index);

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createSearchTaskHandler } from '../../../src/analysis/search/searchTasks.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { cachedJudge } from '../../../src/experiment/shrinking/failingRun.ts';
 import { reportedSeeds, tryOtherSeeds, tuningSeeds } from '../../../src/experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { simplestRun } from '../../../src/experiment/shrinking/simplestRun.ts';
 import { parseScenario, prepare, simulate } from '../../../src/index.ts';
+import { createSearchTaskHandler } from '../../../src/verdict/search/searchTasks.ts';
 import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lintDeployment } from '../../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { LIMITS } from '../../../src/util/limits.ts';
+import { lintDeployment } from '../../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';

@@ -1,9 +1,9 @@
 /** Whose fault a failure is: the user's, the emulation's, or that of a service that does not matter. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkDeployment } from '../../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
+import { checkDeployment } from '../../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 const CONF = 'sentinel resolve-hostnames yes\nsentinel monitor m one 6379 2\n';

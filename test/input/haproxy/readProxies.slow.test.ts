@@ -1,11 +1,11 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkDeployment } from '../../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { checkDeployment } from '../../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeDeployment } from '../../support/composeDeployment.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

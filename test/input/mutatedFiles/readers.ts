@@ -7,7 +7,6 @@ import { importLogs } from '../../../src/addons/incidents/logs/importLogs.ts';
 import { readLogFiles, readNamesFile } from '../../../src/addons/incidents/logs/readFiles.ts';
 import { parseMarkdownRunbook } from '../../../src/addons/runbooks/parser/parseMarkdown.ts';
 import { parseScriptRunbook } from '../../../src/addons/runbooks/parser/parseScript.ts';
-import { explainDocument } from '../../../src/analysis/explain/explain.ts';
 import { readRecordings } from '../../../src/commands/compare/readRecordings.ts';
 import { readResults } from '../../../src/commands/explore/jobs/readResults.ts';
 import { readStudyFile } from '../../../src/commands/explore/shared/studyFile.ts';
@@ -17,6 +16,7 @@ import { type FileView, readConfLines } from '../../../src/domain/deployment/con
 import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
+import { explainDocument } from '../../../src/explain/explain.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
-import { actionFixes } from '../../../src/analysis/diagnosis/fixes/actionFixes.ts';
-import { replay } from '../../../src/analysis/diagnosis/replay.ts';
-import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { actionFixes } from '../../../src/diagnosis/fixes/actionFixes.ts';
+import { replay } from '../../../src/diagnosis/replay.ts';
 import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
+import { explainRun } from '../../../src/explain/explain.ts';
 import {
   eventsNamed,
   finalViewOf,

@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openHost } from '../../../src/addons/runbooks/host/openHost.ts';
-import { lintDeployment } from '../../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { prepare } from '../../../src/load/prepare.ts';
-import { withAllRepairs } from '../../analysis/repair/repairedFiles.ts';
+import { lintDeployment } from '../../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
+import { withAllRepairs } from '../../diagnosis/repair/repairedFiles.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 function project(image, { server = {}, sentinel = {}, files = {} }) {

@@ -17,8 +17,8 @@ test.each([
   ['src/engine/new.ts', ['test/conformance']],
   ['src/simulation/run/new.ts', ['test/simulation/run', 'test/conformance']],
   ['src/simulation/conditions/README.md', ['test/docs']],
-  ['src/lint/rules/new.ts', ['test/analysis/check']],
-  ['src/lint/edit/new.ts', ['test/analysis/repair']],
+  ['src/lint/rules/new.ts', ['test/verdict/check']],
+  ['src/lint/edit/new.ts', ['test/diagnosis/repair']],
   ['src/main.ts', ['test/cli']],
   ['src/index.ts', ['test/compatibility']],
   ['package.json', ['test/package']],
@@ -37,7 +37,7 @@ test.each([
 test('a shared helper chooses the slow tests that import it', () => {
   const chosen = slowTestsOf(selectTests(['test/support/share.ts'], tree));
   expect(chosen).toContain('test/support/share.slow.test.ts');
-  expect(chosen).toContain('test/analysis/diagnosis/laws.slow.test.ts');
+  expect(chosen).toContain('test/diagnosis/laws.slow.test.ts');
   expect(chosen).not.toContain('test/docs/links.slow.test.ts');
 });
 

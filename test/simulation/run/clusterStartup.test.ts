@@ -1,6 +1,6 @@
 /** Checks that a run starts once the cluster is in sync, or reports which nodes are not and why. */
 import { expect, test } from 'vitest';
-import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { explainRun } from '../../../src/explain/explain.ts';
 import {
   eventsNamed,
   finalViewOf,

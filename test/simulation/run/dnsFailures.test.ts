@@ -1,10 +1,10 @@
 /** Tests container hostnames and the effect of failing lookups, on 1 master, 2 replicas and 3 Sentinels. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { slowDnsWarning } from '../../../src/analysis/clients/slowDns.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { slowDnsWarning } from '../../../src/verdict/clients/slowDns.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { eventsNamed, simulateTimeline } from '../../support/simulateTimeline.ts';
 

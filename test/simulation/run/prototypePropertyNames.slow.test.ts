@@ -5,9 +5,9 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { explainDocument, explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
 import { explanationText } from '../../../src/cli/explanation/explanationText.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
+import { explainDocument, explainRun, whyNoFailover } from '../../../src/explain/explain.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';

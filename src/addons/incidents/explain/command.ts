@@ -1,6 +1,5 @@
 /** `sentinelsim explain` on the logs and replies of a real cluster. */
-import { diagnoseIncident } from '../../../analysis/incidents/diagnose.ts';
-import type { RuleFinding } from '../../../analysis/incidents/diagnosis/fact.ts';
+
 import { type Output, printWarnings } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { UsageError } from '../../../cli/usageError.ts';
@@ -9,6 +8,8 @@ import { inMemoryRunResult } from '../../../commands/explain/explainInput.ts';
 import type { ExplainOutcome } from '../../../commands/explain/incidentReader.ts';
 import { printExplanation } from '../../../commands/explain/report/printExplanation.ts';
 import type { Snapshot } from '../../../domain/liveState/snapshot.ts';
+import { diagnoseIncident } from '../../../explain/incidents/diagnose.ts';
+import type { RuleFinding } from '../../../explain/incidents/diagnosis/fact.ts';
 import { explainableRun, runDocumentSchema } from '../../../input/runResults/explainableRun.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { importWarningLines, importWithOptions } from '../import/importWithOptions.ts';

@@ -1,11 +1,11 @@
 /** The findings of `check` for a deployment that was named next to the evidence of an incident. */
 
 import { resolve } from 'node:path';
-import { lintDeployment } from '../../../analysis/check/findings.ts';
-import { loadLintContext } from '../../../analysis/check/loadLintContext.ts';
-import type { RuleFinding } from '../../../analysis/incidents/diagnosis/fact.ts';
+import type { RuleFinding } from '../../../explain/incidents/diagnosis/fact.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { withFileOverrides } from '../../../util/parsing/readFiles.ts';
+import { lintDeployment } from '../../../verdict/check/findings.ts';
+import { loadLintContext } from '../../../verdict/check/loadLintContext.ts';
 import { type LogFile, rawLines } from '../logs/textLines.ts';
 
 /** Null if the path is no deployment. */

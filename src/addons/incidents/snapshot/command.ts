@@ -1,10 +1,10 @@
 /** `sentinelsim snapshot`: saves a running cluster as a folder, and reports what its nodes show. */
 
-import { diagnoseIncident } from '../../../analysis/incidents/diagnose.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { printText, printToStderr } from '../../../cli/printing.ts';
 import { snapshotNameOf, takeSnapshot } from '../../../cli/takeSnapshot.ts';
 import { explanationJson } from '../../../commands/explain/report/explanationJson.ts';
+import { diagnoseIncident } from '../../../explain/incidents/diagnose.ts';
 import { assertSnapshotDestination, writeSnapshotFolder } from '../../../input/snapshot/snapshotFolder.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { SnapshotRequest } from './arguments.ts';

@@ -4,12 +4,12 @@
  */
 
 import { basename } from 'node:path';
-import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
-import { isNextCrashFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
+import { isNextCrashFailure } from '../../../verdict/followUpFailures.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import { FINDING_KINDS } from '../evaluation/errorFindings.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';

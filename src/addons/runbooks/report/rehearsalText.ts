@@ -3,7 +3,6 @@
  * false claims; `--verbose` adds every step and the whole checklist.
  */
 
-import { isNextCrashFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import { headlineOf, labelledText, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';
@@ -11,6 +10,7 @@ import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
+import { isNextCrashFailure } from '../../../verdict/followUpFailures.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {

@@ -1,9 +1,9 @@
 /** The built-in commands of `sentinelsim shell`, such as `wait`, `when`, `back` and `why`. */
 
-import { explainRun } from '../../../analysis/explain/explain.ts';
 import { eventNames } from '../../../cli/explanation/eventGlossary.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
+import { explainRun } from '../../../explain/explain.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { formatExactMs, formatTime } from '../../../util/text/format.ts';

@@ -1,8 +1,6 @@
 /** Machine-readable output formats of `sentinelsim check`: JSON, SARIF, GitHub annotations and JUnit. */
 
 import { relative, sep } from 'node:path';
-import { LINT_RULES } from '../../../analysis/check/checkRules.ts';
-import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
@@ -11,6 +9,8 @@ import { defaultFixOf } from '../../../lint/rule.ts';
 import type { LintFinding } from '../../../lint/runRules.ts';
 import { formatGitHubAnnotation, pathToUri } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
+import { LINT_RULES } from '../../../verdict/check/checkRules.ts';
+import { LIVE_RULES } from '../../../verdict/check/snapshotRules.ts';
 import { repeatsText } from './findingText.ts';
 import { type TargetArgs, tradeOffText } from './tradeOffText.ts';
 

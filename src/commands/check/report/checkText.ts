@@ -1,7 +1,5 @@
 /** The text output of `sentinelsim check`. The default screen lists every error and the first warnings, and counts the rest. */
 
-import { ownFirst } from '../../../analysis/check/reportOrder.ts';
-import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
@@ -19,6 +17,8 @@ import { formatList, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { ownFirst } from '../../../verdict/check/reportOrder.ts';
+import type { SingleFileScope } from '../../../verdict/check/singleFile.ts';
 import { type Fact, factsOf, selectionsOf } from './facts.ts';
 import { type FindingStyle, findingLines } from './findingText.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';

@@ -1,8 +1,8 @@
 /** The changes that `check --fix` offers. */
 
 import { structuredPatch } from 'diff';
-import type { Revision } from '../../../analysis/remedies/revision.ts';
 import { fileText } from '../../../cli/positionText.ts';
+import type { Revision } from '../../../diagnosis/remedies/revision.ts';
 import type { Redact } from '../../../domain/secrets/redactCommands.ts';
 import { storedWordFilter } from '../../../domain/secrets/storedWords.ts';
 import { allServicesOf, deploymentOf } from '../../../lint/lintContext.ts';

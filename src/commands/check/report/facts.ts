@@ -1,8 +1,8 @@
 /** Chooses what the default screen of `check` lists: one entry for each fact, and only those that matter most. */
 
-import { ownFirst } from '../../../analysis/check/reportOrder.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { LintFinding } from '../../../lint/runRules.ts';
+import { ownFirst } from '../../../verdict/check/reportOrder.ts';
 
 /** The findings that one change removes. The first is the most severe, and stands for all. */
 export type Fact = readonly [LintFinding, ...LintFinding[]];

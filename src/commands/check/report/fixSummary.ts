@@ -1,14 +1,14 @@
 /** What `check --fix` says about its repairs, before and after the diff. */
 
-import type { Revision } from '../../../analysis/remedies/revision.ts';
-import type { FixOutcome } from '../../../analysis/repair/fixDeployment.ts';
-import { newFindingsOf, repairCostsOf } from '../../../analysis/repair/repairCosts.ts';
-import { startErrorsOf } from '../../../analysis/repair/startErrors.ts';
-import type { Trials } from '../../../analysis/repair/trials.ts';
 import { LABEL_WIDTH } from '../../../cli/footer.ts';
 import { operationAdviceTexts } from '../../../cli/operationText.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/testAdvice.ts';
+import type { Revision } from '../../../diagnosis/remedies/revision.ts';
+import type { FixOutcome } from '../../../diagnosis/repair/fixDeployment.ts';
+import { newFindingsOf, repairCostsOf } from '../../../diagnosis/repair/repairCosts.ts';
+import { startErrorsOf } from '../../../diagnosis/repair/startErrors.ts';
+import type { Trials } from '../../../diagnosis/repair/trials.ts';
 import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { Repair } from '../../../lint/repairs/repair.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';

@@ -2,13 +2,12 @@
 
 import { dirname, isAbsolute, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { checkSingleFile } from '../../../analysis/check/singleFile.ts';
-import { deploymentSource, Revision, type RevisionSource } from '../../../analysis/remedies/revision.ts';
-import { fixDeployment } from '../../../analysis/repair/fixDeployment.ts';
-import { MAX_REPAIR_RUNS, Trials } from '../../../analysis/repair/trials.ts';
 import { type Output, printText, startProgress } from '../../../cli/printing.ts';
 import { DEFAULT_TEST, setupWith } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
+import { deploymentSource, Revision, type RevisionSource } from '../../../diagnosis/remedies/revision.ts';
+import { fixDeployment } from '../../../diagnosis/repair/fixDeployment.ts';
+import { MAX_REPAIR_RUNS, Trials } from '../../../diagnosis/repair/trials.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../lint/lintContext.ts';
 import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../lint/repairs/steps.ts';
@@ -22,6 +21,7 @@ import { encodeVerbatim } from '../../../util/text/rawBytes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
+import { checkSingleFile } from '../../../verdict/check/singleFile.ts';
 import type { CheckRequest } from '../arguments.ts';
 import { diffText } from './diffText.ts';
 import { fixSummaryLines, startErrorLines } from './fixSummary.ts';

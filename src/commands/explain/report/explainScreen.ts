@@ -1,7 +1,5 @@
 /** The screen of `explain` for logs, replies and stored runs: the findings, then what they rest on and what to run next. */
 
-import type { Explanation } from '../../../analysis/explain/explanation.ts';
-import { rankFindings } from '../../../analysis/explain/ranking.ts';
 import { explanationText, summaryLines } from '../../../cli/explanation/explanationText.ts';
 import { coverageRows } from '../../../cli/explanation/logCoverageText.ts';
 import { labelledRow, nextRow } from '../../../cli/footer.ts';
@@ -11,6 +9,8 @@ import {
   ineffectiveActionText,
 } from '../../../domain/runResult/actions/ineffectiveActions.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { Explanation } from '../../../explain/explanation.ts';
+import { rankFindings } from '../../../explain/ranking.ts';
 import { formatMs, formatNumber } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';

@@ -1,8 +1,8 @@
 /** The output of `explain --json`. */
 
-import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { Explanation } from '../../../explain/explanation.ts';
 
 export function explanationJson(
   explanation: Explanation,

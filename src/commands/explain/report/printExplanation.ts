@@ -1,6 +1,6 @@
-import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import { type Output, printText } from '../../../cli/printing.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
+import type { Explanation } from '../../../explain/explanation.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExplainRequest } from '../arguments.ts';
 import { type ExplainedInput, explainScreen } from './explainScreen.ts';

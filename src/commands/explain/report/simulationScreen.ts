@@ -1,24 +1,24 @@
 /** The screens of `explain` for a simulation. The default is that of `run`, with the steps of the protocol. */
 
-import type { RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
-import { explainWithDefects, resultTexts } from '../../../analysis/diagnosis/explainWithFixes.ts';
-import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
-import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
-import { gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
-import { exhaustedResourcesOf } from '../../../analysis/verdict/exhaustedResources.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
 import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import type { ReportOptions } from '../../../cli/runScreen/reportContext.ts';
 import { runScreenText } from '../../../cli/runScreen/runScreen.ts';
+import type { RunDiagnosis } from '../../../diagnosis/diagnoseRun.ts';
+import { explainWithDefects, resultTexts } from '../../../diagnosis/explainWithFixes.ts';
 import { ineffectiveActionText } from '../../../domain/runResult/actions/ineffectiveActions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
+import type { Explanation, Step } from '../../../explain/explanation.ts';
+import { decisiveSteps } from '../../../explain/ranking.ts';
 import type { RunResult } from '../../../simulation/run/simulate.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { gatherEvidence, LEADING_ROWS } from '../../../verdict/evidence.ts';
+import { exhaustedResourcesOf } from '../../../verdict/exhaustedResources.ts';
 import { glossaryHints, LAB_HINT, scenarioRow } from './explainScreen.ts';
 
 /** The polling of INFO, which the part `promotion` already tells of. */

@@ -1,10 +1,10 @@
 /** Says what changes between listed variants, and by how much. */
 
-import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { MINOR_LOSS_WRITES } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, pluralize, withoutFullStop } from '../../../util/text/format.ts';
+import { durationCell } from '../../../verdict/measuredValues.ts';
 import type { FaultVariant, RunFigure, VariantFigure } from '../shared/faultAnswer.ts';
 import { compareRuns } from './typicalRuns.ts';
 import { namesOf, plainNameOf } from './variantNames.ts';

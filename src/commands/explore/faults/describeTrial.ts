@@ -1,11 +1,5 @@
 /** Turns the runs of one configuration into its entry of the result. */
 
-import type { SearchFinding } from '../../../analysis/search/search.ts';
-import {
-  counterexampleSummary,
-  failureClauses,
-  failureText,
-} from '../../../analysis/verdict/faultSummary.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
@@ -14,6 +8,8 @@ import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { fitsOneRun } from '../../../experiment/requirements/runThresholds.ts';
 import { pluralize } from '../../../util/text/format.ts';
+import { counterexampleSummary, failureClauses, failureText } from '../../../verdict/faultSummary.ts';
+import type { SearchFinding } from '../../../verdict/search/search.ts';
 import { faultsIn } from '../shared/configuration.ts';
 import { type RequestedSetting, settingOf, standardName } from '../shared/dimensions.ts';
 import type { FaultVariant, JudgedThreshold, WorstFigure } from '../shared/faultAnswer.ts';

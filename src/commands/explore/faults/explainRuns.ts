@@ -1,8 +1,9 @@
 /** The Cause and the Fix of a variant's run, which are those that `run` gives. */
-import { causeText } from '../../../analysis/diagnosis/causeText.ts';
-import { diagnoseRun, type RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
-import type { Reload } from '../../../analysis/diagnosis/fixes/fix.ts';
+
 import { causeAndFixOfRun } from '../../../cli/runScreen/adviceRows.ts';
+import { causeText } from '../../../diagnosis/causeText.ts';
+import { diagnoseRun, type RunDiagnosis } from '../../../diagnosis/diagnoseRun.ts';
+import type { Reload } from '../../../diagnosis/fixes/fix.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { fitsOneRun, withThresholds } from '../../../experiment/requirements/runThresholds.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';

@@ -1,15 +1,15 @@
 /** Says which part of the downtime differs between variants, and which varied setting has played no part. */
 
+import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
+import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
+import { lazy } from '../../../util/memoize.ts';
+import { asLowerBound, formatDowntime } from '../../../util/text/format.ts';
 import {
   MIN_PART_MS,
   unusedSettingText,
   type WorstOutage,
   worstPartsOf,
-} from '../../../analysis/search/worstOutage.ts';
-import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
-import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
-import { lazy } from '../../../util/memoize.ts';
-import { asLowerBound, formatDowntime } from '../../../util/text/format.ts';
+} from '../../../verdict/search/worstOutage.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
 import type { Judged } from './searchRange.ts';
 import { nameAfter, plainNameOf } from './variantNames.ts';

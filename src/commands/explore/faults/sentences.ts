@@ -1,8 +1,8 @@
 /** The question and the answer of a study with named faults or a range, in words. */
 
-import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { durationCell } from '../../../verdict/measuredValues.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { ValueRange } from '../shared/valueRange.ts';

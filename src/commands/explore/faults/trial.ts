@@ -1,15 +1,5 @@
 /** Judges one configuration with the search of `test`. */
 
-import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.ts';
-import type { SearchFinding } from '../../../analysis/search/search.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { failedWorstFirst, failureClauses } from '../../../analysis/verdict/faultSummary.ts';
-import {
-  type DeploymentTest,
-  independentFailuresOfTest,
-  testDeployment,
-} from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -19,6 +9,16 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../verdict/evidence.ts';
+import { failedWorstFirst, failureClauses } from '../../../verdict/faultSummary.ts';
+import { defaultNamedFaultSeeds } from '../../../verdict/search/namedFaultRuns.ts';
+import type { SearchFinding } from '../../../verdict/search/search.ts';
+import type { Check, SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import {
+  type DeploymentTest,
+  independentFailuresOfTest,
+  testDeployment,
+} from '../../../verdict/testDeployment.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 

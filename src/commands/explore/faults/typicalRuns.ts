@@ -1,13 +1,13 @@
 /** Adds to a listed variant the figures of each run, its typical runs, and the runs that end otherwise. */
 
-import { lossPartsOf } from '../../../analysis/diagnosis/lossParts.ts';
-import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
-import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../analysis/search/runEnding.ts';
+import { lossPartsOf } from '../../../diagnosis/lossParts.ts';
+import { type Replay, replay } from '../../../diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { rejectedCommandTexts } from '../../../domain/runResult/actions/rejectedCommands.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../verdict/search/runEnding.ts';
 import type { FaultVariant, FigurePart, RunFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { commandOf } from './describeTrial.ts';

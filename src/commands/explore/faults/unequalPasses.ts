@@ -1,9 +1,9 @@
 /** Says so if a value or variant that passes does clearly more harm than another that passes. */
 
-import { DOWNTIME_MARGIN_MS, differsClearly } from '../../../analysis/search/runEnding.ts';
 import { MINOR_LOSS_WRITES } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
+import { DOWNTIME_MARGIN_MS, differsClearly } from '../../../verdict/search/runEnding.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
 import { figureText, fullNameOf } from './sentences.ts';
 import { compareRuns } from './typicalRuns.ts';

@@ -3,9 +3,9 @@
  * only later ones. So of two thresholds that pull one setting apart, the later must be met by another setting.
  */
 
-import { subjectOf } from '../../../analysis/search/recordedSearch.ts';
-import type { Check } from '../../../analysis/search/searchPlan.ts';
 import { searchChanges, type Tried } from '../../../experiment/changeSearch.ts';
+import { subjectOf } from '../../../verdict/search/recordedSearch.ts';
+import type { Check } from '../../../verdict/search/searchPlan.ts';
 import { type Choice, keyOf, limitOfCheck, type Probes } from './probes.ts';
 import type { Tunable } from './tunables.ts';
 

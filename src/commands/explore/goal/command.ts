@@ -1,12 +1,12 @@
 /** `sentinelsim explore` with thresholds, and nothing to vary or compare. */
 
-import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
+import { MAX_REPAIR_RUNS } from '../../../diagnosis/repair/trials.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';

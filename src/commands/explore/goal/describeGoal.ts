@@ -1,14 +1,8 @@
 /** Turns the result of a goal search into the lines to change, what they cost, and the verdict. */
 
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
-import { repairCostsOf } from '../../../analysis/repair/repairCosts.ts';
-import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
-import { titleOf } from '../../../analysis/search/searchPlan.ts';
-import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
-import { failureText } from '../../../analysis/verdict/faultSummary.ts';
-import { measuredText } from '../../../analysis/verdict/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
+import { repairCostsOf } from '../../../diagnosis/repair/repairCosts.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
@@ -30,6 +24,12 @@ import { instructionFor } from '../../../lint/repairs/instruction.ts';
 import { repairClause } from '../../../lint/repairs/repair.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
+import { failureText } from '../../../verdict/faultSummary.ts';
+import { measuredText } from '../../../verdict/measuredValues.ts';
+import { howToExercise } from '../../../verdict/search/checkAdvice.ts';
+import { type SearchFinding, verdictOfSearch } from '../../../verdict/search/search.ts';
+import { titleOf } from '../../../verdict/search/searchPlan.ts';
+import { brokenThresholdText } from '../../../verdict/search/splitVote.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
 import { failureOfFiles, isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';

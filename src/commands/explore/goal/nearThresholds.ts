@@ -5,8 +5,8 @@ import {
   type RecordedSearch,
   runsOfCheck,
   subjectOf,
-} from '../../../analysis/search/recordedSearch.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+} from '../../../verdict/search/recordedSearch.ts';
+import type { Check, SearchPlan } from '../../../verdict/search/searchPlan.ts';
 import { SAFE_SHARE } from './chooseSettings.ts';
 import { limitOfCheck } from './probes.ts';
 

@@ -1,18 +1,6 @@
 /** Judges settings on the few runs that were the worst in earlier tests, which costs far less than a test. */
 
 import { setImmediate } from 'node:timers/promises';
-import { judgeCase } from '../../../analysis/search/judgeRun.ts';
-import { isNamedFaultRun, judgeNamedFault } from '../../../analysis/search/namedFaultRuns.ts';
-import {
-  caseOfRun,
-  faultClassOf,
-  type RecordedSearch,
-  runsOfCheck,
-  verdictOfCheck,
-} from '../../../analysis/search/recordedSearch.ts';
-import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { limitsUnbounded, unboundedFiguresOf } from '../../../analysis/search/unboundedFigures.ts';
-import type { TestSetup } from '../../../analysis/verdict/testDeployment.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
@@ -23,6 +11,18 @@ import { withChanges } from '../../../library/defineCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
+import { judgeCase } from '../../../verdict/search/judgeRun.ts';
+import { isNamedFaultRun, judgeNamedFault } from '../../../verdict/search/namedFaultRuns.ts';
+import {
+  caseOfRun,
+  faultClassOf,
+  type RecordedSearch,
+  runsOfCheck,
+  verdictOfCheck,
+} from '../../../verdict/search/recordedSearch.ts';
+import { type Check, checksOf, type SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import { limitsUnbounded, unboundedFiguresOf } from '../../../verdict/search/unboundedFigures.ts';
+import type { TestSetup } from '../../../verdict/testDeployment.ts';
 import type { Tunable } from './tunables.ts';
 
 /** The tunables that differ from the files, each with its value. */

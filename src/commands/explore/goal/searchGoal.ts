@@ -4,17 +4,10 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { deploymentSource, Revision } from '../../../analysis/remedies/revision.ts';
-import { findPlan } from '../../../analysis/repair/findRepairs.ts';
-import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
-import { failedChecksOf, Trials } from '../../../analysis/repair/trials.ts';
-import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import type { SplitVote } from '../../../analysis/search/splitVote.ts';
-import {
-  type DeploymentTest,
-  type TestSetup,
-  testDeployment,
-} from '../../../analysis/verdict/testDeployment.ts';
+import { deploymentSource, Revision } from '../../../diagnosis/remedies/revision.ts';
+import { findPlan } from '../../../diagnosis/repair/findRepairs.ts';
+import { newFindingsOf } from '../../../diagnosis/repair/repairCosts.ts';
+import { failedChecksOf, Trials } from '../../../diagnosis/repair/trials.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
@@ -25,6 +18,9 @@ import type { LintFinding } from '../../../lint/runRules.ts';
 import { InterruptedError } from '../../../util/environmentError.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { type Check, checksOf, type SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import type { SplitVote } from '../../../verdict/search/splitVote.ts';
+import { type DeploymentTest, type TestSetup, testDeployment } from '../../../verdict/testDeployment.ts';
 import { isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
 import { lastResortsIn } from './chooseSettings.ts';
 import { failsBeyondSplitVotes, narrowThresholdsOf, repetitionsAfter } from './nearThresholds.ts';

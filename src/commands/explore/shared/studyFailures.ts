@@ -1,12 +1,12 @@
 /** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
 
-import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { isFollowUpFailure } from '../../../analysis/verdict/followUpFailures.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { paragraphOf } from '../../../util/text/clauses.ts';
 import { decapitalizeWord } from '../../../util/text/format.ts';
+import { EVIDENCE, gatherEvidence } from '../../../verdict/evidence.ts';
+import { isFollowUpFailure } from '../../../verdict/followUpFailures.ts';
 
 export interface StudyFailure extends KnownFailure {
   /** Set if the current files have it too, and it does not bear on the question. */

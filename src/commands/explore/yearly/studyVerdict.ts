@@ -1,6 +1,5 @@
 /** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
 
-import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import {
   type CheckStatus,
@@ -9,6 +8,7 @@ import {
   type KnownFailure,
   type Verdict,
 } from '../../../domain/verdict/verdict.ts';
+import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
 import { titleOf } from '../shared/settingValues.ts';
 import {
   codesInFilesOf,

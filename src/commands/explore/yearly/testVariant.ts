@@ -1,8 +1,5 @@
 /** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
 
-import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
-import { failedWorstFirst, failureClauses } from '../../../analysis/verdict/faultSummary.ts';
-import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -12,6 +9,9 @@ import { distFile } from '../../../util/distFile.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import type { Clauses } from '../../../util/text/clauses.ts';
+import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
+import { failedWorstFirst, failureClauses } from '../../../verdict/faultSummary.ts';
+import { testDeployment } from '../../../verdict/testDeployment.ts';
 import { prepareConfiguration } from '../shared/configuration.ts';
 import type { Study, Variant } from '../shared/studyDefinition.ts';
 

@@ -1,7 +1,5 @@
 /** Judges the default runs of `sentinelsim test` one by one, and sums them up for each single failure. */
 
-import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
-import { gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
 import type { IneffectiveAction } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -15,6 +13,8 @@ import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../experiment/runner/singleFaults.ts';
 import { groupBy } from '../../../util/sorted.ts';
+import { gatherEvidence } from '../../../verdict/evidence.ts';
+import { judgeSingleFault, type SingleFaultResult } from '../../../verdict/search/judgeRun.ts';
 import { domainLabel } from '../failureDomains.ts';
 import { type SplitVoteRun, splitVoteRunOf } from './splitVoteRun.ts';
 

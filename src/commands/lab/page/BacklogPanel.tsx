@@ -1,7 +1,7 @@
 /** Draws a master's replication stream by offset, with its backlog as a window, and how far each replica has come. */
 import type { JSX } from 'preact';
 import { decidePsync } from '../../../../models/redis/replication/psync.ts';
-import type { ReplicationSnapshot } from '../../../analysis/trace/replicationSnapshot.ts';
+import type { ReplicationSnapshot } from '../../../explain/trace/replicationSnapshot.ts';
 import { formatBytes } from '../../../util/text/format.ts';
 import { trackEntryAt } from '../nodeViewModels.ts';
 import { isNodeShown } from './lessonProgress.ts';

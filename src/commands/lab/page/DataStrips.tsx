@@ -1,7 +1,7 @@
 /** Each server's key count and replication stream. A write has the same position in every strip: the time of its acknowledgement. */
 
 import type { JSX } from 'preact';
-import type { StreamPart } from '../../../analysis/trace/serverData.ts';
+import type { StreamPart } from '../../../explain/trace/serverData.ts';
 import { formatNumber, formatTimeRange, pluralize } from '../../../util/text/format.ts';
 import { dataNotesOf, discardsOf } from '../dataNotes.ts';
 import { trackEntryAt } from '../nodeViewModels.ts';

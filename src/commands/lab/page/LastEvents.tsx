@@ -4,9 +4,9 @@
  */
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Track } from '../../../analysis/trace/recordTrace.ts';
 import { eventDescription } from '../../../cli/explanation/eventGlossary.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
+import type { Track } from '../../../explain/trace/recordTrace.ts';
 import { formatTime } from '../../../util/text/format.ts';
 import { trackEntryAt } from '../nodeViewModels.ts';
 import { now, seek } from './playback.ts';

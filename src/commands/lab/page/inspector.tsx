@@ -1,7 +1,7 @@
 /** The popover with the state of a node or the fields of a message. */
 import type { ComponentChildren } from 'preact';
-import type { InspectionTarget } from '../../../analysis/trace/inspect.ts';
-import type { Field } from '../../../analysis/trace/messageFields.ts';
+import type { InspectionTarget } from '../../../explain/trace/inspect.ts';
+import type { Field } from '../../../explain/trace/messageFields.ts';
 import { openPopover } from './Popover.tsx';
 import { now, setPlaying } from './playback.ts';
 import { shortenNames } from './shortNames.ts';

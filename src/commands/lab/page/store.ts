@@ -1,7 +1,7 @@
 /** The lab's state: the current input, the user's changes, and the resulting runs. */
 
 import { batch, computed, signal } from '@preact/signals';
-import type { Trace } from '../../../analysis/trace/recordTrace.ts';
+import type { Trace } from '../../../explain/trace/recordTrace.ts';
 import type {
   InputListEntry,
   InputListKind,

@@ -1,9 +1,9 @@
 /** Entry point of the Web Worker that simulates. */
 
-import { type InspectionTarget, inspect } from '../../../analysis/trace/inspect.ts';
-import type { Field } from '../../../analysis/trace/messageFields.ts';
-import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { type InspectionTarget, inspect } from '../../../explain/trace/inspect.ts';
+import type { Field } from '../../../explain/trace/messageFields.ts';
+import { recordTrace, type Trace } from '../../../explain/trace/recordTrace.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
 import { installPlatforms } from '../../../simulation/run/platform.ts';
 import type { CrashForecast } from '../crashForecast.ts';

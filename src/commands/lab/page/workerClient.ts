@@ -1,8 +1,9 @@
 /** Sends tasks to the Web Worker that simulates, which is loaded for the first of them. */
-import type { InspectionTarget } from '../../../analysis/trace/inspect.ts';
-import type { Field } from '../../../analysis/trace/messageFields.ts';
-import type { Trace } from '../../../analysis/trace/recordTrace.ts';
+
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { InspectionTarget } from '../../../explain/trace/inspect.ts';
+import type { Field } from '../../../explain/trace/messageFields.ts';
+import type { Trace } from '../../../explain/trace/recordTrace.ts';
 import type { CrashForecast } from '../crashForecast.ts';
 import type { RunAnalysis, RunView } from '../runView.ts';
 import { loadCode, startWorker } from './loadScript.ts';

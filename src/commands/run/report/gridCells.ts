@@ -3,19 +3,19 @@
 import { EVENTS, type EventName } from '../../../../models/events.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
 import { isNumeric } from '../../../../models/network/address.ts';
-import {
-  actionMentions,
-  type EventContext,
-  findEventNear,
-  shortLabel,
-} from '../../../analysis/explain/eventContext.ts';
-import { podStep } from '../../../analysis/explain/podSteps.ts';
 import { actionTexts } from '../../../cli/runScreen/story.ts';
 import { meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { failedSwitchesOf, isRepeatedTilt } from '../../../domain/runResult/stateSpans.ts';
 import type { ActionMeaning } from '../../../domain/scenario/actionMeaning.ts';
+import {
+  actionMentions,
+  type EventContext,
+  findEventNear,
+  shortLabel,
+} from '../../../explain/eventContext.ts';
+import { podStep } from '../../../explain/podSteps.ts';
 
 export type Colour = 'red' | 'yellow' | 'green' | 'plain';
 

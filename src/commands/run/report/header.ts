@@ -4,7 +4,7 @@ import {
   countMonitoringSentinels,
   type EventContext,
   findMonitoredMaster,
-} from '../../../analysis/explain/eventContext.ts';
+} from '../../../explain/eventContext.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';

@@ -1,6 +1,6 @@
 /** The grid of nodes in `run --verbose`: one column for each node, and one row for each change. */
 
-import { type EventContext, shortLabel } from '../../../analysis/explain/eventContext.ts';
+import { type EventContext, shortLabel } from '../../../explain/eventContext.ts';
 import { formatTime } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';

@@ -1,8 +1,5 @@
 /** The report of `run --verbose`: the verdict, the grid of nodes, the steps of `explain`, what clients saw, and all notes. */
 
-import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
-import type { Finding, FindingKind } from '../../../analysis/explain/explanation.ts';
-import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
 import { bodyLines, notesOf, titleLines } from '../../../cli/explanation/findingText.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { afterRowOf, fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
@@ -20,6 +17,9 @@ import {
   type RunDocument,
   type RunFailover,
 } from '../../../domain/runResult/runDocument.ts';
+import { createEventContext, type EventContext } from '../../../explain/eventContext.ts';
+import type { Finding, FindingKind } from '../../../explain/explanation.ts';
+import { decisiveSteps } from '../../../explain/ranking.ts';
 import type { MasterVerdict, StepVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';

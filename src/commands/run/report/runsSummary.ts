@@ -1,9 +1,6 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
-import { endStateOf } from '../../../analysis/search/runEnding.ts';
-import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { podFailureText, podRunAssumptions } from '../../../cli/runScreen/cornerTexts.ts';
@@ -63,6 +60,9 @@ import {
 } from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../../util/text/wrap.ts';
+import { BROKEN_CLUSTER } from '../../../verdict/brokenCluster.ts';
+import type { VerdictContext } from '../../../verdict/runVerdict.ts';
+import { endStateOf } from '../../../verdict/search/runEnding.ts';
 import { lossReasonText } from './clientResults.ts';
 
 /** The results kept from one run. */

@@ -1,6 +1,5 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
-import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
@@ -10,6 +9,7 @@ import { renderReportPage, renderSection } from '../../../util/html/reportPage.t
 import { renderTable } from '../../../util/html/table.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
+import { isOperationFailure } from '../../../verdict/operationFailures.ts';
 import { type Survival, survivalVerdictOf } from '../survive.ts';
 import {
   hasPods,

@@ -1,9 +1,9 @@
 /** A change of a chart reaches its cluster as an upgrade, which Helm may render differently from an install. */
 
-import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
-import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
+import { filesOf } from '../../../verdict/filesOf.ts';
 import type { TestRequest } from '../arguments.ts';
 import { type Baseline, type LoadedTarget, withoutThresholds } from './loadBaseline.ts';
 import {

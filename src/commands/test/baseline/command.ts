@@ -1,5 +1,3 @@
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { causeAndFixRows } from '../../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
@@ -37,6 +35,8 @@ import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
+import { testDeployment } from '../../../verdict/testDeployment.ts';
 import type { TestRequest } from '../arguments.ts';
 import { endsAsInterrupted } from '../explainTest.ts';
 import { testJson } from '../report/ciOutputs.ts';

@@ -3,17 +3,7 @@
  * draws, so the fault behind each difference is repeated on both sides with new seeds.
  */
 
-import { failedChecksOf } from '../../../analysis/repair/trials.ts';
-import {
-  type CheckedRun,
-  caseOfRun,
-  runsOfCheck,
-  subjectOf,
-  verdictOfCheck,
-} from '../../../analysis/search/recordedSearch.ts';
-import type { SearchFinding } from '../../../analysis/search/search.ts';
-import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPlan.ts';
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
 import { compareFigure, PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
 import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
@@ -21,6 +11,16 @@ import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/prop
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import {
+  type CheckedRun,
+  caseOfRun,
+  runsOfCheck,
+  subjectOf,
+  verdictOfCheck,
+} from '../../../verdict/search/recordedSearch.ts';
+import type { SearchFinding } from '../../../verdict/search/search.ts';
+import type { Check, PropertyEvaluator } from '../../../verdict/search/searchPlan.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import { repeaterOf } from './repeatRun.ts';
 
 export interface CheckChange {

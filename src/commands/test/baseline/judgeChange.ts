@@ -1,17 +1,17 @@
 /** Compares the tests of both versions, tries the rollout between them, and explains what is new. */
 
-import {
-  type SavedCounterexample,
-  saveCounterexamples,
-} from '../../../analysis/search/saveCounterexamples.ts';
-import { unusedSettingText, worstPartsOf } from '../../../analysis/search/worstOutage.ts';
-import { filesOf } from '../../../analysis/verdict/filesOf.ts';
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import { conditionsGovernedBy } from '../../../simulation/conditions/writeConditions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { filesOf } from '../../../verdict/filesOf.ts';
+import {
+  type SavedCounterexample,
+  saveCounterexamples,
+} from '../../../verdict/search/saveCounterexamples.ts';
+import { unusedSettingText, worstPartsOf } from '../../../verdict/search/worstOutage.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type Acceptance, acceptanceOf } from './acceptance.ts';
 import { type ChangedLines, changedLinesOf, withSourceEdits } from './changedLines.ts';

@@ -1,7 +1,6 @@
 /** Loads the two sides of `--baseline`: the target, and a folder, file or git revision. */
 
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -15,6 +14,7 @@ import {
   setFileOverrides,
   startRecordingPaths,
 } from '../../../util/parsing/readFiles.ts';
+import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf, folderOf } from './changedLines.ts';
 import { type Checkout, checkOutMergeBase } from './gitRevision.ts';

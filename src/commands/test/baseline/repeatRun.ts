@@ -1,18 +1,18 @@
 /** Repeats the fault of one run with new seeds, on its own deployment or on another. */
 
-import { generateRun } from '../../../analysis/search/generateRuns.ts';
-import { type JudgedRun, judgeCase, type RunChecks } from '../../../analysis/search/judgeRun.ts';
+import { failoverTo } from '../../../experiment/runner/firstFailovers.ts';
+import { caseAt } from '../../../experiment/runner/singleFaults.ts';
+import { generateRun } from '../../../verdict/search/generateRuns.ts';
+import { type JudgedRun, judgeCase, type RunChecks } from '../../../verdict/search/judgeRun.ts';
 import {
   isNamedFaultRun,
   judgeNamedFault,
   namedFaultIndexes,
-} from '../../../analysis/search/namedFaultRuns.ts';
-import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
-import { REPETITION_SEED } from '../../../analysis/search/replayRun.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { judgeDrawnRun } from '../../../analysis/search/searchTasks.ts';
-import { failoverTo } from '../../../experiment/runner/firstFailovers.ts';
-import { caseAt } from '../../../experiment/runner/singleFaults.ts';
+} from '../../../verdict/search/namedFaultRuns.ts';
+import { caseOfRun, faultClassOf } from '../../../verdict/search/recordedSearch.ts';
+import { REPETITION_SEED } from '../../../verdict/search/replayRun.ts';
+import type { SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import { judgeDrawnRun } from '../../../verdict/search/searchTasks.ts';
 
 /** Takes the number of the repetition. Its result is valid until the next call. */
 export type Repeater = (count: number) => JudgedRun;

@@ -1,6 +1,5 @@
 /** The reports of `test --baseline`, and the row of `test --watch`. */
 
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import {
   type CauseAndFix,
   causeAndFixLines,
@@ -24,6 +23,7 @@ import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
 import { formatList, joinSentences, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
 import { changedText } from './changedLines.ts';

@@ -1,12 +1,12 @@
 /** Decides without a simulation whether a change has left the deployment as it was. */
 
 import { resolve } from 'node:path';
-import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
-import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../lint/applicationWirings.ts';
 import { toPlain } from '../../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
+import { unprovenFindingsOf } from '../../../verdict/check/findings.ts';
+import { filesOf } from '../../../verdict/filesOf.ts';
 import { type ChangedLines, folderOf } from './changedLines.ts';
 import { isRenamedProject } from './rollout/composeReplacement.ts';
 import { keepsNoData } from './rollout/dataFiles.ts';

@@ -1,12 +1,6 @@
 /** The rows of the default screen of `sentinelsim test`: the worst figures, or the checks that fail. */
 
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { judgeRunAt } from '../../../analysis/search/searchTasks.ts';
-import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
-import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
-import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
 import { losingClientsOf, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
@@ -15,6 +9,12 @@ import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts
 import { breakdownOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { counterexampleSummary } from '../../../verdict/faultSummary.ts';
+import { limitText, percentileText } from '../../../verdict/measuredValues.ts';
+import type { SearchFinding, SearchSummary } from '../../../verdict/search/search.ts';
+import type { Check, SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import { judgeRunAt } from '../../../verdict/search/searchTasks.ts';
+import { limitsUnbounded } from '../../../verdict/search/unboundedFigures.ts';
 import { displayOf } from './checkTable.ts';
 import { untestedText } from './reportLayout.ts';
 import type { Row } from './subjectRows.ts';

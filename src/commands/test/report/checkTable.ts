@@ -1,13 +1,13 @@
 /** The table of `sentinelsim test --verbose`, with the median and the worst value of each check. */
 
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
-import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
-import { durationCell, measuredText } from '../../../analysis/verdict/measuredValues.ts';
 import { asLowerBound, formatNumber } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
+import { counterexampleSummary } from '../../../verdict/faultSummary.ts';
+import { durationCell, measuredText } from '../../../verdict/measuredValues.ts';
+import type { SearchFinding, SearchSummary } from '../../../verdict/search/search.ts';
+import type { Check, SearchPlan } from '../../../verdict/search/searchPlan.ts';
+import { limitsUnbounded } from '../../../verdict/search/unboundedFigures.ts';
 import { untestedText } from './reportLayout.ts';
 
 /** How a check is shown in the table. */

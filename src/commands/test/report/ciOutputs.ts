@@ -1,21 +1,21 @@
 /** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
 
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
-import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
-import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import { isRequested, type SearchFinding } from '../../../analysis/search/search.ts';
-import { titleOf } from '../../../analysis/search/searchPlan.ts';
-import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { causeAndFixTexts } from '../../../cli/causeAndFix.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { adviceJson, causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
+import type { FailureAdvice } from '../../../diagnosis/repair/adviseOnFailure.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { percentileText } from '../../../verdict/measuredValues.ts';
+import { adviceOn, howToExercise } from '../../../verdict/search/checkAdvice.ts';
+import type { SavedCounterexample } from '../../../verdict/search/saveCounterexamples.ts';
+import { isRequested, type SearchFinding } from '../../../verdict/search/search.ts';
+import { titleOf } from '../../../verdict/search/searchPlan.ts';
 import type { TestRequest } from '../arguments.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { operationFields } from './operationReport.ts';

@@ -1,33 +1,33 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
-import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
-import type { FirstDiagnosis } from '../../../analysis/repair/causeOfTest.ts';
-import {
-  type ExplainedCounterexample,
-  explainCounterexample,
-} from '../../../analysis/search/counterexampleCauses.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { SearchFinding } from '../../../analysis/search/search.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import {
-  countFaults,
-  earlierFailoverOf,
-  podEntryText,
-  withoutPreparation,
-} from '../../../analysis/verdict/faultSummary.ts';
-import { filesOf } from '../../../analysis/verdict/filesOf.ts';
-import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
+import type { FirstDiagnosis } from '../../../diagnosis/repair/causeOfTest.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
+import type { Finding as Cause } from '../../../explain/explanation.ts';
 import type { LintContext } from '../../../lint/lintContext.ts';
 import { formatNumber, formatRoughTime, formatTime, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
+import {
+  countFaults,
+  earlierFailoverOf,
+  podEntryText,
+  withoutPreparation,
+} from '../../../verdict/faultSummary.ts';
+import { filesOf } from '../../../verdict/filesOf.ts';
+import { percentileText } from '../../../verdict/measuredValues.ts';
+import {
+  type ExplainedCounterexample,
+  explainCounterexample,
+} from '../../../verdict/search/counterexampleCauses.ts';
+import type { SavedCounterexample } from '../../../verdict/search/saveCounterexamples.ts';
+import type { SearchFinding } from '../../../verdict/search/search.ts';
+import type { SearchPlan } from '../../../verdict/search/searchPlan.ts';
 
 const LABEL_WIDTH = 9;
 const TIME_WIDTH = 11;

@@ -1,11 +1,5 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
-import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
-import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { brokenClusterClauses, brokenClusterText } from '../../../analysis/verdict/brokenCluster.ts';
-import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
-import { failedWorstFirst, failureClauses, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
@@ -19,6 +13,12 @@ import { largestPartTexts } from '../../../simulation/conditions/breakdown.ts';
 import type { Sentence } from '../../../util/text/clauses.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import { brokenClusterClauses, brokenClusterText } from '../../../verdict/brokenCluster.ts';
+import type { OwnLibraryResult } from '../../../verdict/clientFailures.ts';
+import { failedWorstFirst, failureClauses, faultSummary } from '../../../verdict/faultSummary.ts';
+import { adviceOn } from '../../../verdict/search/checkAdvice.ts';
+import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../verdict/search/search.ts';
+import type { SearchPlan } from '../../../verdict/search/searchPlan.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
 import { checkTableLines } from './checkTable.ts';
 import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';

@@ -1,12 +1,12 @@
 /** The untried advice that the events of failing runs suggest, for the checks that have no Fix. */
 
-import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
-import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
-import { failedChecksOf } from '../../../analysis/repair/trials.ts';
-import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { labelledText } from '../../../cli/screen.ts';
+import type { FailureAdvice } from '../../../diagnosis/repair/adviseOnFailure.ts';
+import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
+import type { Finding as Cause } from '../../../explain/explanation.ts';
 import { capitalizeAdvice } from '../../../util/text/format.ts';
+import { adviceOn } from '../../../verdict/search/checkAdvice.ts';
+import type { SavedCounterexample } from '../../../verdict/search/saveCounterexamples.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { explainSaved, mainCauseOf } from './counterexampleBlock.ts';
 

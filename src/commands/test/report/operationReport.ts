@@ -1,8 +1,8 @@
 /** What `test` says about the worst operation that the cluster has not survived. */
 
-import type { OperationAdvice } from '../../../analysis/repair/adviseOnOperations.ts';
 import { operationsJson } from '../../../cli/operationText.ts';
 import { fileText } from '../../../cli/positionText.ts';
+import type { OperationAdvice } from '../../../diagnosis/repair/adviseOnOperations.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 

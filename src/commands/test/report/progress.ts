@@ -1,11 +1,11 @@
 /** Runs the search for a fix beside a progress line. */
 
-import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { startProgress } from '../../../cli/printing.ts';
 import { setupWith } from '../../../cli/testSetup.ts';
+import { MAX_REPAIR_RUNS } from '../../../diagnosis/repair/trials.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import type { TestRequest } from '../arguments.ts';
 import { type ExplainedTest, type ExplainOptions, explainTest } from '../explainTest.ts';
 

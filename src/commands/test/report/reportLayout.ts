@@ -1,12 +1,6 @@
 /** Puts the two parts of a report of `sentinelsim test` together, and shortens them to the available lines. */
 
 import { dirname } from 'node:path';
-import { figureOfCheck, howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { failedWorstFirst } from '../../../analysis/verdict/faultSummary.ts';
-import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import {
@@ -26,6 +20,12 @@ import { formatList, formatMs, formatNumber, pluralize } from '../../../util/tex
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
+import { failedWorstFirst } from '../../../verdict/faultSummary.ts';
+import { isOperationFailure } from '../../../verdict/operationFailures.ts';
+import { figureOfCheck, howToExercise } from '../../../verdict/search/checkAdvice.ts';
+import type { SavedCounterexample } from '../../../verdict/search/saveCounterexamples.ts';
+import { isRequested, type SearchFinding, type SearchSummary } from '../../../verdict/search/search.ts';
+import type { SearchPlan } from '../../../verdict/search/searchPlan.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
 import { briefHintLines, hintLines } from './hints.ts';

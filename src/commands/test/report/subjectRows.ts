@@ -1,10 +1,6 @@
 /** The rows of `sentinelsim test` that set quorum, election, min-replicas-to-write, failover time and replication against the configuration. */
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import type { SearchSummary } from '../../../analysis/search/search.ts';
-import { type SplitVote, splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
-import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
-import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
@@ -24,6 +20,10 @@ import {
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
+import { durationCell } from '../../../verdict/measuredValues.ts';
+import type { SearchSummary } from '../../../verdict/search/search.ts';
+import { type SplitVote, splitVoteCountText, splitVoteTimeText } from '../../../verdict/search/splitVote.ts';
+import { SUBJECT_PROPERTIES } from '../../../verdict/search/subjectFigures.ts';
 
 /** `brief` replaces the text without `--verbose`. */
 type Observation = readonly [mark: '✓' | '!' | '✗' | '·', text: string, brief?: string];

@@ -1,7 +1,5 @@
 /** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
-import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
-import { measuredText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import {
   asLowerBound,
@@ -13,6 +11,8 @@ import {
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { measuredText, percentileText } from '../../../verdict/measuredValues.ts';
+import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../verdict/search/search.ts';
 import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';
 
 const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {

@@ -1,9 +1,9 @@
 /** What the report of a test adds if the baseline has no deployment or does not load. */
 
-import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
-import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { escapeMarkdown } from '../../../util/text/escapes.ts';
+import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
+import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 
 export interface MissingBaseline {
   readonly path: string;

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runExplain } from '../../../analysis/explain/runExplain.ts';
+import { runExplain } from '../../../explain/runExplain.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 
 const FULL_DISK = '1:M 09 Mar 2026 14:00:00.000 # Error writing to the AOF file: No space left on device\n';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type ImportOptions, importLogs } from '../../../../src/addons/incidents/logs/importLogs.ts';
 import type { LogFile } from '../../../../src/addons/incidents/logs/textLines.ts';
-import { explainDocument } from '../../../../src/analysis/explain/explain.ts';
+import { explainDocument } from '../../../../src/explain/explain.ts';
 import { explainableRun, runDocumentSchema } from '../../../../src/input/runResults/explainableRun.ts';
 import { reportText } from '../../../commands/run/report/reportText.ts';
 

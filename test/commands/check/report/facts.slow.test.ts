@@ -1,8 +1,8 @@
 /** The default screen of `check` lists the plainest failure first, each fact once and whole, and counts the rest. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { failedWorstFirst } from '../../../../src/analysis/verdict/faultSummary.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
+import { failedWorstFirst } from '../../../../src/verdict/faultSummary.ts';
 import { runCli } from '../../../support/cli.ts';
 import { writeFiles } from '../../../support/inputFiles.ts';
 import { searchTest } from '../../../support/judging.ts';

@@ -1,9 +1,9 @@
 /** Tests the verdict of a run report. */
 import { expect, it } from 'vitest';
-import { explainRun, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
+import { explainRun, whyNoFailover } from '../../../../src/explain/explain.ts';
 import { failoverTestScenario } from '../../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
-import { type ClusterSetting, scenario } from '../../../analysis/explain/explainScenarios.ts';
+import { type ClusterSetting, scenario } from '../../../explain/explainScenarios.ts';
 import { reportText } from './reportText.ts';
 
 /** The verdict and its details that `sentinelsim run` prints for a deployment with these settings. */

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { explainRun, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
+import { explainRun, whyNoFailover } from '../../../../src/explain/explain.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';

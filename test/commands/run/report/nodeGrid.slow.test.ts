@@ -1,7 +1,7 @@
 /** The grid of nodes and the steps of `run --verbose`. */
 import { expect, test } from 'vitest';
-import { createEventContext } from '../../../../src/analysis/explain/eventContext.ts';
 import { gridCellsOf } from '../../../../src/commands/run/report/gridCells.ts';
+import { createEventContext } from '../../../../src/explain/eventContext.ts';
 import { runCli } from '../../../support/cli.ts';
 import { simulateTimeline } from '../../../support/simulateTimeline.ts';
 

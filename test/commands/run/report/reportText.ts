@@ -1,5 +1,5 @@
-import { explainDocument } from '../../../../src/analysis/explain/explain.ts';
 import { reportParagraphs } from '../../../../src/commands/run/report/runReport.ts';
+import { explainDocument } from '../../../../src/explain/explain.ts';
 
 const SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
 

@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { explainDocument, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
 import type { ReportContext } from '../../../../src/cli/runScreen/reportContext.ts';
 import { reportParagraphs } from '../../../../src/commands/run/report/runReport.ts';
 import type { Deployment } from '../../../../src/domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../../src/domain/runResult/runDocument.ts';
+import { explainDocument, whyNoFailover } from '../../../../src/explain/explain.ts';
 import { expectGolden } from './golden.ts';
 import { loadRecording, recordedDeployment, renameNodes } from './recordings.ts';
 import { reportText } from './reportText.ts';

@@ -1,10 +1,6 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
 
 import { describe, expect, it } from 'vitest';
-import type { SavedCounterexample } from '../../../../src/analysis/search/saveCounterexamples.ts';
-import type { SearchFinding, SearchSummary } from '../../../../src/analysis/search/search.ts';
-import { NO_FIGURES } from '../../../../src/analysis/search/subjectFigures.ts';
-import type { CheckTally } from '../../../../src/analysis/search/tally.ts';
 import { propertyNamed } from '../../../../src/cli/testPlan.ts';
 import { testAnnotations, testJson, testJunit } from '../../../../src/commands/test/report/ciOutputs.ts';
 import { reportLines } from '../../../../src/commands/test/report/reportLayout.ts';
@@ -12,6 +8,10 @@ import { searchReport } from '../../../../src/commands/test/report/testReport.ts
 import { readRequirements } from '../../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
+import type { SavedCounterexample } from '../../../../src/verdict/search/saveCounterexamples.ts';
+import type { SearchFinding, SearchSummary } from '../../../../src/verdict/search/search.ts';
+import { NO_FIGURES } from '../../../../src/verdict/search/subjectFigures.ts';
+import type { CheckTally } from '../../../../src/verdict/search/tally.ts';
 import { expectGolden } from '../../run/report/golden.ts';
 
 const SEED = 100;

@@ -3,11 +3,11 @@
  * only the test knows which of these its assertion depends on.
  */
 
-import { explainDocument } from '../../../../analysis/explain/explain.ts';
-import type { Explanation, Finding } from '../../../../analysis/explain/explanation.ts';
 import { summaryLines } from '../../../../cli/explanation/explanationText.ts';
 import { lossTextsOf } from '../../../../domain/runResult/outcomeTexts.ts';
 import type { RunDocument } from '../../../../domain/runResult/runDocument.ts';
+import { explainDocument } from '../../../../explain/explain.ts';
+import type { Explanation, Finding } from '../../../../explain/explanation.ts';
 import { formatList, formatMs, formatNumber, pluralize } from '../../../../util/text/format.ts';
 import { createPaint } from '../../../../util/text/terminalColours.ts';
 import type { ConnectionLog } from '../runtime/connectionLog.ts';

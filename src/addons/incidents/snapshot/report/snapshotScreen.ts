@@ -1,11 +1,11 @@
 /** The screen of `snapshot`: what was saved, then what `explain` says about it. */
 
-import type { Explanation } from '../../../../analysis/explain/explanation.ts';
 import { cappedRow, labelledRow, nextRow } from '../../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../../cli/screen.ts';
 import { explainScreen, type ScreenOptions } from '../../../../commands/explain/report/explainScreen.ts';
 import type { MeasuredWorkload } from '../../../../domain/liveState/liveState.ts';
 import { refusedLogin, type Snapshot } from '../../../../domain/liveState/snapshot.ts';
+import type { Explanation } from '../../../../explain/explanation.ts';
 import { formatBytes, pluralize } from '../../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';

@@ -1,6 +1,5 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
-import { worstAfterRun } from '../../../../analysis/verdict/followUpFailures.ts';
 import {
   type CauseAndFix,
   causeAndFixLines,
@@ -14,6 +13,7 @@ import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeLine, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
+import { worstAfterRun } from '../../../../verdict/followUpFailures.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
 import {
   failuresOfQuestion,

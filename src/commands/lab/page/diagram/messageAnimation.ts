@@ -6,10 +6,10 @@
  * stops at a partition, and goes on from there only when it is delivered.
  */
 
-import { MESSAGE_KINDS, type MessageKind } from '../../../../analysis/trace/messageKinds.ts';
-import type { MessageTopic } from '../../../../analysis/trace/messageLabels.ts';
-import { firstRowFrom } from '../../../../analysis/trace/messageTable.ts';
-import type { Trace } from '../../../../analysis/trace/recordTrace.ts';
+import { MESSAGE_KINDS, type MessageKind } from '../../../../explain/trace/messageKinds.ts';
+import type { MessageTopic } from '../../../../explain/trace/messageLabels.ts';
+import { firstRowFrom } from '../../../../explain/trace/messageTable.ts';
+import type { Trace } from '../../../../explain/trace/recordTrace.ts';
 import { isBlockedAt, trackEntryAt } from '../../nodeViewModels.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
 import { LOST_AT } from './arrowLayout.ts';

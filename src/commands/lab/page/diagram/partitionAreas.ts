@@ -1,5 +1,5 @@
 /** The area that each side of a partition covers in the diagram, and where a message stops. */
-import type { PartitionSnapshot } from '../../../../analysis/trace/partitionSnapshot.ts';
+import type { PartitionSnapshot } from '../../../../explain/trace/partitionSnapshot.ts';
 import { clamp } from '../../../../util/clamp.ts';
 import type { Layout, NodePosition, Point } from './diagramLayout.ts';
 import { detoursOf, pointOn, type Route, routeBetween } from './routes.ts';

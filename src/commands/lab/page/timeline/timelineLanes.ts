@@ -3,13 +3,13 @@
  * the causes of downtime.
  */
 
-import type { ServerSnapshot } from '../../../../analysis/trace/nodeSnapshots.ts';
-import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTrace.ts';
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
 import { MIN_GAP_US } from '../../../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
 import { predicateText } from '../../../../domain/scenario/actionMeaning.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
+import type { ServerSnapshot } from '../../../../explain/trace/nodeSnapshots.ts';
+import type { MonitorHistory, Trace } from '../../../../explain/trace/recordTrace.ts';
 import { formatDowntime, formatList, formatNumber, pluralize } from '../../../../util/text/format.ts';
 import { describeDomainAction } from '../../failureDomains.ts';
 import type { RunView } from '../../runView.ts';

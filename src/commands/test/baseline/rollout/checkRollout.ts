@@ -1,12 +1,10 @@
 /** What the rollout of a change means for `--baseline`, in words. */
 
-import { diagnoseCause } from '../../../../analysis/diagnosis/cause.ts';
-import { causeText } from '../../../../analysis/diagnosis/causeText.ts';
-import { replay } from '../../../../analysis/diagnosis/replay.ts';
-import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
-import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
 import type { CauseAndFix } from '../../../../cli/causeAndFix.ts';
 import { linesText } from '../../../../cli/positionText.ts';
+import { diagnoseCause } from '../../../../diagnosis/cause.ts';
+import { causeText } from '../../../../diagnosis/causeText.ts';
+import { replay } from '../../../../diagnosis/replay.ts';
 import { operatorCredentials } from '../../../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../../../domain/deployment/deployment.ts';
@@ -17,6 +15,8 @@ import { operationCaseText } from '../../../../experiment/runner/operationRuns.t
 import { masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { capitalize, formatList } from '../../../../util/text/format.ts';
+import { durationCell } from '../../../../verdict/measuredValues.ts';
+import { saveRun } from '../../../../verdict/search/saveCounterexamples.ts';
 import type { ChangedLines } from '../changedLines.ts';
 import type { Difference } from '../differences.ts';
 import type { UncheckedChange } from './changes/comparison.ts';

@@ -1,7 +1,6 @@
 /** Decides what `docker compose up -d` does to a container whose files have changed, and what it keeps. */
 
 import { basename, dirname, posix, relative, resolve, sep } from 'node:path';
-import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import { isVersionAtLeast } from '../../../../domain/deployment/versions/versions.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
@@ -14,6 +13,7 @@ import { isInside, mountOf } from '../../../../platforms/containers/containerFil
 import { imageVolumesOf } from '../../../../platforms/containers/images/image.ts';
 import { readText } from '../../../../util/parsing/readFiles.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
+import { filesOf } from '../../../../verdict/filesOf.ts';
 import { folderOf } from '../changedLines.ts';
 import type { Version } from './versions.ts';
 

@@ -1,12 +1,12 @@
 /** Decides which servers find their data files again after a rollout. */
 
 import { posix } from 'node:path';
-import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import type { RedisNode } from '../../../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../../../domain/deployment/platforms/pods.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import { hasPersistence } from '../../../../lint/dataFolders.ts';
 import { podDataFolder } from '../../../../lint/podDetails.ts';
+import { filesOf } from '../../../../verdict/filesOf.ts';
 import {
   composeNodesOf,
   dataFileNameOf,

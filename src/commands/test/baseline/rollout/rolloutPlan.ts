@@ -1,7 +1,6 @@
 /** Decides which nodes the rollout of a change replaces, and how. */
 
 import { posix } from 'node:path';
-import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import type { Workload } from '../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../domain/deployment/platforms/pods.ts';
@@ -21,6 +20,7 @@ import { findManifests, isKustomization } from '../../../../input/kubernetes/man
 import { parseManifests } from '../../../../input/kubernetes/objects.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { toPlain, type YamlMapping } from '../../../../util/parsing/yamlTree.ts';
+import { filesOf } from '../../../../verdict/filesOf.ts';
 import { changesChartPods } from './changes/chartChanges.ts';
 import {
   composeNodesOf,

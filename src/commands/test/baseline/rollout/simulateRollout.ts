@@ -1,6 +1,5 @@
 /** Simulates the step from the baseline to the change, before and after a failover. */
 
-import { failedOperationsOf } from '../../../../analysis/verdict/operationFailures.ts';
 import { settingChangesOf } from '../../../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../../../domain/deployment/deployment.ts';
@@ -24,6 +23,7 @@ import {
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { savedConfigOf } from '../../../../simulation/run/nodeFiles.ts';
 import { firstOfEach } from '../../../../util/sorted.ts';
+import { failedOperationsOf } from '../../../../verdict/operationFailures.ts';
 import { type RolloutCause, type RolloutRemedy, rolloutCausesOf } from './rolloutCauses.ts';
 import type { RolloutPlan } from './rolloutPlan.ts';
 

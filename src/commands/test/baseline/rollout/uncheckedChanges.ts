@@ -1,6 +1,5 @@
 /** The differences between two versions that no run shows, and that are not known to be irrelevant. */
 
-import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
 import type { RenderedTask } from '../../../../domain/deployment/deploymentDraft.ts';
@@ -8,6 +7,7 @@ import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
 import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
+import { filesOf } from '../../../../verdict/filesOf.ts';
 import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
 import { clusterStateChanges } from './changes/clusterStateChanges.ts';

@@ -1,0 +1,88 @@
+/** Finds the Cause of a run: its gravest harm, the action that triggered it, the reasons and the defects. */
+
+import { isTopology } from '../domain/deployment/deployment.ts';
+import { hasUnknownRoles } from '../domain/verdict/notChecked.ts';
+import type { BadOutcome } from '../domain/verdict/outcomes.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
+import type { Defect, FoundDefects } from './defects/defect.ts';
+import type { DefectSources } from './defects/findDefects.ts';
+import { findDefects } from './defects/findDefects.ts';
+import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
+import { type Harm, harmsOf, mainConditionOf } from './harms.ts';
+import type { Replay } from './replay.ts';
+import { findTrigger, type Trigger } from './trigger.ts';
+import { undoneFailoverOf } from './undoneFailover.ts';
+
+export interface RunCause extends FoundDefects {
+  /** The harm that decides the verdict, or else the gravest. Undefined if the run has done no harm. */
+  readonly harm: Harm | undefined;
+  readonly trigger: Trigger | undefined;
+  /** Why the harm occurred, as the state of the run shows it, in order of time. */
+  readonly reasons: readonly Reason[];
+  /**
+   * Set if `trigger` and `reasons` explain a requested failover that the Sentinels undid, instead of `harm`.
+   */
+  readonly isUndone?: true;
+}
+
+export interface CauseInput extends DefectSources {
+  /** The figures whose thresholds the run misses. */
+  readonly missed?: readonly FigureName[];
+}
+
+/** The part of the Cause that needs no search for defects: the harm, its trigger and its reasons. */
+function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
+  if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
+  const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
+  const reasons = [earlier, harmReasonOf(harm.figure, run)].filter((each) => each !== undefined);
+  const trigger = harm.figure === 'failedSteps' ? undefined : findTrigger(harm.figure, run);
+  return { harm, trigger, reasons, defects: [] };
+}
+
+/** Clears the `cause` of each defect that the trigger or a reason already states. */
+function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
+  const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
+    if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
+    if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
+    // In a topology, a reason cannot cite the line of its setting, but a finding can.
+    if (rule !== undefined && isTopology(run.prepared.scenario.deployment)) return false;
+    return choice !== undefined && reasons.some(({ setting }) => setting === choice);
+  };
+  return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
+}
+
+/** Finds the Cause of a run. This is expensive: it simulates the run again, with and without its suspects. */
+export function diagnoseCause(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
+  const [harm] = harmsOf(run, missed);
+  if (hasUnknownRoles(run.prepared.scenario.deployment) || run.document.unsimulatedCommands)
+    return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
+  const undone = missed.length === 0 ? undoneFailoverOf(run) : undefined;
+  if (undone !== undefined) {
+    const found = findDefects(run, { figure: 'undoneFailovers', needsFix: true }, sources);
+    return { harm, ...undone, ...found, isUndone: true };
+  }
+  const found = findDefects(run, harm, sources);
+  // The harm is that of an ordinary failover, so its trigger and reasons are unrelated to the defects.
+  if (found.defects.length > 0 && !harm?.needsFix) return { harm, ...found, trigger: undefined, reasons: [] };
+  const observed = observedCauseOf(harm, run);
+  return { ...observed, ...found, defects: withoutRepeats(found.defects, observed, run) };
+}
+
+/** The times of the events that the Cause names. */
+export function eventsOfCause({ trigger, reasons, defects }: RunCause): number[] {
+  return [
+    ...defects.map(({ atMs }) => atMs),
+    trigger?.atMs,
+    trigger?.commandAtMs,
+    ...reasons.flatMap(({ eventsAtMs }) => eventsAtMs),
+  ].filter((atMs) => atMs !== undefined);
+}
+
+const FIGURE_BY_OUTCOME: Partial<Record<BadOutcome, FigureName>> = {
+  'data-lost': 'lostWrites',
+  'writes-stop': 'downtimeMs',
+};
+
+export const figureOfOutcome = (outcome: BadOutcome): FigureName =>
+  FIGURE_BY_OUTCOME[outcome] ?? 'unsyncedReplicas';

@@ -1,0 +1,36 @@
+/** Measures what a change of the deployment or of a client costs in other faults than the incident. */
+
+import { type FollowUp, worstFollowUpsFirst } from '../domain/runResult/followUp.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { longFaultMs } from '../domain/scenario/timeSpans.ts';
+import { worstFollowUpOf } from '../experiment/followUps/compareStates.ts';
+import { followUpsOf } from '../experiment/followUps/followUpTable.ts';
+import { masterGroupOf, masterGroupsOf } from '../simulation/run/masterGroups.ts';
+import { copyOfRun } from '../simulation/run/referenceRun.ts';
+import { type Simulation, simulatorFor } from '../simulation/run/simulation.ts';
+import { type Replay, withActions } from './replay.ts';
+
+function untouchedCopyOf(prepared: PreparedRun, seed: number): Simulation {
+  const { derivedDurationUs: _, resyncWait: __, ...scenario } = withActions(prepared, []).scenario;
+  return copyOfRun(
+    { ...prepared, isDeployment: false, scenario: { ...scenario, durationUs: 0 } },
+    simulatorFor(seed),
+  );
+}
+
+/** The worst follow-up fault that the change makes clearly worse. Undefined if there is none. */
+export function costOf({ prepared, document: { seed } }: Replay, changed: PreparedRun): FollowUp | undefined {
+  const [before, after] = [prepared.scenario.deployment, changed.scenario.deployment];
+  const rows = followUpsOf(Math.max(longFaultMs(before, false), longFaultMs(after, false)));
+  const reference = () => untouchedCopyOf(prepared, seed);
+  const costs = masterGroupsOf(before)
+    .filter(({ name }) => masterGroupOf(after, name) !== undefined)
+    .flatMap(({ name }) => {
+      const states = { changed: untouchedCopyOf(changed, seed), reference, masterName: name };
+      return worstFollowUpOf(states, rows, true) ?? [];
+    });
+  return worstFollowUpsFirst(costs)[0];
+}
+
+export const stopsWritesForGood = (cost: FollowUp | undefined): boolean =>
+  cost?.harm === 'writes-stop' || cost?.harm === 'no-master';

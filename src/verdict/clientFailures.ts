@@ -1,0 +1,94 @@
+/** The known failures of the project's own applications: client libraries, and connections to one fixed server. */
+
+import { basename } from 'node:path';
+import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
+import { maskPasswordsIn } from '../domain/clients/maskPasswords.ts';
+import { APPLICATION_RULE } from '../domain/deployment/applicationWiring.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import type { Application } from '../experiment/runner/applications.ts';
+import type { ClientFaultName, ClientOutcome } from '../experiment/runner/clientOutcomes.ts';
+import { isAllowedAt } from '../lint/readAllowed.ts';
+import type { RunResult } from '../simulation/run/simulate.ts';
+import { type Clauses, paragraphOf } from '../util/text/clauses.ts';
+import { formatDowntime, formatNumber } from '../util/text/format.ts';
+import { shellQuote } from '../util/text/shellCommand.ts';
+import type { Forecast, Forecasts } from './clients/libraryForecasts.ts';
+
+/** Linux drops a connection after 15 unanswered retransmissions, which takes at least 924 s. */
+const TCP_TIMEOUT_TEXT = '15 min';
+
+export function clientOutcomeText({ end, waitMs, lost }: ClientOutcome, moreThan = '>'): string {
+  if (end === 'gone') return 'client down too';
+  if (end === 'masterless') return 'no failover';
+  if (end === 'forsaken') return `${moreThan} ${TCP_TIMEOUT_TEXT}`;
+  const wait = end === 'waits' ? `${moreThan} ${Math.floor(waitMs / 1000)} s` : formatDowntime(waitMs);
+  return lost === 0 ? wait : `${wait}, ${formatNumber(lost)} lost`;
+}
+
+const FAULT_CLAUSES: Readonly<Record<ClientFaultName, string>> = {
+  crash: 'the master crashes',
+  hang: 'the master is paused',
+  gone: 'the master’s host is down',
+};
+
+function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
+  if (loginProblem !== null) return `the client ${loginProblem}`;
+  const fault = slowFaults.find((name) => outcomes[name].end !== 'writes') ?? slowFaults[0]!;
+  const outcome = outcomes[fault];
+  const effect = outcome.wroteToOldMaster
+    ? 'writes go to the old master and are lost'
+    : `writes stop for ${clientOutcomeText({ ...outcome, lost: 0 }, 'over')}`;
+  return `${effect} when ${FAULT_CLAUSES[fault]}`;
+}
+
+/** `failure` says what fails with this library. */
+function libraryFailure(application: Application, failure: Clauses): KnownFailure {
+  const label = libraryLabel(application.library);
+  const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
+  const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
+  const { service, library } = application;
+  const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
+  const main = `With ${label}${service === undefined ? '' : ' (assumed)'} and ${options} options (${flag}), ${failure.main}`;
+  const text = paragraphOf([{ ...failure, main }, hint]);
+  return { source: 'library', code: label, text, sentences: [{ ...failure, main }, hint] };
+}
+
+export interface OwnLibraryResult {
+  readonly application: Application;
+  readonly failedCheck?: string | undefined;
+  /** What fails first with the library. */
+  readonly failure: Clauses | undefined;
+}
+
+export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
+  tested.flatMap(({ application, failure }) => (failure ? libraryFailure(application, failure) : []));
+
+export const isResultBehind = ({ text }: KnownFailure, result: OwnLibraryResult): boolean =>
+  testedLibraryFailures([result])[0]?.text === text;
+
+/** The libraries that do not follow a failover promptly, each with its worst fault. */
+export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
+  (all?.forecasts ?? []).flatMap((each) =>
+    each.recoversPromptly
+      ? []
+      : {
+          ...libraryFailure(each, { main: failureText(each) }),
+          ...(each.fix && {
+            fix: `Give it the options ${each.fix.text}. Tried: writes resume within ${formatDowntime(each.fix.waitMs)}.`,
+          }),
+        },
+  );
+
+/** The applications that connect to a master which the failover test has replaced. */
+export function pinnedApplicationFailures(
+  { pinned = [], allow }: Deployment,
+  test: () => Pick<RunResult, 'tests'>,
+): KnownFailure[] {
+  return pinned.flatMap(({ service, node, at }) => {
+    if (allow?.includes(APPLICATION_RULE) || isAllowedAt(at, APPLICATION_RULE)) return [];
+    if (!test().tests.some(({ master, heir }) => master === node && heir !== null)) return [];
+    const text = `${service} connects directly to ${node}, without Sentinel (${basename(at.file)}:${at.line}).`;
+    return { source: 'run', code: 'direct-connection', text };
+  });
+}

@@ -1,0 +1,306 @@
+/** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
+
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import {
+  notCheckedInRun,
+  notCheckedOf,
+  refutingInputOf,
+  startFailuresOf,
+  uncheckedOptionFailuresOf,
+} from '../domain/verdict/notChecked.ts';
+import { withIndependentFailures } from '../domain/verdict/otherValues.ts';
+import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { type Clauses, paragraphOf } from '../util/text/clauses.ts';
+import { capitalize } from '../util/text/format.ts';
+import { applicationFailures } from './applicationFailures.ts';
+import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
+import { shortageFailures } from './exhaustedResources.ts';
+import { type Facts, factsOf, type KnownFacts } from './facts.ts';
+import { followUpFailures } from './followUpFailures.ts';
+import { ineffectiveActionFailures } from './ineffectiveActionFailures.ts';
+import { lintFailures } from './lintFailures.ts';
+import { isOperationFailure, operationFailures } from './operationFailures.ts';
+import { podRestartDegradations } from './podFailures.ts';
+import { badEndsOfResult } from './search/badEnds.ts';
+import { splitVoteFailures } from './search/splitVote.ts';
+import { unboundedFailures } from './search/unboundedFigures.ts';
+import { untriedMasterFailures } from './singleFaultEvidence.ts';
+import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
+import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
+import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
+import { assumedZoneFailures } from './zoneFailures.ts';
+
+/**
+ * `test` includes `--baseline`, `explore` and `check --fix`. `simulate` includes the `knownFailures` of a defined cluster
+ * and of `protocolPropertiesOf`. `assertions` are the runs of the library that the user's own code judges.
+ */
+export type Caller =
+  | 'test'
+  | 'run'
+  | 'survive'
+  | 'check'
+  | 'alerts'
+  | 'rehearse'
+  | 'lab'
+  | 'propertiesOf'
+  | 'simulate'
+  | 'assertions';
+
+/** In the order of a report. What needs a further fault or condition must not hide what is certain. */
+const RANKS = ['required', 'leading', 'certain', 'unchecked', 'possible', 'last'] as const;
+
+type Skip = readonly [reason: string, ...callers: Caller[]];
+
+/** `subject` is the application that a finding of `check` is about. */
+type Found = KnownFailure & { readonly subject?: string | undefined };
+
+interface Row {
+  /** For the manual. */
+  readonly when: string;
+  find(facts: Facts): readonly Found[];
+  /** Default: `certain`. */
+  rank?(failure: KnownFailure, facts: Facts): (typeof RANKS)[number];
+  /** Set if it reads only the one run, so that it applies to each run of a batch. */
+  readonly isPerRun?: true;
+  readonly skippedBy: readonly Skip[];
+}
+
+const OTHER_ROW = 'Another row covers it.';
+const FEW_FAULTS = 'They try only the given faults, as `test --fault` does.';
+const NO_RECOVERY = 'They judge settings or alert rules, and search no faults.';
+const OWN_FINDINGS: Skip = ['They list these among their own findings.', 'check'];
+const OWN_CODE: Skip = [
+  'They judge your code, on a cluster that may be defective on purpose.',
+  'rehearse',
+  'assertions',
+];
+const NO_FAULTS: readonly Skip[] = [OWN_CODE, [NO_RECOVERY, 'check', 'alerts']];
+const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simulate']];
+const NO_THRESHOLDS: Skip = ['They take no threshold, not even from the files.', 'survive', 'lab'];
+const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
+
+const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
+
+const failedTest = (clauses: Clauses, code = 'test-fails'): KnownFailure => ({
+  ...shownByRun(code, paragraphOf([clauses])),
+  sentences: [clauses],
+});
+
+/** Of two rows that report one thing, the earlier is more exact, and is kept. */
+export const EVIDENCE = {
+  unsimulatedCommands: {
+    when: 'A [command of your timeline](not-checked.md#commands) is not simulated. A failure then gives INCONCLUSIVE.',
+    find: ({ unsimulatedCommands }) => unsimulatedCommandFailures(unsimulatedCommands()),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [['They run no timeline.', 'check', 'survive']],
+  },
+  ineffectiveActions: {
+    when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
+    find: ({ ineffectiveActions, deployment }) => ineffectiveActionFailures(ineffectiveActions, deployment),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [
+      [NO_RECOVERY, 'check', 'alerts'],
+      [OTHER_ROW, 'survive'],
+      [OWN_FINDINGS[0], 'rehearse'],
+    ],
+  },
+  uncoveredOutcome: {
+    when: 'A run of your faults meets its checks or `--require`, but [ends in a bad state](#the-state-at-the-end).',
+    find: ({ run, hasThresholds, prepared, badEnds = [] }) =>
+      run && hasThresholds
+        ? uncoveredFailures(badEndsOfResult(run.document, prepared))
+        : badEndFailures(badEnds),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab'], [NO_THRESHOLDS[0], 'survive', 'simulate']],
+  },
+  followUps: {
+    when: 'Your actions leave a cluster that does much worse in [the next crash](#the-next-crash), or in another [follow-up fault](#follow-up-faults).',
+    find: ({ afterRun, deployment }) => followUpFailures(afterRun(), deployment),
+    rank: () => 'leading',
+    skippedBy: [
+      [OWN_CODE[0], 'assertions'],
+      [NO_RECOVERY, 'check', 'alerts'],
+      [OTHER_ROW, 'survive', 'lab'],
+    ],
+  },
+  unmeasuredLoss: {
+    when: "A threshold on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",
+    find: ({ run, unmeasuredMasters = [] }) =>
+      unmeasuredLossFailures(
+        run?.document.expectations.flatMap((each) => each.unmeasuredMaster ?? []) ?? unmeasuredMasters,
+      ),
+    isPerRun: true,
+    skippedBy: [...NO_FAULTS, NO_THRESHOLDS],
+  },
+  failedStarts: {
+    when: 'A node cannot start. This gives FAIL.',
+    find: ({ deployment }) => startFailuresOf(deployment),
+    skippedBy: [OWN_FINDINGS],
+  },
+  refutingInput: {
+    when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
+    find: ({ deployment, independentFailures }) =>
+      withIndependentFailures(refutingInputOf(deployment), independentFailures()),
+    rank: ({ mayRefute }) => (mayRefute === 'any' ? 'leading' : 'unchecked'),
+    skippedBy: [OWN_FINDINGS],
+  },
+  applications: {
+    when: 'An [application](#applications) cannot write as it is wired.',
+    find: ({ prepared, lintContext, seed }) => applicationFailures(prepared, lintContext(), seed),
+    rank: () => 'leading',
+    skippedBy: [OWN_CODE],
+  },
+  operations: {
+    when: 'A [routine operation](#routine-operations) is not survived, or could not be tried.',
+    find: ({ operations, deployment, requiresRestarts }) =>
+      operationFailures(operations(), deployment, requiresRestarts),
+    // A failure after a single fault matters more.
+    rank: (failure, { singleFaults }) =>
+      isOperationFailure(failure) && !singleFaults().failure ? 'leading' : 'last',
+    skippedBy: NO_SEARCH,
+  },
+  resources: {
+    when: 'The stated data or load exceeds a [limit on memory or disk](load.md).',
+    find: ({ prepared }) => shortageFailures(prepared),
+    skippedBy: [OWN_FINDINGS, OWN_CODE],
+  },
+  lint: {
+    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. `data-loss-on-restart` does not count in one run of a topology with its own timeline.',
+    find: ({ prepared, lintContext, run }) => lintFailures(prepared, lintContext(), run !== undefined),
+    rank: ({ allow }) => (allow === undefined ? 'certain' : 'possible'),
+    skippedBy: [OWN_FINDINGS, OWN_CODE],
+  },
+  singleFaults: {
+    when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
+    find({ singleFaults, deployment }) {
+      const { failure, ineffectiveActions = [] } = singleFaults();
+      if (failure) return [failedTest(failure)];
+      return ineffectiveActionFailures(ineffectiveActions, deployment);
+    },
+    skippedBy: [...NO_SEARCH, OWN_CHECKS],
+  },
+  assumedZones: {
+    when: 'The loss of a [zone](pods.md#zones) fails, and that rests on an assumed number of zones or on a preference.',
+    find: assumedZoneFailures,
+    rank: () => 'possible',
+    skippedBy: NO_SEARCH,
+  },
+  libraries: {
+    when: "The project's [client library](#clients) does not follow a failover.",
+    find: ({ forecasts }) => slowLibraryFailures(forecasts()),
+    skippedBy: [OWN_FINDINGS, OWN_CODE, [NO_RECOVERY, 'alerts'], [OTHER_ROW, 'propertiesOf', 'lab']],
+  },
+  testedLibraries: {
+    when: 'A run of `test` fails with that library.',
+    // A library is not to blame for what fails with the generic client too.
+    find: ({ singleFaults, ownLibraries }) =>
+      singleFaults().failure ? [] : testedLibraryFailures(ownLibraries()),
+    skippedBy: NO_SEARCH,
+  },
+  podRestarts: {
+    when: 'After a container crash or a pod deletion, pods write again but stay degraded.',
+    find: ({ podRestarts = [] }) => podRestartDegradations(podRestarts),
+    skippedBy: [...NO_FAULTS, OWN_CHECKS, [OTHER_ROW, 'survive'], [FEW_FAULTS, 'simulate']],
+  },
+  directConnections: {
+    when: 'The failover test replaces the one server to which an application connects.',
+    find: ({ prepared, deployment, failoverTest }) =>
+      prepared.isDeployment ? pinnedApplicationFailures(deployment, failoverTest) : [],
+    skippedBy: [...NO_FAULTS, [OTHER_ROW, 'test', 'propertiesOf', 'lab']],
+  },
+  unboundedFigures: {
+    when: 'A longer fault would break a [threshold](#thresholds).',
+    find: ({ requirements, unboundedFigures = [] }) => unboundedFailures(requirements, unboundedFigures),
+    skippedBy: [...NO_SEARCH, NO_THRESHOLDS],
+  },
+  splitVotes: {
+    when: 'A likely [split vote](#split-votes) would break a threshold.',
+    find: ({ splitVote }) => splitVoteFailures(splitVote()),
+    skippedBy: [...NO_SEARCH, NO_THRESHOLDS],
+  },
+  untriedMasters: {
+    when: 'No simulated failover has promoted one of the replicas.',
+    find: ({ deployment, singleFaults }) => untriedMasterFailures(deployment, singleFaults().untriedMasters),
+    skippedBy: NO_SEARCH,
+  },
+  // Last, because the runs of the other rows can meet scripts that are not simulated.
+  uncheckedInput: {
+    when: 'A part of the input is [not checked](not-checked.md).',
+    find: ({
+      prepared,
+      deployment,
+      scriptAssumptions,
+      namedLibraries = [],
+      otherClients = namedLibraries,
+    }) => [
+      ...uncheckedOptionFailuresOf(prepared.scenario, otherClients),
+      ...notCheckedOf(deployment, scriptAssumptions()),
+    ],
+    rank: () => 'unchecked',
+    skippedBy: [OWN_FINDINGS],
+  },
+} satisfies Record<string, Row>;
+
+/** The rows about one command's own question. Only that command has their facts, so it calls them itself. */
+export const COMMAND_EVIDENCE = {
+  noBaseline: {
+    when: '`test --baseline` has no baseline to compare with, unless this is the first deployment.',
+    warn: (reason: string) => shownByRun('no-baseline', `The change was not compared: ${reason}`),
+  },
+  falseStatement: {
+    when: '`rehearse` finds a checklist item or a claim false.',
+    warn: (statement: string) => shownByRun('false-statement', statement),
+  },
+  skippedStep: {
+    when: '`rehearse` skips a command that may change the cluster.',
+    warn: (deployment: Deployment, reason: string) =>
+      notCheckedInRun(deployment, 'runbook-step', `${reason}, which may change the cluster`),
+  },
+  failedTest: {
+    when: '`explore` leads with a variant that fails a check of `test`.',
+    warn: ({ main, detail }: Clauses, code?: string) => failedTest({ main: capitalize(main), detail }, code),
+  },
+  unmeasuredThreshold: {
+    when: '`explore` leads with a variant on which `test` cannot measure a threshold.',
+    warn: (threshold: string) =>
+      shownByRun('test-inconclusive', `sentinelsim test cannot measure "${threshold}".`),
+  },
+  timelineNotRun: {
+    when: "`explore` cannot run the scenario's timeline.",
+    warn: (error: string) => shownByRun('timeline-not-run', error),
+  },
+};
+
+export const ROWS: readonly Row[] = Object.values(EVIDENCE);
+/** What a report tells with any verdict, or without one. */
+export const LEADING_ROWS: readonly Row[] = [
+  EVIDENCE.unsimulatedCommands,
+  EVIDENCE.ineffectiveActions,
+  EVIDENCE.failedStarts,
+  EVIDENCE.refutingInput,
+];
+/** What may make a result untrue. */
+export const REFUTING_ROWS: readonly Row[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
+export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
+
+const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>
+  allow === earlier.code && subject === earlier.application?.name;
+
+/** The most important first. */
+export function gatherEvidence(caller: Caller, known: KnownFacts, rows = ROWS): KnownFailure[] {
+  const facts = factsOf(known);
+  const found: { failure: KnownFailure; rank: number; outcomeRank: number }[] = [];
+  for (const row of rows.filter(({ skippedBy }) => !skippedBy.flat().includes(caller))) {
+    const added = row.find(facts).filter((each) => !found.some(({ failure }) => repeats(each, failure)));
+    for (const { subject: _, ...failure } of added) {
+      const rank = failure.required ? 'required' : (row.rank?.(failure, facts) ?? 'certain');
+      const outcomeRank = rank === 'leading' ? 0 : outcomeRankOf(failure.outcome);
+      found.push({ failure, rank: RANKS.indexOf(rank), outcomeRank });
+    }
+  }
+  return found.sort((a, b) => a.rank - b.rank || a.outcomeRank - b.outcomeRank).map(({ failure }) => failure);
+}

@@ -1,0 +1,55 @@
+/** What the runs of the routine operations mean for a verdict. */
+
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import { RESTARTS_UNSEEN } from '../domain/liveState/snapshot.ts';
+import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
+import { notCheckedInRun } from '../domain/verdict/notChecked.ts';
+import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import {
+  isSetUpByJob,
+  type OperationResult,
+  type OperationResults,
+  operationCaseText,
+} from '../experiment/runner/operationRuns.ts';
+import { capitalize } from '../util/text/format.ts';
+
+/** The worst first, and among equals the one with the fewest steps. */
+export function failedOperationsOf({ results }: OperationResults): OperationResult[] {
+  return results
+    .filter(({ failure }) => failure !== null)
+    .sort((a, b) => outcomeRankOf(a.failure!.outcome) - outcomeRankOf(b.failure!.outcome));
+}
+
+export const isOperationFailure = ({ code }: KnownFailure): boolean => code === SURVIVES_RESTARTS;
+
+/** The worst failure, or else what was not tried. A requirement overrides `allow`. */
+export function operationFailures(
+  operations: OperationResults | null,
+  deployment: Deployment,
+  isRequired = false,
+): KnownFailure[] {
+  const common = { source: 'run', code: SURVIVES_RESTARTS } as const;
+  if (operations === null || (!isRequired && deployment.allow?.includes(SURVIVES_RESTARTS))) return [];
+  const [worst] = failedOperationsOf(operations);
+  if (worst !== undefined) {
+    const { outcome, text: effect } = worst.failure!;
+    const text = `${capitalize(effect)} after ${operationCaseText(worst, deployment)}.`;
+    return [
+      { ...common, text, outcome, ...(isRequired ? { required: 'failed' } : { allow: SURVIVES_RESTARTS }) },
+    ];
+  }
+  const untried = operations.results.find(({ runs }) => runs === 0);
+  if (untried === undefined) return [];
+  if (deployment.isSnapshot)
+    return isRequired
+      ? [{ ...common, text: `Not checked: ${RESTARTS_UNSEEN}.`, required: 'unexercised' }]
+      : [];
+  const why = isSetUpByJob(deployment)
+    ? 'a job would send its settings again'
+    : 'the cluster was not healthy before it';
+  const text = `${operationCaseText(untried, deployment)}, because ${why}`;
+  return isRequired
+    ? [{ ...common, text: `Not checked: ${text}.`, required: 'unexercised' }]
+    : notCheckedInRun(deployment, 'restarts', text);
+}

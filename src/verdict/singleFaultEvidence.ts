@@ -1,0 +1,94 @@
+/** Tries the faults of `test` in this process, so that other callers do not pass what `test` fails. */
+
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import type { IneffectiveAction } from '../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { notCheckedInRun } from '../domain/verdict/notChecked.ts';
+import type { PropertyVerdict } from '../domain/verdict/propertyVerdict.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
+import { withTestClients } from '../experiment/faults/testClients.ts';
+import type { Requirement } from '../experiment/requirements/evaluateRequirement.ts';
+import { type Application, withClientLibraries } from '../experiment/runner/applications.ts';
+import type { CaseOutcome } from '../experiment/runner/caseSampler.ts';
+import {
+  caseAt,
+  type SingleFaultCase,
+  type SingleFaultPlan,
+  singleFaultCases,
+} from '../experiment/runner/singleFaults.ts';
+import type { Clauses } from '../util/text/clauses.ts';
+import { formatList } from '../util/text/format.ts';
+import { builtInChecksOf, judgeCase, turnsFor } from './search/judgeRun.ts';
+import { neededCases } from './search/neededCases.ts';
+
+export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
+  readonly failure?: Clauses;
+  /** The run of `failure`, and what it violates. */
+  readonly failedRun?: { readonly run: ArbitraryRun; readonly violation: string };
+  readonly ineffectiveActions?: readonly IneffectiveAction[];
+  readonly scriptAssumptions?: readonly string[];
+}
+
+function failureOf(
+  { kind, nodes, master, isAfterFailover }: SingleFaultCase,
+  { violation, clauses }: PropertyVerdict,
+): Clauses {
+  const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
+  const { main, detail } = clauses ?? { main: violation! };
+  return { main: `sentinelsim test fails (${fault}), because ${main}`, detail };
+}
+
+interface TrialOptions {
+  /** Without it, each fault gets only one run. */
+  readonly repeats?: boolean;
+  readonly requirements?: readonly Requirement[];
+  /** Leaves out the faults of other scopes. */
+  readonly scope?: SingleFaultCase['scope'];
+}
+
+/** The runs of `test` with the same seed, up to the first failure. */
+export function trySingleFaults(
+  prepared: PreparedRun,
+  seed: number,
+  applications: readonly Application[],
+  { repeats = false, requirements = [], scope }: TrialOptions = {},
+): TriedFaults {
+  const base = withClientLibraries(withTestClients(prepared), applications);
+  const checks = { ...builtInChecksOf(base), requirements };
+  const whole = singleFaultCases(base, seed, turnsFor(requirements));
+  const plan = { ...whole, cases: whole.cases.filter((each) => scope === undefined || each.scope === scope) };
+  const outcomes = new Map<number, CaseOutcome>();
+  const scriptAssumptions: string[] = [];
+  const ineffectiveActions: IneffectiveAction[] = [];
+  for (const round of neededCases(
+    plan,
+    base.scenario.deployment,
+    checks.requirements,
+    (at) => outcomes.get(at)!,
+  )) {
+    for (const index of round) {
+      const faultCase = caseAt(plan, index, seed + index);
+      const run = judgeCase(base, faultCase, checks);
+      outcomes.set(index, run.outcome);
+      scriptAssumptions.push(...run.scriptAssumptions);
+      ineffectiveActions.push(...(run.document.ineffectiveActions ?? []));
+      const failed = run.verdicts.find((each) => each.violation);
+      if (failed === undefined) continue;
+      const failedRun = { run: run.run, violation: failed.clauses?.main ?? failed.violation! };
+      return { failure: failureOf(faultCase, failed), failedRun, untriedMasters: [], scriptAssumptions };
+    }
+    if (!repeats) break;
+  }
+  return { untriedMasters: plan.untriedMasters, scriptAssumptions, ineffectiveActions };
+}
+
+/** A replica that could not be made the master leaves its faults untried. */
+export function untriedMasterFailures(
+  deployment: Deployment,
+  untriedMasters: readonly string[],
+): KnownFailure[] {
+  if (untriedMasters.length === 0) return [];
+  const text = `${formatList(untriedMasters)} as the master, because no simulated failover ended there`;
+  return notCheckedInRun(deployment, 'untried-master', text);
+}

@@ -1,0 +1,35 @@
+/** The laws of a diagnosis, over the small incidents. `.ci/run laws` checks all, and compares the entry points on each. */
+import { expect, test } from 'vitest';
+import { shardOf, shareOf } from '../support/share.ts';
+import { LAWS, observe } from './laws.ts';
+import { argsOf, SMALL_INCIDENTS } from './smallIncidents.ts';
+
+const share = shareOf(SMALL_INCIDENTS, 59);
+const incidents = shardOf(share);
+const compared = shareOf(incidents, 8);
+/** For each law, the number of incidents that have met its precondition. */
+const exercised = Object.fromEntries(Object.keys(LAWS).map((name) => [name, 0]));
+
+async function violationsOf(incident, comparesEntryPoints) {
+  const observed = observe(argsOf(incident), { comparesEntryPoints });
+  const results = {};
+  for (const [name, law] of Object.entries(LAWS)) results[name] = await law(observed);
+  return results;
+}
+
+test.each(incidents.map((each) => [each.name, each]))('%s', async (_, incident) => {
+  const results = await violationsOf(incident, compared.includes(incident));
+  for (const name of Object.keys(LAWS)) if (results[name] !== null) exercised[name]++;
+  expect(Object.values(results).flatMap((each) => each ?? [])).toEqual([]);
+});
+
+test.runIf(share.length === SMALL_INCIDENTS.length)('a fifth of the incidents exercise each law', () => {
+  process.stdout.write(`Of ${incidents.length} incidents: ${JSON.stringify(exercised)}\n`);
+  expect(Object.entries(exercised).filter(([, count]) => count < incidents.length / 5)).toEqual([]);
+});
+
+test('a replica that misses the failover exercises every law', async () => {
+  const incident = { config: 'min-replicas', faults: ['crash r3 for 14s', 'crash r1 at 2s'] };
+  const results = await violationsOf(incident, true);
+  expect(Object.values(results)).toEqual(Object.keys(LAWS).map(() => []));
+});
