@@ -2,8 +2,9 @@
  * Compares the sandbox's first action with one after 30 simulated minutes and 20 actions: `npx tsx bench/sandbox.ts`.
  * Each is a crash of the master. Times are the median CPU time to simulate, narrate and copy the view, without drawing.
  */
-import { LiveRun } from '../src/commands/lab/liveRun.ts';
+
 import type { TimelineEntry } from '../src/domain/scenario/scenario.ts';
+import { LiveRun } from '../src/lab/liveRun.ts';
 import { LECTURE, LECTURE_MS, requestAt } from '../test/support/lecture.ts';
 
 const REPEATS = 15;

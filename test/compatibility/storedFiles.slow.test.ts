@@ -3,8 +3,8 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadDocumentInput } from '../../src/commands/lab/runResultInput.ts';
-import { decodeShareLink, encodeShareLink } from '../../src/commands/lab/shareLink.ts';
+import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
+import { decodeShareLink, encodeShareLink } from '../../src/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';

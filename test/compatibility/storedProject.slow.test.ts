@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { layoutScenarioText } from '../../src/commands/lab/layout/layoutScenario.ts';
-import { loadLesson } from '../../src/commands/lab/lesson.ts';
-import { courseProgress, loadCourseProgress } from '../../src/commands/lab/page/savedPlace.ts';
-import { inputList } from '../../src/commands/lab/page/store.ts';
-import { decodeShareLink } from '../../src/commands/lab/shareLink.ts';
 import { parseScenario, prepare, simulate } from '../../src/index.ts';
+import { layoutScenarioText } from '../../src/lab/layout/layoutScenario.ts';
+import { loadLesson } from '../../src/lab/lesson.ts';
+import { courseProgress, loadCourseProgress } from '../../src/lab/page/savedPlace.ts';
+import { inputList } from '../../src/lab/page/store.ts';
+import { decodeShareLink } from '../../src/lab/shareLink.ts';
 import { runCli } from '../support/cli.ts';
 
 const file = (name) => join('test/compatibility/fixtures/9287edf9', name);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { scenarioText } from '../../src/commands/lab/filesBundle.ts';
+import { scenarioText } from '../../src/lab/filesBundle.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { unpacked } from '../cli/everyOutput.ts';

@@ -1,8 +1,8 @@
 /** Helpers for the layouts of the lab's editor. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterLayout } from '../../src/commands/lab/layout/clusterLayout.ts';
-import { LAYOUT_FILE, layoutScenarioText } from '../../src/commands/lab/layout/layoutScenario.ts';
+import type { ClusterLayout } from '../../src/lab/layout/clusterLayout.ts';
+import { LAYOUT_FILE, layoutScenarioText } from '../../src/lab/layout/layoutScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 

@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
-import { encodeShareLink } from '../../src/commands/lab/shareLink.ts';
+import { createLabInput } from '../../src/lab/createLabInput.ts';
+import { encodeShareLink } from '../../src/lab/shareLink.ts';
 import { prepare } from '../../src/load/prepare.ts';
 
 export const waitForTitle = (page: Page, title: string) =>

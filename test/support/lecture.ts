@@ -1,10 +1,10 @@
 /** A lecture of 30 simulated minutes in the sandbox. */
 
-import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
-import { endingAt, sandboxOf, windowAround } from '../../src/commands/lab/sandbox.ts';
-import { applyChanges } from '../../src/commands/lab/scenarioChanges.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { createLabInput } from '../../src/lab/createLabInput.ts';
+import { endingAt, sandboxOf, windowAround } from '../../src/lab/sandbox.ts';
+import { applyChanges } from '../../src/lab/scenarioChanges.ts';
 import { prepare } from '../../src/load/prepare.ts';
 
 export const LECTURE_MS = 30 * 60_000;

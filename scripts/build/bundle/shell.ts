@@ -16,7 +16,7 @@ const withoutNode: Plugin = {
   name: 'without-node',
   setup({ onResolve }) {
     onResolve({ filter: /^node:(?:path|fs|net|os)$/ }, ({ path }) => ({
-      path: resolve(`src/commands/lab/shims/${path.slice('node:'.length)}.ts`),
+      path: resolve(`src/lab/shims/${path.slice('node:'.length)}.ts`),
     }));
   },
 };

@@ -6,19 +6,19 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
-import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
-import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
-import { inputListScript, inputScript } from '../../../src/commands/lab/inputScripts.ts';
-import type { InputListEntry } from '../../../src/commands/lab/labInput.ts';
-import { loadLesson } from '../../../src/commands/lab/lesson.ts';
-import { codeScript, SHARED_SCRIPTS } from '../../../src/commands/lab/report/labFiles.ts';
-import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
+import { lessonFilesIn, loadCourse } from '../../../src/lab/course.ts';
+import { createLabInput } from '../../../src/lab/createLabInput.ts';
+import { inputListScript, inputScript } from '../../../src/lab/inputScripts.ts';
+import type { InputListEntry } from '../../../src/lab/labInput.ts';
+import { loadLesson } from '../../../src/lab/lesson.ts';
+import { codeScript, SHARED_SCRIPTS } from '../../../src/lab/report/labFiles.ts';
+import { sandboxOf } from '../../../src/lab/sandbox.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { parseRuleCatalogue } from '../../rules/catalogue.ts';
 import { collectPackages, NOTICES_FILE, noticesText } from '../bundle/notices.ts';
 import { shellExpressions } from '../bundle/shell.ts';
 
-const PAGE_FOLDER = 'src/commands/lab/page';
+const PAGE_FOLDER = 'src/lab/page';
 const BUILD_DEFAULTS: BuildOptions = {
   bundle: true,
   minify: true,
@@ -31,7 +31,7 @@ const BUILD_DEFAULTS: BuildOptions = {
   legalComments: 'none',
 };
 
-const SHIMS_FOLDER = 'src/commands/lab/shims';
+const SHIMS_FOLDER = 'src/lab/shims';
 
 /** Replaces the Node modules that the file loaders import with browser shims. */
 export const nodeShims: Plugin = {
@@ -63,7 +63,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/explain/podFindings.ts': 'containers',
   'src/explain/podSteps.ts': 'containers',
   'src/engine/pods/podNetwork.ts': 'containers',
-  'src/commands/lab/podHistories.ts': 'containers',
+  'src/lab/podHistories.ts': 'containers',
   'src/explain/outputLimitFix.ts': 'outputLimitFix',
   'models/redis/commands/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
@@ -192,15 +192,12 @@ async function writeEditor(folder: string): Promise<void> {
 
 async function writeSandbox(folder: string): Promise<void> {
   const page = await bundle({
-    entryPoints: ['src/commands/lab/sandboxBundle.ts'],
+    entryPoints: ['src/lab/sandboxBundle.ts'],
     globalName: 'sentinelsimSandbox',
     plugins: [nodeShims, unusedModules],
   });
   writeFileSync(`${folder}/sandbox.js`, page);
-  writeFileSync(
-    `${folder}/live.js`,
-    await lazyModuleScript('src/commands/lab/liveRun.ts', 'sentinelsimLive'),
-  );
+  writeFileSync(`${folder}/live.js`, await lazyModuleScript('src/lab/liveRun.ts', 'sentinelsimLive'));
 }
 
 /** Escapes code so that it cannot end the inline script element. */
@@ -223,15 +220,15 @@ export async function buildLab(folder: string): Promise<void> {
   await writeSandbox(folder);
   writeFileSync(
     `${folder}/libraries.js`,
-    await lazyModuleScript('src/commands/lab/librariesBundle.ts', 'sentinelsimLibraries'),
+    await lazyModuleScript('src/lab/librariesBundle.ts', 'sentinelsimLibraries'),
   );
   writeFileSync(
     `${folder}/typed.js`,
-    await lazyModuleScript('src/commands/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
+    await lazyModuleScript('src/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
   );
   writeFileSync(
     `${folder}/containers.js`,
-    await lazyModuleScript('src/commands/lab/containersBundle.ts', 'sentinelsimContainers'),
+    await lazyModuleScript('src/lab/containersBundle.ts', 'sentinelsimContainers'),
   );
   const expressions = await shellExpressions(labPackages);
   for (const [file, shared] of Object.entries(SHARED_SCRIPTS))

@@ -7,7 +7,7 @@ import { addDeploymentOptions, withTarget } from '../../cli/options/deploymentOp
 import { integerParser, MAX_PORT, MAX_SEED } from '../../cli/options/integerOptions.ts';
 import { addFaultOption } from '../../cli/options/questionOptions.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { parseTimeMs } from './parseTime.ts';
+import { parseTimeMs } from '../../lab/parseTime.ts';
 
 export interface LabRequest extends LoadOptions {
   readonly command: 'lab';

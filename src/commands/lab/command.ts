@@ -12,6 +12,14 @@ import {
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { lessonFilesIn, loadCourse } from '../../lab/course.ts';
+import { createLabInput } from '../../lab/createLabInput.ts';
+import type { PageInput } from '../../lab/labInput.ts';
+import { loadLesson } from '../../lab/lesson.ts';
+import { exportLab } from '../../lab/report/exportLab.ts';
+import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
+import { serveLab } from '../../lab/report/serveLab.ts';
+import { isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
 import { hasDeploymentFiles } from '../../load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
 import { prepare } from '../../load/prepare.ts';
@@ -20,14 +28,6 @@ import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { LabRequest } from './arguments.ts';
-import { lessonFilesIn, loadCourse } from './course.ts';
-import { createLabInput } from './createLabInput.ts';
-import type { PageInput } from './labInput.ts';
-import { loadLesson } from './lesson.ts';
-import { exportLab } from './report/exportLab.ts';
-import { ensureLabIsBuilt } from './report/labFiles.ts';
-import { serveLab } from './report/serveLab.ts';
-import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 
 const EXAMPLE = 'example:redis-ha';
 

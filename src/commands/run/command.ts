@@ -52,6 +52,7 @@ import {
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { embeddedScenarioJson } from '../../lab/embeddedScenario.ts';
 import { withFurtherChanges } from '../../load/furtherChanges.ts';
 import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
@@ -70,7 +71,6 @@ import { afterRunsOf } from '../../verdict/followUpFailures.ts';
 import type { VerdictContext } from '../../verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../verdict/runVerdict.ts';
 import { independentFailuresOfRun } from '../../verdict/unknownValues.ts';
-import { embeddedScenarioJson } from '../lab/embeddedScenario.ts';
 import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
@@ -118,7 +118,7 @@ export async function runCommand(
   }
   if (request.lab) {
     const { seedInputs } = await import('./labInputs.ts');
-    const { openInLab } = await import('../lab/report/serveLab.ts');
+    const { openInLab } = await import('../../lab/report/serveLab.ts');
     await openInLab(seedInputs(prepared, outcome.notableSeeds), labFolder, output, interrupted);
   }
   return outcome.status;

@@ -1,7 +1,7 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
-import { createLabInput } from '../lab/createLabInput.ts';
-import type { LabInput } from '../lab/labInput.ts';
+import { createLabInput } from '../../lab/createLabInput.ts';
+import type { LabInput } from '../../lab/labInput.ts';
 
 /** The runs that `run --lab` opens. `descriptions` maps each seed to the text for its title. */
 export function seedInputs(prepared: PreparedRun, descriptions: ReadonlyMap<number, string>): LabInput[] {

@@ -2,11 +2,11 @@ import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
+import { embeddedScenarioJson, runResultJson } from '../../lab/embeddedScenario.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { gatherEvidence, PER_RUN_ROWS } from '../../verdict/evidence.ts';
 import { overallVerdictOf, type VerdictContext, withFailures } from '../../verdict/runVerdict.ts';
-import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
 import { type RunSummary, summarizeRun } from './report/runsSummary.ts';
 
 export function judgedRunJson(

@@ -199,7 +199,7 @@ export async function reportTest(
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
   if (request.lab && !isAdviceInterrupted) {
     const { findingInputs } = await import('./labInputs.ts');
-    const { openInLab } = await import('../lab/report/serveLab.ts');
+    const { openInLab } = await import('../../lab/report/serveLab.ts');
     await openInLab(findingInputs(test.saved, summary.findings, plan), labFolder, output, interrupted);
   }
   return endsAsInterrupted(test) ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);

@@ -1,6 +1,8 @@
 /** The runs that `test --lab` opens. */
 
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
+import { createLabInput } from '../../lab/createLabInput.ts';
+import type { LabInput } from '../../lab/labInput.ts';
 import { prepare } from '../../load/prepare.ts';
 import { withoutFullStop } from '../../util/text/format.ts';
 import { findRelevantCauses } from '../../verdict/search/counterexampleCauses.ts';
@@ -8,8 +10,6 @@ import { generateRun } from '../../verdict/search/generateRuns.ts';
 import type { SavedCounterexample } from '../../verdict/search/saveCounterexamples.ts';
 import type { SearchFinding } from '../../verdict/search/search.ts';
 import type { SearchPlan } from '../../verdict/search/searchPlan.ts';
-import { createLabInput } from '../lab/createLabInput.ts';
-import type { LabInput } from '../lab/labInput.ts';
 import { reportedRunIndexes } from './report/testReport.ts';
 
 /** Playback starts this long before the cause of a failure, so that the user sees it happen. */

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest';
 import { LIBRARIES } from '../../../models/client/libraries/index.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
-import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { sentinelLoginProblem } from '../../../src/domain/scenario/clientCredentials.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { explainRun } from '../../../src/explain/explain.ts';
+import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

@@ -2,10 +2,10 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { embeddedScenarioJson } from '../../../src/commands/lab/embeddedScenario.ts';
 import { CHANGED_RUN } from '../../../src/domain/secrets/scriptNotice.ts';
 import { defineCluster } from '../../../src/index.ts';
 import { savedRunText } from '../../../src/input/scenarioWriter/checkMasking.ts';
+import { embeddedScenarioJson } from '../../../src/lab/embeddedScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { forgetPasswords, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { composeProject, manifests } from '../../platforms/runtime/clusters.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { embeddedScenarioJson } from '../../../src/commands/lab/embeddedScenario.ts';
-import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
 import { passwordsInScripts } from '../../../src/domain/secrets/scriptPasswords.ts';
+import { embeddedScenarioJson } from '../../../src/lab/embeddedScenario.ts';
+import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';

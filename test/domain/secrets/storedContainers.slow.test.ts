@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/embeddedScenario.ts';
-import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
-import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import { DEFAULT_PRESET, PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
+import { embeddedScenarioJson, runResultJson } from '../../../src/lab/embeddedScenario.ts';
+import { scenarioText } from '../../../src/lab/filesBundle.ts';
+import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { explore, runJob, studyOf } from '../../../src/study.ts';

@@ -10,8 +10,6 @@ import { parseScriptRunbook } from '../../../src/addons/runbooks/parser/parseScr
 import { readRecordings } from '../../../src/commands/compare/readRecordings.ts';
 import { readResults } from '../../../src/commands/explore/jobs/readResults.ts';
 import { readStudyFile } from '../../../src/commands/explore/shared/studyFile.ts';
-import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/embeddedScenario.ts';
-import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import { type FileView, readConfLines } from '../../../src/domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
@@ -19,6 +17,8 @@ import { readRequirements } from '../../../src/experiment/requirements/requireme
 import { explainDocument } from '../../../src/explain/explain.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
+import { embeddedScenarioJson, runResultJson } from '../../../src/lab/embeddedScenario.ts';
+import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { runScripts as runScriptsInLab } from '../../../src/commands/lab/shims/runScripts.ts';
+import { runScripts as runScriptsInLab } from '../../../src/lab/shims/runScripts.ts';
 import type { Container, StartResult } from '../../../src/platforms/containers/container.ts';
 import { readFile } from '../../../src/platforms/containers/containerFiles.ts';
 import type { Image } from '../../../src/platforms/containers/images/image.ts';

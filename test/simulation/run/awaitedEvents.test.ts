@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { PARAMETERS } from '../../../src/commands/lab/parameters.ts';
 import { defineCluster, parseScenario, simulate } from '../../../src/index.ts';
+import { PARAMETERS } from '../../../src/lab/parameters.ts';
 import { withEventTimes } from '../../../src/simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../../src/simulation/run/unfinishedTimeline.ts';
 

@@ -13,8 +13,8 @@ import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { ensureLabIsBuilt } from '../../../lab/report/labFiles.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
-import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
 import { faultStudyMarkdown, faultStudyText } from '../faults/report/text.ts';
@@ -67,7 +67,7 @@ async function writeHtmlReport(
 ): Promise<void> {
   const labUrl = request.labSite;
   const { studyPage } = await import('../yearly/report/studyPage.ts');
-  const { hostedLabLinks, embeddedLabLinks } = await import('../../lab/report/labLinks.ts');
+  const { hostedLabLinks, embeddedLabLinks } = await import('../../../lab/report/labLinks.ts');
   const inputs = (await import('../yearly/labInputs.ts')).worstRunInputs(answer);
   // An interrupted study still gets its page.
   if (labUrl === undefined && inputs.size > 0) await ensureLabIsBuilt(labFolder, output);
@@ -113,7 +113,7 @@ async function reportAnswer(
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
     const { worstRunInputs } = await import('../yearly/labInputs.ts');
-    const { openInLab } = await import('../../lab/report/serveLab.ts');
+    const { openInLab } = await import('../../../lab/report/serveLab.ts');
     await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }
   const deciding = answer.goalSearch ?? answer.timelines;

@@ -1,7 +1,7 @@
 import { checkMasking } from '../../../input/scenarioWriter/checkMasking.ts';
+import { createLabInput } from '../../../lab/createLabInput.ts';
+import type { LabInput } from '../../../lab/labInput.ts';
 import { prepare } from '../../../load/prepare.ts';
-import { createLabInput } from '../../lab/createLabInput.ts';
-import type { LabInput } from '../../lab/labInput.ts';
 import type { Answer } from '../shared/studyResult.ts';
 
 /** Returns the worst run of each variant of a study, keyed by its scenario file. */

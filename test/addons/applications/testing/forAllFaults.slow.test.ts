@@ -6,8 +6,8 @@ import {
   applicationFaults,
   drawableKinds,
 } from '../../../../src/addons/applications/testing/faults/applicationFaults.ts';
-import { loadDocumentInput } from '../../../../src/commands/lab/runResultInput.ts';
-import { recordedRunView } from '../../../../src/commands/lab/runView.ts';
+import { loadDocumentInput } from '../../../../src/lab/runResultInput.ts';
+import { recordedRunView } from '../../../../src/lab/runView.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
 import { CounterexampleError, forAllFaults, withCluster } from '../../../../src/testing.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
