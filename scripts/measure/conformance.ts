@@ -5,9 +5,9 @@
  * less than 97 % of its measures, or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
-import { shareText } from '../../src/commands/compare/report/comparisonText.ts';
-import { measureTable } from '../../src/commands/compare/report/measureTable.ts';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/addons/compare/compareRuns.ts';
+import { shareText } from '../../src/addons/compare/report/comparisonText.ts';
+import { measureTable } from '../../src/addons/compare/report/measureTable.ts';
 import { createPaint } from '../../src/util/text/terminalColours.ts';
 import { compareScenario, SCENARIOS } from '../../test/conformance/compareScenario.ts';
 import { ACCURACY_PAGES, accuracySections, withSections } from './conformance/accuracySections.ts';

@@ -1,8 +1,8 @@
 /** Compares the recordings of a scenario with simulations of the same scenario. */
 import { readdirSync } from 'node:fs';
-import { comparedDocumentSchema, RunNormalizer } from '../../src/commands/compare/comparedDocument.ts';
-import { type ComparedMeasure, compareRuns } from '../../src/commands/compare/compareRuns.ts';
-import type { ObservedRun } from '../../src/commands/compare/observedRun.ts';
+import { comparedDocumentSchema, RunNormalizer } from '../../src/addons/compare/comparedDocument.ts';
+import { type ComparedMeasure, compareRuns } from '../../src/addons/compare/compareRuns.ts';
+import type { ObservedRun } from '../../src/addons/compare/observedRun.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { outagesOf, type RunOutages } from './compareOutages.ts';
 import { failoverSequences, type SentinelRole } from './failoverOrder.ts';

@@ -1,9 +1,9 @@
 /** Compares the simulation with all recordings of real clusters; see docs/contributing/conformance.md. */
 
 import { describe, expect, test } from 'vitest';
-import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
-import { fisherExact } from '../../src/commands/compare/exactTests.ts';
-import { measureId } from '../../src/commands/compare/measures.ts';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/addons/compare/compareRuns.ts';
+import { fisherExact } from '../../src/addons/compare/exactTests.ts';
+import { measureId } from '../../src/addons/compare/measures.ts';
 import { memoizeText } from '../../src/util/memoize.ts';
 import { shareOf } from '../support/share.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';

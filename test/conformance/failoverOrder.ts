@@ -1,6 +1,6 @@
 /** Extracts the sequence of events that each Sentinel logs during a failover, and checks their order. */
-import { eventLabelOf } from '../../src/commands/compare/measures.ts';
-import type { ObservedEvent } from '../../src/commands/compare/observedRun.ts';
+import { eventLabelOf } from '../../src/addons/compare/measures.ts';
+import type { ObservedEvent } from '../../src/addons/compare/observedRun.ts';
 
 export type SentinelRole = 'leader' | 'voter';
 

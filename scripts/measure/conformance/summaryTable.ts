@@ -1,7 +1,7 @@
 /** Renders a table of scenarios for docs/contributing/conformance.md. */
 
-import type { ComparedMeasure } from '../../../src/commands/compare/compareRuns.ts';
-import { shareText } from '../../../src/commands/compare/report/comparisonText.ts';
+import type { ComparedMeasure } from '../../../src/addons/compare/compareRuns.ts';
+import { shareText } from '../../../src/addons/compare/report/comparisonText.ts';
 import { median } from '../../../src/domain/metrics/quantile.ts';
 import type { ScenarioComparison } from '../../../test/conformance/compareScenario.ts';
 

@@ -7,7 +7,7 @@ import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../../src/addons/alerts/faults.ts';
 import { loadAlertInputs } from '../../../src/addons/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../../../src/addons/alerts/prometheusSetup.ts';
-import { createCompareTask } from '../../../src/commands/compare/command.ts';
+import { createCompareTask } from '../../../src/addons/compare/command.ts';
 import { createRunTask } from '../../../src/commands/run/runTask.ts';
 import {
   enumerateFailures,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateAgreement, type Unit } from '../../../src/commands/compare/agreement.ts';
+import { evaluateAgreement, type Unit } from '../../../src/addons/compare/agreement.ts';
 
 const sample = (values: readonly number[], runs = values.length) => ({ values, runs });
 const spread = (from: number, step: number, length = 200) =>

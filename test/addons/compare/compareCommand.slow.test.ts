@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { CompareRequest } from '../../../src/addons/compare/arguments.ts';
+import { compareCommand } from '../../../src/addons/compare/command.ts';
 import { UsageError } from '../../../src/cli/usageError.ts';
-import type { CompareRequest } from '../../../src/commands/compare/arguments.ts';
-import { compareCommand } from '../../../src/commands/compare/command.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fisherExact, ksExact, ksStatistic } from '../../../src/commands/compare/exactTests.ts';
+import { fisherExact, ksExact, ksStatistic } from '../../../src/addons/compare/exactTests.ts';
 
 describe("Fisher's exact test", () => {
   test('matches the tea-tasting example of the R documentation: 3 of 4 against 1 of 4', () => {
