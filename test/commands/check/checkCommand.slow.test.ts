@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseArguments } from '../../../src/main.ts';
+import { withChanges } from '../../lint/ruleTable.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { withChanges } from '../../verdict/check/ruleTable.ts';
 
 const SLOW = ['s*/sentinel.conf: m 5000 → m 30000'];
 const UNRESOLVED = ['s*/sentinel.conf: 10.9.0.11 → r1'];

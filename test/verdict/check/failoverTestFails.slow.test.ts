@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
+import { withChanges } from '../../lint/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { withChanges } from './ruleTable.ts';
 
 const onReplicas = (line) =>
   ['r2', 'r3'].map((name) => `${name}/redis.conf: + ${line.replace('NAME', name)}`);

@@ -9,8 +9,8 @@ import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { checkDeployment } from '../../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
+import { RULE_TABLE, withChanges } from '../../lint/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { RULE_TABLE, withChanges } from './ruleTable.ts';
 
 /** Rules whose simulation uses a modified version of the deployment in the files. */
 const RULES_WITH_MODIFIED_DEPLOYMENT = [

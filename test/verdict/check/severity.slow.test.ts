@@ -8,8 +8,8 @@ import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.t
 import { prepare } from '../../../src/load/prepare.ts';
 import { lintDeployment } from '../../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
+import { withChanges } from '../../lint/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { withChanges } from './ruleTable.ts';
 import { SEVERITY_CASES } from './severityCases.ts';
 
 const findingsAt = (path: string, options = {}) => lintDeployment(loadLintContext(path, options)).findings;

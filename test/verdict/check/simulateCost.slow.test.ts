@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
+import { withChanges } from '../../lint/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { withChanges } from './ruleTable.ts';
 
 function costsWith(...changes: readonly string[]) {
   const { findings } = checkDeployment(loadLintContext(writeFiles(withChanges(changes)), {}));

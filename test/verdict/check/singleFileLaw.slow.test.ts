@@ -6,9 +6,9 @@ import { FILE_RULES } from '../../../src/lint/allRules.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
 import { checkSingleFile } from '../../../src/verdict/check/singleFile.ts';
+import { RULE_TABLE, withChanges } from '../../lint/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
-import { RULE_TABLE, withChanges } from './ruleTable.ts';
 
 /** The rules that can point at a config file for a reason that lies outside it. Any other rule must be settled by the file. */
 const NEEDS = {

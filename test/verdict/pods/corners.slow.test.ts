@@ -16,8 +16,8 @@ import { generateRun } from '../../../src/verdict/search/generateRuns.ts';
 import { judgeSingleFault } from '../../../src/verdict/search/judgeRun.ts';
 import { originOfTarget } from '../../../src/verdict/search/saveCounterexamples.ts';
 import { edited, manifestFile } from '../../input/kubernetes/manifests.ts';
+import { WAITS_BETWEEN_PODS } from '../../lint/podRuleTable.ts';
 import { runCli } from '../../support/cli.ts';
-import { WAITS_BETWEEN_PODS } from '../check/podRuleTable.ts';
 
 /** A new pod 0 that starts before the failover is an empty master. A crashed container keeps its data. */
 const RACY = manifestFile(

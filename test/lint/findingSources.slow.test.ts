@@ -5,10 +5,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { LintFinding } from '../../../src/lint/runRules.ts';
-import { checkDeployment } from '../../../src/verdict/check/findings.ts';
-import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
+import type { LintFinding } from '../../src/lint/runRules.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {
   return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find(

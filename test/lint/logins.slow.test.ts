@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
-import { prepare, simulate } from '../../../src/index.ts';
-import { parseScenario } from '../../../src/load/loadScenario.ts';
-import { runCli } from '../../support/cli.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
+import { promotionsOf } from '../../src/domain/metrics/runMetrics.ts';
+import { prepare, simulate } from '../../src/index.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
+import { runCli } from '../support/cli.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 const ALL_PERMISSIONS = '~* &* +@all';
 const SENTINEL_PERMISSIONS =

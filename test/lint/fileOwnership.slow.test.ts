@@ -1,8 +1,8 @@
 /** Tests how chmod and chown in a Dockerfile decide whether Redis may rewrite its config file. */
 import { expect, test } from 'vitest';
-import { rolesNotKept } from '../../../src/lint/rules/rolesNotKept.ts';
-import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
+import { rolesNotKept } from '../../src/lint/rules/rolesNotKept.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 const COMPOSE = `
 services:

@@ -1,12 +1,12 @@
 /** Tests the rules of `check` on Kubernetes manifests. */
 import { expect, test } from 'vitest';
-import { runRules } from '../../../src/lint/runRules.ts';
-import { LINT_RULES } from '../../../src/verdict/check/checkRules.ts';
-import { checkDeployment } from '../../../src/verdict/check/findings.ts';
-import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
-import { simulateCost } from '../../../src/verdict/check/simulateCost.ts';
-import { type Edits, edited, manifestFile } from '../../input/kubernetes/manifests.ts';
-import { shareOf } from '../../support/share.ts';
+import { runRules } from '../../src/lint/runRules.ts';
+import { LINT_RULES } from '../../src/verdict/check/checkRules.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { simulateCost } from '../../src/verdict/check/simulateCost.ts';
+import { type Edits, edited, manifestFile } from '../input/kubernetes/manifests.ts';
+import { shareOf } from '../support/share.ts';
 import { POD_RULE_TABLE, WAITS_BETWEEN_PODS } from './podRuleTable.ts';
 
 function messagesOf(rule: string, edits: Edits): readonly string[] {

@@ -5,12 +5,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withLintRulesTable } from '../../../scripts/generate/check/lintRulesTable.ts';
-import { runRules } from '../../../src/lint/runRules.ts';
-import { DEFECT_RULES, LINT_RULES } from '../../../src/verdict/check/checkRules.ts';
-import { checkDeployment } from '../../../src/verdict/check/findings.ts';
-import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
+import { withLintRulesTable } from '../../scripts/generate/check/lintRulesTable.ts';
+import { runRules } from '../../src/lint/runRules.ts';
+import { DEFECT_RULES, LINT_RULES } from '../../src/verdict/check/checkRules.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 import { POD_RULE_TABLE } from './podRuleTable.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';
 

@@ -1,9 +1,9 @@
 /** Tests the messages, fixes and edge cases of findings that the table in rules.yaml does not cover. */
 import { expect, test } from 'vitest';
-import type { LintFinding } from '../../../src/lint/runRules.ts';
-import { checkDeployment } from '../../../src/verdict/check/findings.ts';
-import { loadLintContext } from '../../../src/verdict/check/loadLintContext.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
+import type { LintFinding } from '../../src/lint/runRules.ts';
+import { checkDeployment } from '../../src/verdict/check/findings.ts';
+import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {
   const isWanted = (finding) => finding.rule.id === rule;

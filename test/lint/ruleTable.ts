@@ -21,7 +21,7 @@ interface Table {
   readonly rules: Readonly<Record<string, Row>>;
 }
 
-export const RULE_TABLE: Table = parse(readFileSync('test/verdict/check/rules.yaml', 'utf8'));
+export const RULE_TABLE: Table = parse(readFileSync('test/lint/rules.yaml', 'utf8'));
 
 /** Whether a file name matches a glob such as `a/*.conf`. */
 function matchesGlob(pattern: string, name: string): boolean {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { prepare } from '../../../src/load/prepare.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
-import { knownFailuresOf } from '../../support/judging.ts';
+import { prepare } from '../../src/load/prepare.ts';
+import { writeFiles } from '../support/inputFiles.ts';
+import { knownFailuresOf } from '../support/judging.ts';
 
 const DUAL = 'dual-channel-replication-enabled yes';
 const sentinelConf = (master, announces) =>

@@ -1,7 +1,7 @@
 /** For each rule on pods: changes of a correct manifest that make it apply, and changes that nearly do. */
 
-import type { Edits } from '../../input/kubernetes/manifests.ts';
-import { withPolicy } from '../../load/clusterVariants.ts';
+import type { Edits } from '../input/kubernetes/manifests.ts';
+import { withPolicy } from '../load/clusterVariants.ts';
 
 interface Row {
   readonly rule: string;
