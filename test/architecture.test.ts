@@ -8,11 +8,16 @@ import { expect, test } from 'vitest';
 const LAYERS = [
   'src/addons',
   'src/commands',
+  'src/lab',
   'src/cli',
   'properties',
   'src/library',
-  'src/analysis',
+  'src/diagnosis',
+  'src/verdict',
+  'src/explain',
   'src/experiment',
+  'src/load',
+  'src/lint',
   'src/input',
   'src/platforms',
   'src/simulation',
@@ -107,12 +112,10 @@ test('sibling folders form no import cycle', () => {
   expect(cyclic).toEqual([]);
 });
 
-test('an analysis imports no other analysis than explain, incidents and verdict, and verdict, remedies, diagnosis and repair may import any', () => {
-  const analysisOf = (file) => /^src\/analysis\/([^/]+)\//.exec(file)?.[1];
+test('the subfolders of verdict do not import each other', () => {
+  const partOf = (file) => /^src\/verdict\/([^/]+)\//.exec(file)?.[1];
   const crossing = imports.filter(
-    ({ from, to }) =>
-      ![undefined, 'verdict', 'remedies', 'diagnosis', 'repair'].includes(analysisOf(from)) &&
-      ![undefined, 'explain', 'incidents', 'verdict', analysisOf(from)].includes(analysisOf(to)),
+    ({ from, to }) => partOf(from) && partOf(to) && partOf(from) !== partOf(to),
   );
   expect(crossing.map(asText)).toEqual([]);
 });
@@ -131,22 +134,22 @@ test('only the table of evidence imports a source of warnings', () => {
       .split(/^export (?:function|const) /m)
       .flatMap((text) => /^(\w+)[^;]*?\): (?:readonly )?KnownFailure\b/.exec(text)?.[1] ?? []);
   const names = sources
-    .filter((file) => file.startsWith('src/analysis/') && file !== table)
+    .filter((file) => /^src\/(diagnosis|verdict|explain)\//.test(file) && file !== table)
     .flatMap(sourcesIn);
   expect(names).toContain('applicationFailures');
   const importersOf = (name) =>
     sources
-      .filter((file) => layerOf(file) <= layerOf(table))
+      .filter((file) => layerOf(file) <= LAYERS.indexOf('src/explain'))
       .filter((file) => new RegExp(`import \\{[^}]*\\b${name}\\b`).test(textOf(file)));
   for (const name of [...names, 'notCheckedOf']) expect(importersOf(name), name).toEqual([table]);
 });
 
-test('no command, and nothing else above the analyses, makes a warning of its own', () => {
+test('no command, and nothing else above the diagnosis, makes a warning of its own', () => {
   const makers = sources.filter((file) =>
     /\bsource: '(check|library|snapshot|run|input)'/.test(textOf(file)),
   );
   expect(makers).toContain('src/verdict/evidence.ts');
-  expect(makers.filter((file) => layerOf(file) < LAYERS.indexOf('src/analysis'))).toEqual([]);
+  expect(makers.filter((file) => layerOf(file) < LAYERS.indexOf('src/diagnosis'))).toEqual([]);
 });
 
 test('models/ imports no package', () => {
@@ -188,15 +191,15 @@ test('besides add-ons, only main.ts, worker.ts and the study entry point import 
   expect(new Set(entering.map(({ to }) => commandOf(to)))).toEqual(new Set(foldersIn('src/commands')));
 });
 
-test('a command imports no other command than lab', () => {
-  const crossing = imports.filter(
-    ({ from, to }) => commandOf(from) && ![undefined, 'lab', commandOf(from)].includes(commandOf(to)),
-  );
-  expect(crossing.map(asText)).toEqual([]);
+test('a command imports no other command, except that explain opens lab', () => {
+  const pairs = imports
+    .filter(({ from, to }) => commandOf(from) && commandOf(to) && commandOf(from) !== commandOf(to))
+    .map(({ from, to }) => `${commandOf(from)} imports ${commandOf(to)}`);
+  expect(pairs).toEqual(['explain imports lab']);
 });
 
 test('only cli, a command.ts and a report/ print, or lay text out for a terminal', () => {
-  const mayPrint = /^src\/(main\.ts|cli\/|(commands|addons)\/.*\/(command\.ts|report\/))/;
+  const mayPrint = /^src\/(main\.ts|cli\/|lab\/report\/|(commands|addons)\/.*\/(command\.ts|report\/))/;
   const prints = /\bprocess\.std(out|err)\b|\/util\/text\/wrap\.ts'|\/cli\/(printing|standardStreams)\.ts'/;
   expect(sources.filter((file) => !mayPrint.test(file) && prints.test(textOf(file)))).toEqual([]);
 });
@@ -206,7 +209,7 @@ test('a reader records what it reads from outside, so that its result is not kep
     /\b(?:exists|l?stat|open|readFile|readdir|readlink|realpath)Sync\b|\bprocess\.env\b|\bDate\.now\(/;
   const unrecorded = sources.filter(
     (file) =>
-      /^src\/(input|domain)\//.test(file) &&
+      /^src\/(load|lint|input|domain)\//.test(file) &&
       readsOutside.test(textOf(file)) &&
       !/\brecorded\(/.test(textOf(file)),
   );

@@ -26,8 +26,7 @@ export interface Selection {
 const OTHER_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^test\/deployments\//, 'test/load/deploymentFixtures.slow.test.ts'],
   [/^docs\/|^[^/]+\.md$|\/README\.md$/, 'test/docs'],
-  [/^src\/(input\/edit|input\/lint\/repairs|analysis\/remedies)\//, 'test/diagnosis/repair'],
-  [/^src\/input\/lint\//, 'test/verdict/check'],
+  [/^src\/(lint\/edit|lint\/repairs|diagnosis\/remedies)\//, 'test/diagnosis/repair'],
   [/^src\/(main|start|worker)\.ts$/, 'test/cli'],
   [/^src\/[^/]+$|^[^/]+\.schema\.json$|^action\.yml$/, 'test/compatibility'],
   [/^scripts\/build\/|^package(-lock)?\.json$/, 'test/package'],

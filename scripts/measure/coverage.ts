@@ -11,7 +11,7 @@ import ts from 'typescript';
 const MIN_LINES = 4;
 const LISTED = 40;
 /** A browser cannot write its marks. */
-const BROWSER_CODE = /^src\/commands\/lab\/(?:page|shims)\//;
+const BROWSER_CODE = /^src\/lab\/(?:page|shims)\//;
 
 interface Block {
   readonly place: string;

@@ -106,7 +106,7 @@ const unusedModules: Plugin = {
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const file = resolve(resolveDir, path);
-      return /^(models|src\/(analysis|cli|domain|engine|experiment|input|platforms(?!\/install)|simulation|util))\b/.test(
+      return /^(models|src\/(cli|diagnosis|domain|engine|experiment|explain|input|lint|load|platforms(?!\/install)|simulation|util|verdict))\b/.test(
         projectPathOf(file),
       )
         ? { path: file, sideEffects: false }

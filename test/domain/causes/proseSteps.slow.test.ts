@@ -11,18 +11,18 @@ const STEP = new RegExp(
 const COMMENT = /^\s*(?:\/\/|\/?\*).*$/gm;
 
 /** The product replays these fixes before it prints them. */
-const REPLAYED = ['analysis/diagnosis/fixes/', 'commands/test/baseline/rollout/'];
+const REPLAYED = ['diagnosis/fixes/', 'commands/test/baseline/rollout/'];
 
 const EXCEPTIONS = [
   // These tell what a fault, a client or a Sentinel does.
-  'analysis/incidents/logs/observedFailover.ts: with SENTINEL FAILOVER',
+  'explain/incidents/logs/observedFailover.ts: with SENTINEL FAILOVER',
   'domain/causes/clientCauses.ts: run CLIENT KILL',
   'domain/scenario/faultSyntax.ts: Send `SENTINEL FAILOVER',
   'experiment/faults/yearlyRates.ts: with SENTINEL FAILOVER',
-  'input/lint/rules/openToNetwork.ts: with SENTINEL REMOVE',
+  'lint/rules/openToNetwork.ts: with SENTINEL REMOVE',
   // These prevent a loss in a planned failover, and repair nothing.
   'domain/causes/lossCauses.ts: with CLIENT PAUSE',
-  'input/lint/rules/failoverHooks.ts: Run CLIENT PAUSE',
+  'lint/rules/failoverHooks.ts: Run CLIENT PAUSE',
   // A hint in an exercise on a simulated cluster.
   'addons/runbooks/shell/drill.ts: with CONFIG SET',
   // This is ENABLE_AOF. Importing the table would add it to the first download of the lab.

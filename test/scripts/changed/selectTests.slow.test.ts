@@ -17,7 +17,7 @@ test.each([
   ['src/engine/new.ts', ['test/conformance']],
   ['src/simulation/run/new.ts', ['test/simulation/run', 'test/conformance']],
   ['src/simulation/conditions/README.md', ['test/docs']],
-  ['src/lint/rules/new.ts', ['test/verdict/check']],
+  ['src/lint/rules/new.ts', ['test/lint']],
   ['src/lint/edit/new.ts', ['test/diagnosis/repair']],
   ['src/main.ts', ['test/cli']],
   ['src/index.ts', ['test/compatibility']],
