@@ -93,7 +93,7 @@ function factsOf(deployment: Deployment): unknown[] {
       [...entries].map((entry) => [kind, entry]),
     ),
     ...[...dynamicAddresses].flatMap(([network, starts]) => members(`start ${network}`, starts.entries())),
-    { ...otherWiring, localhostPorts: null },
+    { ...otherWiring, localhostPorts: null, invented: null },
     {
       ...others,
       name: null,
