@@ -56,7 +56,7 @@ clients_in_timeout_table:0`;
 }
 
 /** What is counted since the start. */
-export interface Counts {
+export interface InfoCounts {
   readonly connections: number;
   readonly commands: number;
   readonly uptimeSec: number;
@@ -75,7 +75,7 @@ export interface Counts {
 }
 
 /** The counters of a server without data. */
-export const NO_COUNTS: Omit<Counts, 'connections' | 'commands' | 'uptimeSec'> = {
+export const NO_COUNTS: Omit<InfoCounts, 'connections' | 'commands' | 'uptimeSec'> = {
   syncFull: 0,
   syncPartialOk: 0,
   syncPartialErr: 0,
@@ -90,7 +90,7 @@ export const NO_COUNTS: Omit<Counts, 'connections' | 'commands' | 'uptimeSec'> =
   forkUs: 0,
 };
 
-export function statsSection(counts: Counts): string {
+export function statsSection(counts: InfoCounts): string {
   const { commands, uptimeSec } = counts;
   return `total_connections_received:${counts.connections}
 total_commands_processed:${commands}

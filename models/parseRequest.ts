@@ -5,11 +5,11 @@ import { lookUp } from './lookUp.ts';
 import { pairsOf } from './pairs.ts';
 import { flagsOfKind } from './redis/syntax/commandTable.ts';
 
-type Parser = (args: readonly string[], words: readonly string[]) => Request | null;
+type RequestParser = (args: readonly string[], words: readonly string[]) => Request | null;
 
 const isInteger = (text: string | undefined): text is string => text !== undefined && /^-?\d+$/.test(text);
 
-function parseReplicaof(word: 'REPLICAOF' | 'SLAVEOF'): Parser {
+function parseReplicaof(word: 'REPLICAOF' | 'SLAVEOF'): RequestParser {
   return ([host, port, ...rest]) => {
     if (host === undefined || port === undefined || rest.length > 0) return null;
     if (host.toUpperCase() === 'NO' && port.toUpperCase() === 'ONE')
@@ -156,11 +156,11 @@ function parseSentinel(args: readonly string[]): Request {
 }
 
 const bare =
-  (request: Request): Parser =>
+  (request: Request): RequestParser =>
   (args) =>
     args.length === 0 ? request : null;
 
-const PARSERS: Readonly<Record<string, Parser>> = {
+const PARSERS: Readonly<Record<string, RequestParser>> = {
   PING: ([text, ...rest]) => {
     if (rest.length > 0) return null;
     return text === undefined ? { kind: 'PING' } : { kind: 'PING', text };

@@ -89,14 +89,14 @@ export const DEFAULT_TRAITS: ServerTraits = {
 export const productName = ({ product }: Pick<ServerTraits, 'product'>) =>
   product === 'redis' ? 'Redis' : 'Valkey';
 
-type Field = readonly [name: string, value: string];
+type ReplyField = readonly [name: string, value: string];
 
 /** Valkey reports the Redis version that it was forked from. */
 export const redisVersionOf = ({ product, release }: ServerTraits) =>
   product === 'redis' ? release : '7.2.4';
 
 /** The first fields of INFO (R-INFO-3). */
-export function versionFields(traits: ServerTraits): readonly Field[] {
+export function versionFields(traits: ServerTraits): readonly ReplyField[] {
   const { product, release } = traits;
   if (product === 'redis') return [['redis_version', release]];
   return [

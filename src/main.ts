@@ -11,7 +11,7 @@ import { IMPORT, loadIncidentReader, SNAPSHOT } from './addons/incidents/index.t
 import { REHEARSE, SHELL } from './addons/runbooks/index.ts';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
-import { createWarnOnce, type Output, printText, type Stream, wantsColour } from './cli/printing.ts';
+import { createWarnOnce, type Output, type OutputStream, printText, wantsColour } from './cli/printing.ts';
 import { reportError } from './cli/reportError.ts';
 import { resolveTargets } from './cli/resolveTargets.ts';
 import { standardStreams, stdoutFailure } from './cli/standardStreams.ts';
@@ -51,8 +51,8 @@ export const COMMANDS: readonly Command[] = [
 
 /** What the command line needs from the process that runs it. */
 export interface ProcessHost extends Pick<CommandHost, 'input' | 'worker'> {
-  readonly out: Stream;
-  readonly err: Stream;
+  readonly out: OutputStream;
+  readonly err: OutputStream;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly onInterrupt: (listener: () => void) => void;
 }

@@ -90,7 +90,7 @@ export interface KeyAccess {
 }
 
 /** The parts of a command with real keys that ACLs check. */
-interface Usage {
+interface CommandAccess {
   readonly name: string;
   readonly categories: readonly string[];
   readonly keys: readonly KeyAccess[];
@@ -128,7 +128,7 @@ export function mayUseChannels({ channels }: Permissions, request: Request): boo
 export function refuseByLimits(
   limits: readonly Permissions[],
   request: Request,
-  usage?: Usage,
+  usage?: CommandAccess,
 ): Reply | null {
   const name = usage?.name ?? commandName(request);
   const categories = usage?.categories ?? categoriesOf(name);

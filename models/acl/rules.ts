@@ -27,7 +27,7 @@ const CHANNELS_AFTER_ALL =
   "Adding a pattern after the * pattern (or the 'allchannels' flag) is not valid and does not have any effect. Try 'resetchannels' to start with an empty list of channels";
 
 /** The result of applying a rule, or Redis's error text. */
-type Result<T> = T | string;
+type RuleResult<T> = T | string;
 
 /** Aliases of other rules. */
 const SAME: Readonly<Record<string, string>> = {
@@ -76,7 +76,7 @@ function setCommand(before: Permissions, rule: string): Permissions {
 }
 
 /** Applies a key pattern, such as `~cal:*` or `%R~cal:*`. */
-function addKeys(before: Permissions, written: string): Result<Permissions> {
+function addKeys(before: Permissions, written: string): RuleResult<Permissions> {
   // `%R` alone has the empty pattern.
   const rule = written.includes('~') ? written : `${written}~`;
   if (!/^(~|%(r|w|rw|wr)~)/i.test(rule)) return SYNTAX;
@@ -85,13 +85,13 @@ function addKeys(before: Permissions, written: string): Result<Permissions> {
   return { ...before, keys: [...before.keys, rule] };
 }
 
-function addChannel(before: Permissions, rule: string): Result<Permissions> {
+function addChannel(before: Permissions, rule: string): RuleResult<Permissions> {
   if (before.channels.includes('*')) return CHANNELS_AFTER_ALL;
   if (/\s/.test(rule)) return SYNTAX;
   return { ...before, channels: [...before.channels, rule.slice(1)] };
 }
 
-function setPermission(before: Permissions, rule: string): Result<Permissions> {
+function setPermission(before: Permissions, rule: string): RuleResult<Permissions> {
   switch (rule.toLowerCase()) {
     case '~*':
       return { ...before, keys: ['~*'] };
@@ -117,8 +117,8 @@ function setPermission(before: Permissions, rule: string): Result<Permissions> {
 }
 
 /** Applies a selector, such as `(+get ~cal:*)`. */
-function addSelector(user: User, rule: string, blank: User): Result<User> {
-  let selector: Result<Permissions> = blank.permissions[0]!;
+function addSelector(user: User, rule: string, blank: User): RuleResult<User> {
+  let selector: RuleResult<Permissions> = blank.permissions[0]!;
   for (const part of rule.slice(1, -1).split(/\s+/).filter(Boolean)) {
     selector = setPermission(selector, lookUp(SAME, part.toLowerCase()) ?? part);
     if (typeof selector === 'string') return selector;
@@ -127,7 +127,7 @@ function addSelector(user: User, rule: string, blank: User): Result<User> {
 }
 
 /** Redis keeps only digests, so a password and its digest remove each other. */
-function without(user: User, digest: string): Result<User> {
+function without(user: User, digest: string): RuleResult<User> {
   const passwords = user.passwords.filter((password) => sha256(password) !== digest);
   const digests = user.digests.filter((known) => known !== digest);
   if (passwords.length === user.passwords.length && digests.length === user.digests.length)
@@ -136,7 +136,7 @@ function without(user: User, digest: string): Result<User> {
 }
 
 /** Adds or removes a password or digest. Null for any other rule. */
-function setPassword(user: User, rule: string): Result<User> | null {
+function setPassword(user: User, rule: string): RuleResult<User> | null {
   const word = rule.slice(1);
   switch (rule[0]) {
     case '>':
@@ -153,7 +153,7 @@ function setPassword(user: User, rule: string): Result<User> | null {
   }
 }
 
-function setRule(user: User, written: string, blank: User): Result<User> {
+function setRule(user: User, written: string, blank: User): RuleResult<User> {
   const rule = lookUp(SAME, written.toLowerCase()) ?? written;
   switch (rule.toLowerCase()) {
     case '':

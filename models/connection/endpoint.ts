@@ -7,7 +7,7 @@ import type { ClientListEntry } from './clientListLine.ts';
 import type { Session } from './session.ts';
 
 /** A server or Sentinel as the connection commands see it. Valid during one command. */
-export interface Endpoint {
+export interface CommandEndpoint {
   readonly traits: ServerTraits;
   readonly accounts: Accounts;
   readonly role: 'master' | 'replica' | 'sentinel';
@@ -19,7 +19,7 @@ export interface Endpoint {
 }
 
 /** What the ACL command needs in addition. */
-export interface AclEndpoint extends Endpoint {
+export interface AclEndpoint extends CommandEndpoint {
   readonly ruleContext: AclContext;
   /** Undefined if the users stand in the config file. */
   readonly aclFile: AclFile | undefined;

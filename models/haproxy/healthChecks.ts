@@ -3,22 +3,22 @@ import { parseRequest } from '../parseRequest.ts';
 import type { Host } from '../process.ts';
 import type { CheckStep } from './config.ts';
 import { closeSession } from './sessions.ts';
-import { type HaproxyState, isUp, NEVER, type Server } from './state.ts';
+import { type BackendServer, type HaproxyState, isUp, NEVER } from './state.ts';
 
-export const maxHealth = ({ config }: Server): number => config.rise + config.fall - 1;
+export const maxHealth = ({ config }: BackendServer): number => config.rise + config.fall - 1;
 
-function intervalUs(server: Server): number {
+function intervalUs(server: BackendServer): number {
   const { interUs, fastInterUs, downInterUs } = server.config;
   if (server.health === maxHealth(server)) return interUs;
   return server.health === 0 ? downInterUs : fastInterUs;
 }
 
 /** Within this time the running check ends, and another one begins and ends. */
-export function longestCheckCycleUs(server: Server): number {
+export function longestCheckCycleUs(server: BackendServer): number {
   return intervalUs(server) + 2 * (server.config.interUs + (server.backend.checkTimeoutUs ?? 0));
 }
 
-export function startCheck(host: Host, server: Server): void {
+export function startCheck(host: Host, server: BackendServer): void {
   const { config, backend } = server;
   if (config.hasResolvers) server.address = host.resolve(config.host) ?? server.address;
   if (server.address === null) {
@@ -35,11 +35,11 @@ export function startCheck(host: Host, server: Server): void {
   server.checkDueUs = host.nowUs + Math.min(config.interUs, connectTimeoutUs ?? NEVER);
 }
 
-function onStateChange(state: HaproxyState, host: Host, server: Server): void {
+function onStateChange(state: HaproxyState, host: Host, server: BackendServer): void {
   const { config, backend, address } = server;
   if (backend.name !== state.config.backends[0]!.name) return;
   host.announce(isUp(server) ? 'proxy-server-up' : 'proxy-server-down', `${address}:${config.port}`);
-  const isClosed = (other: Server) =>
+  const isClosed = (other: BackendServer) =>
     isUp(server)
       ? config.closesBackupSessionsWhenUp && !config.isBackup && other.config.isBackup
       : config.closesSessionsWhenDown && other === server;
@@ -47,7 +47,7 @@ function onStateChange(state: HaproxyState, host: Host, server: Server): void {
     if (isClosed(state.servers[session.server]!)) closeSession(state, host, session);
 }
 
-export function endCheck(state: HaproxyState, host: Host, server: Server, hasPassed: boolean): void {
+export function endCheck(state: HaproxyState, host: Host, server: BackendServer, hasPassed: boolean): void {
   const wasUp = isUp(server);
   host.close(server.check!.connection);
   server.check = null;
@@ -63,7 +63,7 @@ function matches({ text, isRegex }: Extract<CheckStep, { do: 'expect' }>, receiv
 }
 
 /** A reply that does not match decides nothing yet: HAProxy waits for more, until the time-out. */
-export function continueCheck(state: HaproxyState, host: Host, server: Server): void {
+export function continueCheck(state: HaproxyState, host: Host, server: BackendServer): void {
   const check = server.check!;
   for (const step of server.backend.check.slice(check.step)) {
     if (step.do === 'command') {
@@ -82,14 +82,14 @@ export function continueCheck(state: HaproxyState, host: Host, server: Server): 
 }
 
 /** A negated expectation passes only now, when nothing more can arrive. */
-export function onCheckClosed(state: HaproxyState, host: Host, server: Server): void {
+export function onCheckClosed(state: HaproxyState, host: Host, server: BackendServer): void {
   const { step, received } = server.check!;
   const remaining = server.backend.check.slice(step);
   const isMet = (each: CheckStep) => each.do === 'expect' && matches(each, received) !== each.isNegated;
   endCheck(state, host, server, received !== '' && remaining.every(isMet));
 }
 
-export function onCheckConnected(state: HaproxyState, host: Host, server: Server): void {
+export function onCheckConnected(state: HaproxyState, host: Host, server: BackendServer): void {
   const { checkTimeoutUs } = server.backend;
   if (checkTimeoutUs !== null) server.checkDueUs = host.nowUs + checkTimeoutUs;
   continueCheck(state, host, server);

@@ -13,10 +13,10 @@ import {
   openSession,
   sessionOf,
 } from './sessions.ts';
-import { type Forwarding, type HaproxyState, NEVER, type Server } from './state.ts';
+import { type BackendServer, type Forwarding, type HaproxyState, NEVER } from './state.ts';
 
 /** A server starts as up, and is down after one failed check. The first checks are spread over an interval. */
-function createServers({ backends }: HaproxyConfig, host: Host): Server[] {
+function createServers({ backends }: HaproxyConfig, host: Host): BackendServer[] {
   const phases = host.stream('check-phase');
   return backends.flatMap((backend) =>
     backend.servers.map((config) => ({
@@ -30,7 +30,7 @@ function createServers({ backends }: HaproxyConfig, host: Host): Server[] {
   );
 }
 
-function checkedOver({ servers }: HaproxyState, connection: ConnectionId): Server | undefined {
+function checkedOver({ servers }: HaproxyState, connection: ConnectionId): BackendServer | undefined {
   return servers.find(({ check }) => check?.connection === connection);
 }
 

@@ -1,6 +1,6 @@
 /** Chooses the server for a new session: by `use-server` rules, or else by the balancing algorithm. */
 import type { Condition } from './config.ts';
-import { type HaproxyState, isUp, type Server } from './state.ts';
+import { type BackendServer, type HaproxyState, isUp } from './state.ts';
 
 function holds({ servers }: HaproxyState, condition: Condition): boolean {
   const up = servers.filter((server) => server.backend.name === condition.backend && isUp(server));
@@ -9,11 +9,11 @@ function holds({ servers }: HaproxyState, condition: Condition): boolean {
     : up.length >= condition.minServersUp;
 }
 
-function balance(state: HaproxyState, candidates: readonly Server[]): Server | undefined {
+function balance(state: HaproxyState, candidates: readonly BackendServer[]): BackendServer | undefined {
   const { servers, sessions, config } = state;
   const { balance: algorithm } = config.backends[0]!;
   if (algorithm === 'first') return candidates[0];
-  const loadOf = (server: Server) =>
+  const loadOf = (server: BackendServer) =>
     algorithm === 'leastconn' ? sessions.filter((each) => servers[each.server] === server).length : 0;
   const lowest = Math.min(...candidates.map(loadOf));
   const best = candidates.filter((server) => loadOf(server) === lowest);

@@ -13,7 +13,7 @@ export interface RunningCheck {
   received: string;
 }
 
-export interface Server {
+export interface BackendServer {
   readonly backend: BackendConfig;
   readonly config: ServerConfig;
   address: string | null;
@@ -48,13 +48,13 @@ export interface Forwarding {
 export interface HaproxyState {
   readonly config: HaproxyConfig;
   /** The servers of all backends, in order. */
-  readonly servers: Server[];
+  readonly servers: BackendServer[];
   sessions: ProxySession[];
   lastChosen: number;
   /** On the disk, so that observers can tell after a restart which server acknowledged a write. */
   readonly forwardings: Forwarding[];
 }
 
-export function isUp({ health, config, address }: Server): boolean {
+export function isUp({ health, config, address }: BackendServer): boolean {
   return address !== null && health >= config.rise;
 }

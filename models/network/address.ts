@@ -20,3 +20,9 @@ export function isLoopback(host: string): boolean {
 export function leadsBack(host: string): boolean {
   return host === '0.0.0.0' || isLoopback(host);
 }
+
+/** A host and port, as written in a configuration or announced by a node. */
+export interface HostPort {
+  readonly host: string;
+  readonly port: number;
+}

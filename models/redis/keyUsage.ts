@@ -46,9 +46,9 @@ export function noteRead(state: RedisState, host: Host, name: string): void {
   if (!state.config.maxmemoryPolicy.endsWith('lrm')) noteUse(state, host, name);
 }
 
-type Candidates = ReadonlyMap<string, unknown>;
+type KeyCandidates = ReadonlyMap<string, unknown>;
 
-export function leastRecentlyUsed({ map, usage }: Keyspace, among: Candidates): string | undefined {
+export function leastRecentlyUsed({ map, usage }: Keyspace, among: KeyCandidates): string | undefined {
   if (usage.size < map.size) for (const name of among.keys()) if (!usage.has(name)) return name;
   for (const name of usage.keys()) if (among.has(name)) return name;
   return undefined;
@@ -56,7 +56,7 @@ export function leastRecentlyUsed({ map, usage }: Keyspace, among: Candidates): 
 
 export function leastFrequentlyUsed(
   { keyspace, config }: RedisState,
-  among: Candidates,
+  among: KeyCandidates,
   nowUs: number,
 ): string | undefined {
   let [least, lowest] = [leastRecentlyUsed(keyspace, among), MAX_FREQUENCY + 1];

@@ -10,7 +10,7 @@ import { propagateWrite } from './propagate.ts';
 import type { Client, RedisState } from './state.ts';
 import { blockClient } from './wait.ts';
 
-type Push = Extract<Request, { kind: 'RPUSH' }>;
+type RpushRequest = Extract<Request, { kind: 'RPUSH' }>;
 type BlockingPop = Extract<Request, { kind: 'BLPOP' }>;
 
 /** Null if the key holds something else. */
@@ -21,7 +21,7 @@ function editableList(keyspace: Keyspace, key: string): string[] | null {
 }
 
 /** Appends to a list, and returns its new length. Null if the key has another type. */
-export function pushRight(keyspace: Keyspace, { key, values }: Omit<Push, 'kind'>): number | null {
+export function pushRight(keyspace: Keyspace, { key, values }: Omit<RpushRequest, 'kind'>): number | null {
   if (!keyspace.map.has(key)) putValue(keyspace, key, []);
   const list = editableList(keyspace, key);
   if (list === null) return null;
@@ -41,7 +41,7 @@ export function popLeft(keyspace: Keyspace, key: string): string | null | undefi
   return list.shift();
 }
 
-export function push(state: RedisState, host: Host, request: Push): Reply {
+export function push(state: RedisState, host: Host, request: RpushRequest): Reply {
   const length = pushRight(state.keyspace, request);
   if (length === null) return WRONG_TYPE;
   propagateWrite(state, host, request);

@@ -8,13 +8,13 @@ import { propagateMessage } from './propagate.ts';
 import type { Client, RedisState } from './state.ts';
 import { sendToSubscriber } from './subscriberOutput.ts';
 
-type Publication = Extract<StreamCommand, { kind: 'PUBLISH' }>;
+type PublishCommand = Extract<StreamCommand, { kind: 'PUBLISH' }>;
 
 /** Redis puts the confirmations into the reply to EXEC without counting them, which no typed reply can express. */
 const IN_TRANSACTION = notSimulated('SUBSCRIBE and UNSUBSCRIBE inside MULTI');
 
 /** PUBLISH and SPUBLISH. The reply counts only this server's subscribers, not those of its replicas. */
-export function publish(state: RedisState, host: Host, publication: Publication): Reply {
+export function publish(state: RedisState, host: Host, publication: PublishCommand): Reply {
   const receivers = deliver(state, host, publication);
   propagateMessage(state, host, publication);
   return { kind: 'integer', value: receivers };
@@ -24,7 +24,7 @@ export function publish(state: RedisState, host: Host, publication: Publication)
 export function deliver(
   state: RedisState,
   host: Host,
-  { channel, payload, sharded }: Omit<Publication, 'kind'>,
+  { channel, payload, sharded }: Omit<PublishCommand, 'kind'>,
 ): number {
   let receivers = 0;
   const subscribers = (sharded ? state.shardChannels : state.channels).get(channel);

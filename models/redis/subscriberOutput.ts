@@ -6,7 +6,7 @@ import { log } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import type { OutputBuffer, RedisState } from './state.ts';
 
-type Publication = Extract<Push, { kind: 'message' }>;
+type MessagePush = Extract<Push, { kind: 'message' }>;
 
 /**
  * What the socket buffers of both kernels take before Redis has to keep anything. This is a low estimate: on a busy
@@ -25,7 +25,7 @@ export function sendToSubscriber(
   state: RedisState,
   host: Host,
   connection: ConnectionId,
-  message: Publication,
+  message: MessagePush,
 ): void {
   // The hello messages of Sentinels are too few and too small to fill a buffer.
   if (typeof message.payload === 'string') {

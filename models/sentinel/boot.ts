@@ -32,7 +32,7 @@ const NO_FILE = 'Sentinel needs config file on disk to save state. Exiting...';
 const READ_ONLY_FILE = 'Sentinel config file is not writable: Read-only file system. Exiting...';
 
 /** Why Redis would refuse to start, in its own words; null: nothing is wrong. */
-type Refusal = string | null;
+type StartRefusal = string | null;
 
 function blankState(
   spec: SentinelSpec,
@@ -94,14 +94,14 @@ function blankState(
  * Checks an address in the order of S-CONF-2. An empty host is a missing argument (S-HOST-8), and a hostname
  * needs `resolve-hostnames` (S-HOST-3).
  */
-function refuseAddress(state: SentinelState, host: Host, hostname: string, port: number): Refusal {
+function refuseAddress(state: SentinelState, host: Host, hostname: string, port: number): StartRefusal {
   if (hostname === '') return UNKNOWN_STATEMENT;
   if (!isValidPort(port)) return INVALID_PORT;
   return createAddress(state, host, hostname, port, true) === null ? UNRESOLVED : null;
 }
 
 /** The `monitor` line. */
-function loadMonitor(state: SentinelState, host: Host, given: MonitoredMaster): Refusal {
+function loadMonitor(state: SentinelState, host: Host, given: MonitoredMaster): StartRefusal {
   const { name, host: hostname, port, quorum } = given;
   if (hostname === '') return UNKNOWN_STATEMENT;
   if (quorum <= 0) return 'Quorum must be 1 or greater.';
@@ -111,7 +111,7 @@ function loadMonitor(state: SentinelState, host: Host, given: MonitoredMaster): 
   return master === null ? 'Duplicate master name.' : null;
 }
 
-function refuseSettings(given: MonitoredMaster): Refusal {
+function refuseSettings(given: MonitoredMaster): StartRefusal {
   if (given.downAfterMs <= 0 || given.failoverTimeoutMs <= 0) return 'negative or zero time parameter.';
   return given.masterRebootDownAfterMs < 0 ? 'negative time parameter.' : null;
 }
@@ -126,7 +126,12 @@ function loadSettings(state: SentinelState, master: Instance, given: MonitoredMa
   if (given.configEpoch > state.currentEpoch) state.currentEpoch = given.configEpoch;
 }
 
-function loadReplicas(state: SentinelState, host: Host, master: Instance, given: MonitoredMaster): Refusal {
+function loadReplicas(
+  state: SentinelState,
+  host: Host,
+  master: Instance,
+  given: MonitoredMaster,
+): StartRefusal {
   for (const { host: hostname, port } of given.knownReplicas) {
     const refusal = refuseAddress(state, host, hostname, port);
     if (refusal !== null) return refusal;
@@ -137,7 +142,12 @@ function loadReplicas(state: SentinelState, host: Host, master: Instance, given:
   return null;
 }
 
-function loadSentinels(state: SentinelState, host: Host, master: Instance, given: MonitoredMaster): Refusal {
+function loadSentinels(
+  state: SentinelState,
+  host: Host,
+  master: Instance,
+  given: MonitoredMaster,
+): StartRefusal {
   for (const { host: hostname, port, runId } of given.knownSentinels) {
     const refusal = refuseAddress(state, host, hostname, port);
     if (refusal !== null) return refusal;
@@ -158,7 +168,7 @@ function loadSentinels(state: SentinelState, host: Host, master: Instance, given
 }
 
 /** Loads all `monitor` lines first, and then the other lines of each master (S-CONF-1). */
-function loadMasters(state: SentinelState, host: Host, config: SentinelConfig): Refusal {
+function loadMasters(state: SentinelState, host: Host, config: SentinelConfig): StartRefusal {
   for (const given of config.masters) {
     const refusal = loadMonitor(state, host, given);
     if (refusal !== null) return refusal;
@@ -178,12 +188,12 @@ function loadMasters(state: SentinelState, host: Host, config: SentinelConfig): 
  * Refuses a missing or read-only config file. Only the file's own permission is tested, not its folder's
  * (S-PERSIST-8).
  */
-function refuseFile(spec: SentinelSpec): Refusal {
+function refuseFile(spec: SentinelSpec): StartRefusal {
   if (spec.configFile === 'none') return NO_FILE;
   return spec.configFile === 'read-only' ? READ_ONLY_FILE : null;
 }
 
-function refuseId(config: SentinelConfig): Refusal {
+function refuseId(config: SentinelConfig): StartRefusal {
   if (config.myId === '' || config.myId.length === RUN_ID_LENGTH) return null;
   return 'Malformed Sentinel id in myid option.';
 }

@@ -5,12 +5,12 @@ import type { Instance, SentinelState } from './state.ts';
 import { vote } from './voting.ts';
 
 /** The votes for each candidate, in the order in which the candidates first appear. */
-interface Tally {
+interface VoteCounts {
   readonly candidates: string[];
   readonly votes: number[];
 }
 
-function addVote(tally: Tally, candidate: string): number {
+function addVote(tally: VoteCounts, candidate: string): number {
   const known = tally.candidates.indexOf(candidate);
   if (known >= 0) return ++tally.votes[known]!;
   tally.candidates.push(candidate);
@@ -26,8 +26,8 @@ export function reportedVoteCounts(state: SentinelState, entry: Instance): boole
   return entry.leader !== '' && entry.leaderEpoch === state.currentEpoch;
 }
 
-function countReported(state: SentinelState, master: Instance): Tally {
-  const tally: Tally = { candidates: [], votes: [] };
+function countReported(state: SentinelState, master: Instance): VoteCounts {
+  const tally: VoteCounts = { candidates: [], votes: [] };
   for (const id of master.sentinelIds) {
     const entry = state.instances[id]!;
     if (reportedVoteCounts(state, entry)) addVote(tally, entry.leader);
@@ -36,7 +36,7 @@ function countReported(state: SentinelState, master: Instance): Tally {
 }
 
 /** The index of the candidate with the most votes, the first in a tie. -1 if there is none. */
-function leading(tally: Tally): number {
+function leading(tally: VoteCounts): number {
   let best = -1;
   for (let i = 0; i < tally.votes.length; i++) {
     if (best < 0 || tally.votes[i]! > tally.votes[best]!) best = i;

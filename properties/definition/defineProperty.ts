@@ -29,7 +29,7 @@ import type { CheckContext, Checker, Property, TimingObservation } from './prope
 import { PRECONDITIONS, type RunPrecondition } from './runPreconditions.ts';
 
 /** The message of a failed assertion. A function is called only if the assertion fails. */
-export type Explanation = string | (() => string);
+export type AssertionMessage = string | (() => string);
 
 /** What `check` receives, once for each run. Times are milliseconds after time zero. */
 export interface PropertyScope extends CheckContext {
@@ -48,11 +48,11 @@ export interface PropertyScope extends CheckContext {
   ): void;
   nowMs(): number;
   /** Each assertion marks the property as exercised. The first that fails is the violation; none throws. */
-  assert(condition: unknown, explanation?: Explanation): void;
+  assert(condition: unknown, explanation?: AssertionMessage): void;
   /** Also records how close a duration came to its limit. */
-  assertAtMost(durationMs: number, limitMs: number, explanation: Explanation): void;
-  assertAtLeast(durationMs: number, limitMs: number, explanation: Explanation): void;
-  fail(explanation: Explanation): void;
+  assertAtMost(durationMs: number, limitMs: number, explanation: AssertionMessage): void;
+  assertAtLeast(durationMs: number, limitMs: number, explanation: AssertionMessage): void;
+  fail(explanation: AssertionMessage): void;
   markExercised(): void;
 }
 
@@ -138,7 +138,7 @@ export function oncePerRun<Value>(
 
 const readerOf = oncePerRun(({ cluster, zeroUs }) => new EventReader(cluster, zeroUs));
 
-const textOf = (explanation: Explanation): string =>
+const textOf = (explanation: AssertionMessage): string =>
   String(typeof explanation === 'function' ? explanation() : explanation);
 
 function createChecker(
@@ -159,7 +159,7 @@ function createChecker(
     closest: null as { readonly marginUs: number; readonly observed: TimingObservation } | null,
   });
 
-  const assert = (condition: unknown, explanation: Explanation = `not true: ${statement}`) => {
+  const assert = (condition: unknown, explanation: AssertionMessage = `not true: ${statement}`) => {
     if (typeof condition === 'function')
       throw new TypeError(`${name}: assert takes a condition, not a function.`);
     seen.witnessed = true;
@@ -167,16 +167,17 @@ function createChecker(
     seen.violation = textOf(explanation);
     seen.violatedAtMs = (cluster.world.nowUs - zeroUs) / 1000;
   };
-  const assertLimit = (sign: 1 | -1) => (durationMs: number, limitMs: number, explanation: Explanation) => {
-    const [us, limitUs] = [Math.round(1000 * durationMs), Math.round(1000 * limitMs)];
-    const marginUs = sign * (limitUs - us);
-    if (seen.closest === null || marginUs < seen.closest.marginUs)
-      seen.closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
-    assert(
-      marginUs >= 0,
-      () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
-    );
-  };
+  const assertLimit =
+    (sign: 1 | -1) => (durationMs: number, limitMs: number, explanation: AssertionMessage) => {
+      const [us, limitUs] = [Math.round(1000 * durationMs), Math.round(1000 * limitMs)];
+      const marginUs = sign * (limitUs - us);
+      if (seen.closest === null || marginUs < seen.closest.marginUs)
+        seen.closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
+      assert(
+        marginUs >= 0,
+        () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
+      );
+    };
   // An assertion after an `await` would come after the verdict.
   const rejectPromise = (value: unknown) => {
     if (value instanceof Promise) throw new TypeError(`${name}: check and its handlers must be synchronous.`);

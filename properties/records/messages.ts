@@ -11,7 +11,7 @@ export type MessageHandler<Kind extends Message['kind'] = Message['kind']> = (
   atMs: number,
 ) => void;
 
-interface Subscribers {
+interface MessageHandlers {
   readonly all: MessageHandler[];
   readonly byKind: Map<Message['kind'], MessageHandler[]>;
 }
@@ -22,11 +22,11 @@ interface Subscribers {
  */
 const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
   const handlers = {
-    sent: [] as Subscribers[],
-    read: [] as Subscribers[],
+    sent: [] as MessageHandlers[],
+    read: [] as MessageHandlers[],
     blocked: [] as ((untilMs: number) => void)[],
   };
-  const notify = ({ all, byKind }: Subscribers, message: Message, end: End, atUs: number): void => {
+  const notify = ({ all, byKind }: MessageHandlers, message: Message, end: End, atUs: number): void => {
     const atMs = (atUs - zeroUs) / 1000;
     for (const handler of all) handler(message, end, atMs);
     const ofKind = byKind.size === 0 ? undefined : byKind.get(message.kind);

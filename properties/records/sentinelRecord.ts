@@ -69,7 +69,7 @@ export function parseDownReply(reply: Message): (Vote & { readonly isDown: boole
 const MANY_PENDING = 90;
 
 /** A connection that the Sentinel has opened. */
-interface Outgoing {
+interface OpenedConnection {
   readonly end: End;
   readonly node: string;
   readonly link: LinkRecord;
@@ -117,7 +117,7 @@ export class SentinelRecord extends ProcessRecord {
   readonly #node: SentinelNode;
   private readonly links = new Map<string, LinkRecord>();
   /** The connections that the Sentinel has opened, by connection id. */
-  private readonly outgoing: Outgoing[] = [];
+  private readonly outgoing: OpenedConnection[] = [];
   private incarnation: number | null = null;
   private lastEvent: EventName | null = null;
   /** The last incarnation of the process for which the checks are suspended. */
@@ -371,7 +371,7 @@ export class SentinelRecord extends ProcessRecord {
     this.linkTo(node).addAddress(address);
   }
 
-  #outgoingAt(end: End): Outgoing {
+  #outgoingAt(end: End): OpenedConnection {
     if (this.outgoing[end.id]?.end !== end) {
       const { cluster } = this.context;
       const { dialled, port: reachedPort } = end.connection;

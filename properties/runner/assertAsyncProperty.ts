@@ -9,7 +9,7 @@ import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
 import { collectRuns } from '../../src/library/startedRuns.ts';
 import { checkOptions, expecting } from '../../src/util/parsing/options.ts';
 import { ASSERT_OPTIONS, type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
-import type { DrawnFailure, Outcome } from './drawnFailure.ts';
+import type { DrawnFailure, PredicateOutcome } from './drawnFailure.ts';
 import { PredicateCheck } from './predicateCheck.ts';
 import { asyncPropertyOf, isFastCheckProperty } from './userProperty.ts';
 
@@ -55,7 +55,7 @@ export async function assertAsyncProperty<Values>(
   checkOptions('assertAsyncProperty', options, ASSERT_OPTIONS);
   const own = asyncPropertyOf(property);
   const predicateCheck = new PredicateCheck(options);
-  const run = async (values: unknown): Promise<Outcome> => {
+  const run = async (values: unknown): Promise<PredicateOutcome> => {
     const [promise, started] = collectRuns(() => own.run(values));
     const outcome = await promise;
     const isRunning = started.openSearches > 0 || started.ofApplications.some(({ isOver }) => !isOver());

@@ -17,7 +17,7 @@ import { catalogue } from '../subjects/catalogue.ts';
 import { ASSERT_OPTIONS, type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
 import { isSkip, orViolation } from './checkErrors.ts';
 import { aProperty, checkRun, evaluateRun } from './checkRun.ts';
-import type { DrawnFailure, Outcome } from './drawnFailure.ts';
+import type { DrawnFailure, PredicateOutcome } from './drawnFailure.ts';
 import { failureError, PredicateCheck } from './predicateCheck.ts';
 import { shrinkAndSave } from './saveCounterexample.ts';
 import { asynchronousError, isFastCheckProperty, syncPropertyOf } from './userProperty.ts';
@@ -88,7 +88,7 @@ function reportOn(drawn: DrawnFailure, property: fc.IProperty<unknown>): string[
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
   checkOptions('assertProperty', options, ASSERT_OPTIONS);
   const predicateCheck = new PredicateCheck(options);
-  const run = (values: unknown): Outcome => {
+  const run = (values: unknown): PredicateOutcome => {
     const [outcome, started] = collectRuns(() => property.run(values));
     // The predicate cannot have waited for `withCluster`.
     if (started.ofApplications.length + started.openSearches > 0) throw asynchronousError();

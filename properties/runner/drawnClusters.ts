@@ -61,7 +61,7 @@ export interface TargetSettings extends ClusterSettings {
   readonly hasStartScripts: boolean;
 }
 
-type Workload = Pick<ClusterDefinition, 'data' | 'load' | 'wait'>;
+type DrawnWorkload = Pick<ClusterDefinition, 'data' | 'load' | 'wait'>;
 type Arbitraries<Values> = { readonly [Name in keyof Values]: FastCheckArbitrary<Values[Name]> };
 
 export interface DrawnClusters {
@@ -75,9 +75,9 @@ export interface DrawnClusters {
     more?: (drawn: DrawnCase) => Arbitraries<More>,
   ): Arbitrary<DrawnCase & More>;
   /** Starts the case's cluster, and returns it healthy at the end of its set-up. */
-  start(drawn: DrawnCase, workload?: Workload): StartedCase;
+  start(drawn: DrawnCase, workload?: DrawnWorkload): StartedCase;
   /** Runs with overlapping faults of these kinds, which last long enough to detect two failures in a row. */
-  randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: Workload): Arbitrary<ArbitraryRun>;
+  randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: DrawnWorkload): Arbitrary<ArbitraryRun>;
 }
 
 type ConfiguredCase = Omit<StartedCase, 'run'> & { readonly run: ConfiguredClusterRun };
@@ -85,7 +85,7 @@ type ConfiguredCase = Omit<StartedCase, 'run'> & { readonly run: ConfiguredClust
 /** What `drawnClusters` returns. `Own` is `TargetSettings` if it has a target. */
 export interface ConfiguredDraws<Own extends TargetSettings | undefined> extends DrawnClusters {
   readonly own: Own;
-  start(drawn: DrawnCase, workload?: Workload): ConfiguredCase;
+  start(drawn: DrawnCase, workload?: DrawnWorkload): ConfiguredCase;
 }
 
 function remoteSentinelsOf(deployment: Deployment, server: string): string[] {
@@ -139,7 +139,7 @@ function warnOfUnequalSettings(deployment: Deployment): void {
  * Defines the target's cluster for each workload. A scenario's clients are left out, since the formulas count
  * the writes of the built-in ones.
  */
-function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => ConfiguredCluster {
+function clustersOfTarget(target: ClusterTarget): (workload?: DrawnWorkload) => ConfiguredCluster {
   const prepared = loadTarget(target, 'drawnClusters');
   warnOfUnequalSettings(prepared.scenario.deployment);
   // A saved run refers to the files only if `defineCluster` gets their path.
@@ -167,7 +167,7 @@ export function drawnClusters(target?: ClusterTarget): ConfiguredDraws<TargetSet
   const ownCluster = target === undefined ? undefined : clustersOfTarget(target);
   const own = ownCluster && settingsOf(ownCluster());
   const settings: Arbitrary<ClusterSettings> = own ? fc.constant(own) : anySettings();
-  const clusterOf = (drawn: ClusterSettings, workload?: Workload): ConfiguredCluster =>
+  const clusterOf = (drawn: ClusterSettings, workload?: DrawnWorkload): ConfiguredCluster =>
     ownCluster?.(workload) ?? defineCluster({ ...definitionOf(drawn), ...workload });
   const plainCases = fc
     .tuple(settings, between(0, 3), fc.noShrink(between(0, 1_000_000)))

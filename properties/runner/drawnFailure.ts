@@ -17,15 +17,15 @@ import { isCheckError, isSkip } from './checkErrors.ts';
 import { shrinkAndSave } from './saveCounterexample.ts';
 
 /** What one call of a predicate gives. Null if it holds. */
-export type Outcome = ReturnType<fc.IProperty<unknown>['run']>;
+export type PredicateOutcome = ReturnType<fc.IProperty<unknown>['run']>;
 
-export const errorOf = (outcome: Outcome): unknown => Object(outcome).error;
+export const errorOf = (outcome: PredicateOutcome): unknown => Object(outcome).error;
 
 export interface DrawnFailure {
   /** The arguments of the predicate, with this run in place of the drawn one. */
   valuesWith(run: ArbitraryRun): unknown[];
   /** Null unless the predicate has failed at the same place. */
-  failureOf(outcome: Outcome): Failure | null;
+  failureOf(outcome: PredicateOutcome): Failure | null;
   /** Shrinks, saves and describes the run. */
   report(judge: Judge): string[];
 }

@@ -12,7 +12,7 @@ import { escapeLine } from '../../src/util/text/escapes.ts';
 import { maskKnownPasswords } from '../../src/util/text/knownPasswords.ts';
 import type { AssertOptions, Evidence } from './assertOptions.ts';
 import { isCheckError, isSkip } from './checkErrors.ts';
-import { type DrawnFailure, drawnFailureOf, errorOf, type Outcome } from './drawnFailure.ts';
+import { type DrawnFailure, drawnFailureOf, errorOf, type PredicateOutcome } from './drawnFailure.ts';
 import { saveCounterexample } from './saveCounterexample.ts';
 
 const NOT_REPEATED =
@@ -41,7 +41,7 @@ export class PredicateCheck {
   }
 
   /** Notes one call of the predicate, and returns the outcome for fast-check. */
-  record(outcome: Outcome, started: StartedRuns): Outcome {
+  record(outcome: PredicateOutcome, started: StartedRuns): PredicateOutcome {
     const error = errorOf(outcome);
     if (isCheckError(error)) throw error;
     if (isSkip(outcome)) return outcome;

@@ -1,7 +1,7 @@
 /** Lets our fast-check 4 run a user's property of version 4 or 5. */
 import fc from 'fast-check';
 import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import type { Outcome } from './drawnFailure.ts';
+import type { PredicateOutcome } from './drawnFailure.ts';
 
 /** Version 5 lacks the optional methods of `fc.IRawProperty`. */
 type UserProperty = FastCheckProperty<unknown> &
@@ -27,7 +27,7 @@ function drawingOf(property: UserProperty): Pick<fc.IRawProperty<unknown>, 'gene
 const isPromise = (value: unknown): boolean => typeof Object(value).then === 'function';
 
 /** Version 4 reports a promise as "returning false", so this watches what its predicate returns. */
-function runOfVersion4(property: UserProperty, values: unknown): Outcome {
+function runOfVersion4(property: UserProperty, values: unknown): PredicateOutcome {
   let returned: unknown;
   const watched: UserProperty = Object.create(property);
   watched.predicate = (each) => {

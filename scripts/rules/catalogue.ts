@@ -1,5 +1,5 @@
 /** Parses the protocol rules and quirks in docs/reference/protocol-rules.md. */
-import type { Rule } from '../../src/commands/explain/report/ruleGlossary.ts';
+import type { GlossaryRule } from '../../src/commands/explain/report/ruleGlossary.ts';
 import { findRuleIds } from './ruleIds.ts';
 
 /** Surprising behaviour that follows from the rules, with its number in the list of quirks. */
@@ -9,7 +9,7 @@ export interface Quirk {
 }
 
 export interface RuleCatalogue {
-  readonly rules: readonly Rule[];
+  readonly rules: readonly GlossaryRule[];
   readonly quirks: readonly Quirk[];
 }
 
@@ -18,7 +18,7 @@ const QUIRK = /^(\d+)\. (.+)$/;
 
 /** @throws Error if a list item is neither a rule nor a quirk, or if an id occurs twice. */
 export function parseRuleCatalogue(text: string): RuleCatalogue {
-  const rules: Rule[] = [];
+  const rules: GlossaryRule[] = [];
   const quirks: Quirk[] = [];
   const seenIds = new Set<string>();
   for (const [index, line] of text.split('\n').entries()) {

@@ -6,7 +6,7 @@ import { shellCommand } from '../util/text/shellCommand.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
 
-export interface Instruction {
+export interface FixInstruction {
   readonly text: string;
   /** The arguments that apply it. */
   readonly options?: readonly string[];
@@ -30,16 +30,16 @@ export interface CauseAndFix {
   /** The findings of `check` that might be the cause, and that no replay could try. */
   readonly untried?: string | undefined;
   /** What prevents the next incident. */
-  readonly fixes?: readonly Instruction[];
+  readonly fixes?: readonly FixInstruction[];
   /** What an operator can do during this one. */
-  readonly now?: readonly Instruction[];
+  readonly now?: readonly FixInstruction[];
   /** The command that repeats the run. */
   readonly replay?: string | undefined;
 }
 
 export const asSentence = (clause: string): string => capitalizeWord(clause).replace(/(?<!\.\)?)$/, '.');
 
-export function rowLines(label: string, { text, options = [] }: Instruction): string[] {
+export function rowLines(label: string, { text, options = [] }: FixInstruction): string[] {
   if (label === 'Replay') return withLabelColumn(label, [text], LABEL_WIDTH);
   const width = PAGE_WIDTH - LABEL_WIDTH;
   // The line breaks must not depend on where the package is installed.
@@ -51,7 +51,7 @@ export function rowLines(label: string, { text, options = [] }: Instruction): st
   return withLabelColumn(label, last.length <= width ? lines.with(-1, last) : [...lines, hint], LABEL_WIDTH);
 }
 
-type Row = Instruction & { readonly label: string };
+type LabelledInstruction = FixInstruction & { readonly label: string };
 
 export function causeAndFixRows({
   finding,
@@ -60,9 +60,12 @@ export function causeAndFixRows({
   fixes = [],
   now = [],
   replay,
-}: CauseAndFix): Row[] {
-  const rowOf = (label: string, text: string | undefined, options: Row['options'] = []): Row[] =>
-    text ? [{ label, text: asSentence(text), options }] : [];
+}: CauseAndFix): LabelledInstruction[] {
+  const rowOf = (
+    label: string,
+    text: string | undefined,
+    options: LabelledInstruction['options'] = [],
+  ): LabelledInstruction[] => (text ? [{ label, text: asSentence(text), options }] : []);
   return [
     ...rowOf('Finding', finding),
     ...rowOf('Cause', cause),

@@ -15,21 +15,21 @@ import { briefDiagnosticLines } from './briefDiagnostics.ts';
 import { MAX_WARNING_LINES } from './reportLength.ts';
 import { suggestedCommand } from './suggestedCommand.ts';
 
-export interface Stream {
+export interface OutputStream {
   write(text: string): boolean;
   once(event: 'drain', listener: () => void): unknown;
   readonly isTTY?: boolean;
 }
 
 export interface Output {
-  readonly out: Stream;
-  readonly err: Stream;
+  readonly out: OutputStream;
+  readonly err: OutputStream;
   readonly colour: boolean;
 }
 
 /** Whether to use colour: on a terminal only, unless `--no-color`, NO_COLOR or FORCE_COLOR overrides that. */
 export function wantsColour(
-  stream: Stream,
+  stream: OutputStream,
   isAllowed: boolean,
   environment: Readonly<Record<string, string | undefined>>,
 ): boolean {
@@ -69,7 +69,7 @@ export function printCsv({ out }: Output, csv: string): void {
 }
 
 /** Prints lines of `formatGitHubAnnotation`, which are the only commands for a CI runner that get through. */
-export function printAnnotations(stream: Stream, lines: readonly string[]): void {
+export function printAnnotations(stream: OutputStream, lines: readonly string[]): void {
   for (const line of lines) stream.write(`${line}\n`);
 }
 
@@ -83,7 +83,7 @@ export function printRunResult({ out }: Output, json: string): Promise<void> {
   return write(out, escapeControls(json));
 }
 
-async function write(stream: Stream, text: string): Promise<void> {
+async function write(stream: OutputStream, text: string): Promise<void> {
   if (stream.write(text)) return;
   await new Promise<void>((resolve) => {
     stream.once('drain', resolve);

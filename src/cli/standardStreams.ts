@@ -2,13 +2,13 @@
 import { fstatSync } from 'node:fs';
 import { writeError } from '../util/environmentError.ts';
 import { writeAll } from '../util/files/descriptors.ts';
-import type { Stream } from './printing.ts';
+import type { OutputStream } from './printing.ts';
 
 /** What a shell reports for a program that SIGPIPE has ended. */
 export const EXIT_CLOSED_PIPE = 141;
 
 /** Drops all output after the first error, so that the command can end with its own exit status. */
-class StandardStream implements Stream {
+class StandardStream implements OutputStream {
   readonly isTTY: boolean;
   error: NodeJS.ErrnoException | null = null;
   readonly #stream: NodeJS.WriteStream & { readonly fd: number };
@@ -49,7 +49,7 @@ class StandardStream implements Stream {
 
 let streams: { readonly out: StandardStream; readonly err: StandardStream } | undefined;
 
-export function standardStreams(): { readonly out: Stream; readonly err: Stream } {
+export function standardStreams(): { readonly out: OutputStream; readonly err: OutputStream } {
   streams ??= { out: new StandardStream(process.stdout), err: new StandardStream(process.stderr) };
   return streams;
 }

@@ -66,11 +66,16 @@ export function testSetupOf(
   };
 }
 
-type Request = TestSettings & { readonly quiet?: boolean };
-type Host = Pick<CommandHost, 'worker' | 'interrupted'>;
+type SetupRequest = TestSettings & { readonly quiet?: boolean };
+type SetupHost = Pick<CommandHost, 'worker' | 'interrupted'>;
 
 /** The setup of one part of the test, with a progress bar of its own. */
-export function setupWith(progress: Progress, label: string, request: Request, host: Host): TestSetup {
+export function setupWith(
+  progress: Progress,
+  label: string,
+  request: SetupRequest,
+  host: SetupHost,
+): TestSetup {
   const update = (done: number, note?: string) => request.quiet || progress.update(done, label || note);
   return testSetupOf(request, host.worker, update, host.interrupted);
 }

@@ -21,14 +21,14 @@ const SCRATCH_NAME = /^#|^\.(?!env)|~$|\.(?:bak|orig|swp|tmp|log)$/;
 const CONFIG_NAME = /\.(?:conf|ya?ml)$/;
 const OUTPUT_NAME = /\.(?:txt|out|err|log)$/;
 
-interface Read {
+interface WatchedInput {
   readonly path: string;
   readonly currentState: () => string;
   state: string;
 }
 
 /** `folder` is that of the target. `written` are left out of the folders that contain them. */
-function watched(read: RecordedRead, folder: string, written: readonly string[]): Read {
+function watched(read: RecordedRead, folder: string, written: readonly string[]): WatchedInput {
   const { name, args } = read;
   const path = resolve(String(args[0]));
   const isAbove = isWithin(folder, path) && !isWithin(path, folder);
@@ -58,7 +58,7 @@ function mayBeOwnOutput(path: string): boolean {
 }
 
 /** Updates the states, and returns the paths whose state was another. */
-function refresh(reads: readonly Read[]): string[] {
+function refresh(reads: readonly WatchedInput[]): string[] {
   return reads.flatMap((read) => {
     const before = read.state;
     read.state = read.currentState();
@@ -67,7 +67,7 @@ function refresh(reads: readonly Read[]): string[] {
 }
 
 /** Waits until the files are at rest again, so that one edit of several files causes one run. */
-async function nextChanges(reads: readonly Read[], stop: AbortSignal): Promise<string[]> {
+async function nextChanges(reads: readonly WatchedInput[], stop: AbortSignal): Promise<string[]> {
   const changed = new Set<string>();
   let pauseMs = POLL_MS;
   while (!stop.aborted && !isStdoutClosed()) {
@@ -94,7 +94,7 @@ export async function watchInputs(
   const folder = pathKind(target) === 'file' ? dirname(target) : target;
   for (;;) {
     const endRecording = startRecordingPaths();
-    let reads: Read[];
+    let reads: WatchedInput[];
     try {
       await work();
     } catch (error) {

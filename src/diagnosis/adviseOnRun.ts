@@ -13,7 +13,7 @@ import { type FixKind, FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import type { LossPart } from './lossParts.ts';
 import { chargedLossPartsOf } from './lossSettings.ts';
-import { type Replay, shortReplay } from './replay.ts';
+import { type ReplayedRun, shortReplay } from './replay.ts';
 
 export interface DefectFix {
   readonly text: string;
@@ -38,7 +38,7 @@ export interface RunAdvice extends RunCause {
 const MAX_FIXES: Readonly<Record<FixKind, number>> = { lasting: 3, immediate: 2 };
 
 /** A real edit of the deployment has a cost. An ideal part is not what the fix advises, and an action is no setting. */
-export function defectFixOf(run: Replay, cause: RunCause): DefectFix | undefined {
+export function defectFixOf(run: ReplayedRun, cause: RunCause): DefectFix | undefined {
   const changed = cureOf(cause)?.prepared;
   const isEdit = cause.defects.every(({ ideal, atMs }) => ideal === undefined && atMs === undefined);
   const text = defectsFixText(cause, isEdit && changed !== undefined);
@@ -46,7 +46,7 @@ export function defectFixOf(run: Replay, cause: RunCause): DefectFix | undefined
   return { text, cost: changed && isEdit ? costOf(run, changed) : undefined };
 }
 
-function needsSearch({ harm, defects, isUndone }: RunCause, run: Replay): boolean {
+function needsSearch({ harm, defects, isUndone }: RunCause, run: ReplayedRun): boolean {
   const { isDeployment, scenario } = run.prepared;
   // In a rollout, a fix would change only the old version, and so undo the change that is being deployed.
   if (isUndone || !harm?.needsFix || scenario.next !== undefined) return false;
@@ -57,7 +57,7 @@ function needsSearch({ harm, defects, isUndone }: RunCause, run: Replay): boolea
 }
 
 /** True if the other values of an unknown directive cannot be tried, or one clearly helps. */
-function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
+function mayRestOnUnknownValue(run: ReplayedRun, figure: FigureName): boolean {
   const others = withOtherValues(run.prepared);
   if (others === null) return true;
   return others.some((other) =>
@@ -65,7 +65,7 @@ function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
   );
 }
 
-export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload | null): RunAdvice {
+export function adviseOnRun(run: ReplayedRun, cause: RunCause, reload: Reload | null): RunAdvice {
   const { harm, defects, reasons } = cause;
   const search = lazy(() =>
     needsSearch(cause, run) ? new FixSearch(run, harm!, reload, reasons[0]?.setting) : null,

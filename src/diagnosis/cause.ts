@@ -10,7 +10,7 @@ import type { DefectSources } from './defects/findDefects.ts';
 import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
 import { type Harm, harmsOf, mainConditionOf } from './harms.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 import { findTrigger, type Trigger } from './trigger.ts';
 import { undoneFailoverOf } from './undoneFailover.ts';
 
@@ -32,7 +32,7 @@ export interface CauseInput extends DefectSources {
 }
 
 /** The part of the Cause that needs no search for defects: the harm, its trigger and its reasons. */
-function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
+function observedCauseOf(harm: Harm | undefined, run: ReplayedRun): RunCause {
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
   const reasons = [earlier, harmReasonOf(harm.figure, run)].filter((each) => each !== undefined);
@@ -41,7 +41,11 @@ function observedCauseOf(harm: Harm | undefined, run: Replay): RunCause {
 }
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
-function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCause, run: Replay): Defect[] {
+function withoutRepeats(
+  defects: readonly Defect[],
+  { trigger, reasons }: RunCause,
+  run: ReplayedRun,
+): Defect[] {
   const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
     if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
@@ -53,7 +57,7 @@ function withoutRepeats(defects: readonly Defect[], { trigger, reasons }: RunCau
 }
 
 /** Finds the Cause of a run. This is expensive: it simulates the run again, with and without its suspects. */
-export function diagnoseCause(run: Replay, { missed = [], ...sources }: CauseInput = {}): RunCause {
+export function diagnoseCause(run: ReplayedRun, { missed = [], ...sources }: CauseInput = {}): RunCause {
   const [harm] = harmsOf(run, missed);
   if (hasUnknownRoles(run.prepared.scenario.deployment) || run.document.unsimulatedCommands)
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };

@@ -8,7 +8,7 @@ import { followUpsOf } from '../experiment/followUps/followUpTable.ts';
 import { masterGroupOf, masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
 import { type Simulation, simulatorFor } from '../simulation/run/simulation.ts';
-import { type Replay, withActions } from './replay.ts';
+import { type ReplayedRun, withActions } from './replay.ts';
 
 function untouchedCopyOf(prepared: PreparedRun, seed: number): Simulation {
   const { derivedDurationUs: _, resyncWait: __, ...scenario } = withActions(prepared, []).scenario;
@@ -19,7 +19,10 @@ function untouchedCopyOf(prepared: PreparedRun, seed: number): Simulation {
 }
 
 /** The worst follow-up fault that the change makes clearly worse. Undefined if there is none. */
-export function costOf({ prepared, document: { seed } }: Replay, changed: PreparedRun): FollowUp | undefined {
+export function costOf(
+  { prepared, document: { seed } }: ReplayedRun,
+  changed: PreparedRun,
+): FollowUp | undefined {
   const [before, after] = [prepared.scenario.deployment, changed.scenario.deployment];
   const rows = followUpsOf(Math.max(longFaultMs(before, false), longFaultMs(after, false)));
   const reference = () => untouchedCopyOf(prepared, seed);

@@ -22,7 +22,7 @@ import { figureOfExpectation } from '../verdict/search/checkAdvice.ts';
 import { lostMsOf } from '../verdict/search/runEnding.ts';
 import { type Harm, harmOfMissed, hasLoss, isSerious, mainConditionOf } from './harms.ts';
 import { outlookAfterDuration } from './outlook.ts';
-import { maxOutageMsAfter, otherSeedsOf, type Replay, replay, shortReplay } from './replay.ts';
+import { maxOutageMsAfter, otherSeedsOf, type ReplayedRun, replay, shortReplay } from './replay.ts';
 import { endDifferenceOf, endsWorse, hasWorstEnd, isStillDown } from './runEnd.ts';
 import { nextMasterRunsOf, withSharedFaults, withShortFaults } from './variants.ts';
 
@@ -63,17 +63,17 @@ export const aimOf = ({ figure }: Harm): FigureName =>
   figure === 'unsyncedReplicas' ? 'unhealthyNodes' : figure;
 
 /** Two runs that lose the same writes differ by a few. */
-const losesMore = (harmed: Replay, changed: Replay): boolean =>
+const losesMore = (harmed: ReplayedRun, changed: ReplayedRun): boolean =>
   hasLoss(changed) && (!hasLoss(harmed) || lostMsOf(changed) > 1.1 * lostMsOf(harmed));
 
-const isLastResort = (harmed: Replay, changed: Replay, change: ChangedRun): boolean =>
+const isLastResort = (harmed: ReplayedRun, changed: ReplayedRun, change: ChangedRun): boolean =>
   change.weakensSafety === true || losesMore(harmed, changed);
 
 /** True if the run misses thresholds on this figure, and the changed run meets them all. */
-function meetsMissedThresholds(aim: FigureName, harmed: Replay, changed: Replay): boolean {
+function meetsMissedThresholds(aim: FigureName, harmed: ReplayedRun, changed: ReplayedRun): boolean {
   // A check can also hold merely because it judges another timeline otherwise.
   if (sizeOf(figuresOf(changed)[aim]) >= sizeOf(figuresOf(harmed)[aim])) return false;
-  const holds = ({ document }: Replay, text: string): boolean =>
+  const holds = ({ document }: ReplayedRun, text: string): boolean =>
     document.expectations.some(({ expect, held }) => expect === text && held === true);
   const missed = harmed.prepared.scenario.expect.filter((each) => {
     const figure = figureOfExpectation(each);
@@ -83,18 +83,18 @@ function meetsMissedThresholds(aim: FigureName, harmed: Replay, changed: Replay)
 }
 
 /** The size of a harm that an ordinary failover has, by the shorter timers of the two runs. */
-function ordinarySizeOf(aim: FigureName, runs: readonly Replay[]): number {
+function ordinarySizeOf(aim: FigureName, runs: readonly ReplayedRun[]): number {
   if (unitOf(aim) !== 'ms') return LOSS_FIGURES.includes(aim) ? MINOR_LOSS_WRITES : 0;
   return Math.min(...runs.map(({ prepared }) => promptFailoverMs(prepared.scenario.deployment)));
 }
 
 /** No action can undo the downtime before it. */
-function downtimeBefore(atMs: number | undefined, { document }: Replay): number {
+function downtimeBefore(atMs: number | undefined, { document }: ReplayedRun): number {
   const gap = writeDowntimeOf(document)?.gap;
   return atMs === undefined || !gap ? 0 : Math.max(0, atMs - gap[0]);
 }
 
-function lowersHarm(aim: FigureName, harmed: Replay, changed: Replay, change: ChangedRun): boolean {
+function lowersHarm(aim: FigureName, harmed: ReplayedRun, changed: ReplayedRun, change: ChangedRun): boolean {
   const [before, after] = [figuresOf(harmed, change.client), figuresOf(changed, change.client)];
   if (!clearlyImproves(aim, before, after)) return false;
   const past = aim === 'downtimeMs' ? downtimeBefore(change.actsAtMs, harmed) : 0;
@@ -105,7 +105,12 @@ function lowersHarm(aim: FigureName, harmed: Replay, changed: Replay, change: Ch
 }
 
 /** True if the change trades the harm for a graver one. */
-function doesOtherHarm(aim: FigureName, harmed: Replay, changed: Replay, change: ChangedRun): boolean {
+function doesOtherHarm(
+  aim: FigureName,
+  harmed: ReplayedRun,
+  changed: ReplayedRun,
+  change: ChangedRun,
+): boolean {
   if (endsWorse(harmed, changed)) return true;
   // Writes that never resume are trivially not lost.
   if (isStillDown(changed) && LOSS_FIGURES.includes(aim)) return aim !== 'lostKeys';
@@ -118,40 +123,41 @@ function doesOtherHarm(aim: FigureName, harmed: Replay, changed: Replay, change:
 }
 
 /** In another kind of outage, or with another master, an operator would act differently. */
-function needsOtherAction(original: Replay, other: Replay): boolean {
-  const masterOf = ({ document }: Replay): string | null | undefined => promotionsOf(document).at(-1)?.to;
+function needsOtherAction(original: ReplayedRun, other: ReplayedRun): boolean {
+  const masterOf = ({ document }: ReplayedRun): string | null | undefined =>
+    promotionsOf(document).at(-1)?.to;
   return mainConditionOf(other) !== mainConditionOf(original) || masterOf(other) !== masterOf(original);
 }
 
 export class CureTrials {
-  readonly #original: Replay;
+  readonly #original: ReplayedRun;
   readonly #aim: FigureName;
   /** The number of replays so far with the seed of the run, and of their events. */
   count = 0;
   events = 0;
 
-  constructor(original: Replay, aim: FigureName) {
+  constructor(original: ReplayedRun, aim: FigureName) {
     this.#original = original;
     this.#aim = aim;
   }
 
   /** With the seed of the run. It may end early. */
-  readonly replayOf = memoize((prepared: PreparedRun): Replay => {
+  readonly replayOf = memoize((prepared: PreparedRun): ReplayedRun => {
     const run = shortReplay(prepared, this.#original.document.seed, maxOutageMsAfter(this.#original));
     this.count++;
     this.events += run.events;
     return run;
   });
 
-  #isCured(harmed: Replay, changed: Replay, change: ChangedRun): boolean {
+  #isCured(harmed: ReplayedRun, changed: ReplayedRun, change: ChangedRun): boolean {
     const aim = this.#aim;
     const helps = lowersHarm(aim, harmed, changed, change) || meetsMissedThresholds(aim, harmed, changed);
     return helps && !doesOtherHarm(aim, harmed, changed, change);
   }
 
   /** True if the run is nearer to the original than to what the change leaves of its harm. */
-  #showsHarm(run: Replay, { client, prepared }: ChangedRun): boolean {
-    const figureOf = (each: Replay): Figure | null => figuresOf(each, client)[this.#aim];
+  #showsHarm(run: ReplayedRun, { client, prepared }: ChangedRun): boolean {
+    const figureOf = (each: ReplayedRun): Figure | null => figuresOf(each, client)[this.#aim];
     const [harm, rest] = [figureOf(this.#original), figureOf(this.replayOf(prepared))];
     return sizeOf(figureOf(run)) >= (harm!.value + sizeOf(rest)) / 2;
   }
@@ -214,13 +220,13 @@ export class CureTrials {
   }
 
   /** Only against a loss, or a run that does not recover, may a change leave the cluster weaker in the next crash. */
-  #leavesClusterNoWorse(changed: Replay): boolean {
+  #leavesClusterNoWorse(changed: ReplayedRun): boolean {
     const difference = endDifferenceOf(this.#original, changed);
     if (difference !== 'weaker') return difference === 'no-worse';
     return LOSS_FIGURES.includes(this.#aim) || hasWorstEnd(this.#original);
   }
 
-  #effectsOf(changed: Replay, { client }: ChangedRun): Effect[] {
+  #effectsOf(changed: ReplayedRun, { client }: ChangedRun): Effect[] {
     const [before, after] = [figuresOf(this.#original, client), figuresOf(changed, client)];
     const differs = (name: FigureName): boolean =>
       after[name] !== null && differenceIn(name, before, after) !== 'undecided';

@@ -24,7 +24,7 @@ import type { Reload } from './fixes/fix.ts';
 import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
 import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
 import { outlookAfterDuration } from './outlook.ts';
-import { type Replay, replay } from './replay.ts';
+import { type ReplayedRun, replay } from './replay.ts';
 
 export interface RunDiagnosis extends AfterRun {
   /** Why no replica was promoted. */
@@ -35,7 +35,7 @@ export interface RunDiagnosis extends AfterRun {
   /** A remark on a write outage that still lasts when the run ends, from `outlookAfterDuration`. */
   readonly outlook: string | null;
   /** The functions below run simulations, so their results are computed only on demand. */
-  original(): Replay;
+  original(): ReplayedRun;
   explanation(): Explanation;
   cause(): RunCause;
   advice(): RunAdvice;

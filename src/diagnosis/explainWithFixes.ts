@@ -24,7 +24,7 @@ import type { RunAdvice } from './adviseOnRun.ts';
 import { causeText } from './causeText.ts';
 import { defectsText } from './defects/defect.ts';
 import type { RunDiagnosis } from './diagnoseRun.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
 
@@ -56,7 +56,7 @@ const CLIENT_DELAY_MS = 5000;
 function findingAbout(
   { aim, client }: Pick<TriedFix, 'aim' | 'client'>,
   ranked: readonly Finding[],
-  { document }: Replay,
+  { document }: ReplayedRun,
 ): Finding | undefined {
   const downtime = writeDowntimeOf(document, client);
   const [from, to] = downtime?.gap ?? [0, 0];
@@ -73,7 +73,7 @@ function findingAbout(
 }
 
 /** The figures of `run` that apply only to some runs. */
-function totalsTexts({ prepared, document }: Replay): string[] {
+function totalsTexts({ prepared, document }: ReplayedRun): string[] {
   const { totalDowntimeMs, outages } = totalsOf(document);
   const stale = hasTimeline(prepared) && staleReadsText(staleReadsOf(prepared, document), document);
   return [
@@ -119,7 +119,11 @@ export function explainWithDefects(diagnosis: RunDiagnosis): Explanation {
 }
 
 /** Attaches the Cause and each fix to the finding that describes its harm. */
-function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
+function withAdvice(
+  { findings, durationMs }: Explanation,
+  advice: RunAdvice,
+  original: ReplayedRun,
+): Finding[] {
   const [harm, fixes] = [advice.harm, advice.fixes()];
   const existingFixes = findings.flatMap(({ toChange, lasting }) => [
     ...toChange,

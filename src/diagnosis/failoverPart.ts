@@ -9,11 +9,11 @@ import {
 } from '../simulation/conditions/breakdown.ts';
 import { FAILOVER_CONDITIONS } from '../simulation/conditions/failoverConditions.ts';
 import { memoize } from '../util/memoize.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 /** The longest step of the first failover. Undefined if there is none, or it is the main part of the downtime anyway. */
 export const separateFailoverPartOf = memoize(
-  ({ prepared, document, breakdown }: Replay): DowntimePart | undefined => {
+  ({ prepared, document, breakdown }: ReplayedRun): DowntimePart | undefined => {
     const [failover] = promotionsOf(document);
     const main = breakdown();
     if (failover === undefined || main === null) return undefined;

@@ -18,7 +18,7 @@ import { formatList, formatRoughTime, joinSentences, pluralize } from '../util/t
 import { separateFailoverPartOf } from './failoverPart.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { chargedLossPartsOf } from './lossSettings.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 export interface Reason {
   /** The reason as text, without a final full stop. */
@@ -35,7 +35,7 @@ export interface Reason {
   readonly masterFaultAtMs?: number | undefined;
 }
 
-function evictionReason({ prepared, document }: Replay): Reason {
+function evictionReason({ prepared, document }: ReplayedRun): Reason {
   const [master] = totalsOf(document).finalMasters;
   const node = nodeIn(prepared.scenario.deployment, master!)!;
   const setting = sourcedSettingOf(prepared.scenario.deployment, node, 'maxmemory-policy');
@@ -43,7 +43,7 @@ function evictionReason({ prepared, document }: Replay): Reason {
   return { text, setting: setting.name, eventsAtMs: [] };
 }
 
-function lossReason(figure: FigureName, run: Replay): Reason | undefined {
+function lossReason(figure: FigureName, run: ReplayedRun): Reason | undefined {
   if (figure === 'lostKeys' && 2 * run.evictedKeys() > sizeOf(figuresOf(run).lostKeys))
     return evictionReason(run);
   const [part] = chargedLossPartsOf(run);
@@ -68,14 +68,14 @@ function reasonOfPart({
   return { text: reason, setting: setting?.name, subject, eventsAtMs, masterFaultAtMs };
 }
 
-function downtimeReason(run: Replay): Reason | undefined {
+function downtimeReason(run: ReplayedRun): Reason | undefined {
   const breakdown = run.breakdown();
   return breakdown === null ? undefined : reasonOfPart(mainPartOf(breakdown));
 }
 
 /** The setting as the leader had it when it began the failover. */
 function leaderSettingText(
-  { prepared, document }: Replay,
+  { prepared, document }: ReplayedRun,
   { leader, master, tryAt }: RunFailover,
   name: string,
 ): string {
@@ -84,7 +84,7 @@ function leaderSettingText(
   return sourcedSettingText(sentinelSettingOf(cluster, leader, master, name));
 }
 
-function minorityFailoverReason(run: Replay): Reason | undefined {
+function minorityFailoverReason(run: ReplayedRun): Reason | undefined {
   const failover = minorityFailoverOf(run);
   if (failover === undefined) return undefined;
   const missing = formatList(Object.keys(failover.lastOkAt ?? {}));
@@ -93,16 +93,16 @@ function minorityFailoverReason(run: Replay): Reason | undefined {
 }
 
 /** The time of the pause for which the master was marked as down. */
-function pauseAtMsOf({ from, sdownAt }: RunFailover, { document }: Replay): number | undefined {
+function pauseAtMsOf({ from, sdownAt }: RunFailover, { document }: ReplayedRun): number | undefined {
   if (sdownAt === null) return undefined;
   const last = document.actions.findLast(({ t, args }) => t <= sdownAt && args.flat().includes(from));
   return last?.do === 'pause' ? last.t : undefined;
 }
 
-const followsPause = (failover: RunFailover, run: Replay): boolean =>
+const followsPause = (failover: RunFailover, run: ReplayedRun): boolean =>
   pauseAtMsOf(failover, run) !== undefined;
 
-function falseFailoverReason(run: Replay): Reason | undefined {
+function falseFailoverReason(run: ReplayedRun): Reason | undefined {
   // A threshold can also forbid the failover after a long pause.
   const failover = falseFailoverOf(run) ?? promotionsOf(run.document).find((each) => followsPause(each, run));
   if (failover === undefined) return undefined;
@@ -123,7 +123,7 @@ function falseFailoverReason(run: Replay): Reason | undefined {
 }
 
 /** True if the outage is mainly what has followed a failover, and not the failover itself. */
-function isOutageAfterFailover(run: Replay): boolean {
+function isOutageAfterFailover(run: ReplayedRun): boolean {
   const breakdown = run.breakdown();
   return breakdown !== null && !conditionNamed(mainPartOf(breakdown).condition).isRoutine;
 }
@@ -132,7 +132,7 @@ function isOutageAfterFailover(run: Replay): boolean {
  * The reason for an unnecessary failover: no action had touched the master, only a minority of the Sentinels
  * had marked it as down, or it was briefly paused and the outage mainly followed the failover.
  */
-export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
+export function unnecessaryFailoverReason(run: ReplayedRun): Reason | undefined {
   const minority = minorityFailoverReason(run);
   const failover = falseFailoverOf(run);
   if (minority !== undefined || failover === undefined) return minority;
@@ -144,12 +144,12 @@ export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
     : undefined;
 }
 
-function unsyncedReason(run: Replay): Reason | undefined {
+function unsyncedReason(run: ReplayedRun): Reason | undefined {
   const [server] = run.unsynced();
   return server && { text: server.reason, setting: server.setting, eventsAtMs: server.eventsAtMs };
 }
 
-function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
+function fullResyncReason({ document, prepared }: ReplayedRun): Reason | undefined {
   const resync = mainFullResyncOf(document.fullResyncs);
   if (resync === undefined) return undefined;
   const why = fullResyncReasonOf(resync, document, prepared.scenario.deployment);
@@ -157,11 +157,11 @@ function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
 }
 
 export const nextCrashPartOf = memoize(
-  ({ prepared, document, nextCrash }: Replay): DowntimePart | undefined =>
+  ({ prepared, document, nextCrash }: ReplayedRun): DowntimePart | undefined =>
     obstacleOfNextCrash(copyOfRun(prepared, simulatorFor(document.seed)), nextCrash()!),
 );
 
-function nextCrashReason(run: Replay): Reason | undefined {
+function nextCrashReason(run: ReplayedRun): Reason | undefined {
   const part = nextCrashPartOf(run);
   if (part === undefined) return undefined;
   const { eventsAtMs, masterFaultAtMs: _, ...reason } = reasonOfPart(part);
@@ -169,7 +169,7 @@ function nextCrashReason(run: Replay): Reason | undefined {
 }
 
 /** The reason for the harm `figure`. Undefined if the run does not show one. */
-export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
+export function harmReasonOf(figure: FigureName, run: ReplayedRun): Reason | undefined {
   if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
   if (figure === 'downtimeMs') return downtimeReason(run);
   if (NEXT_CRASH_FIGURES.includes(figure)) return nextCrashReason(run);

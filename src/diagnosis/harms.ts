@@ -17,7 +17,7 @@ import { worstOutcomeOf } from '../simulation/run/runOutcome.ts';
 import { firstOfEach } from '../util/sorted.ts';
 import { lostMsOf } from '../verdict/search/runEnding.ts';
 import { separateFailoverPartOf } from './failoverPart.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 export interface Harm {
   readonly figure: FigureName;
@@ -31,21 +31,21 @@ const MAX_EXTRA_DOWNTIME_MS = 3000;
 const LONG_DOWNTIME_MS = 15_000;
 
 /** True for more than an ordinary failover costs. */
-export function isSerious(name: FigureName, run: Replay): boolean {
+export function isSerious(name: FigureName, run: ReplayedRun): boolean {
   const size = sizeOf(figuresOf(run)[name]);
   if (unitOf(name) === 'ms') return size > promptFailoverMs(run.prepared.scenario.deployment);
   return size > (LOSS_FIGURES.includes(name) ? MINOR_LOSS_WRITES : 0);
 }
 
-export const hasLoss = (run: Replay): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
+export const hasLoss = (run: ReplayedRun): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
 
 /** The condition behind the main part of the downtime. Empty without downtime. */
-export function mainConditionOf(run: Replay): string {
+export function mainConditionOf(run: ReplayedRun): string {
   const breakdown = run.breakdown();
   return breakdown === null ? '' : mainPartOf(breakdown).condition;
 }
 
-function hasAvoidableDowntime(run: Replay): boolean {
+function hasAvoidableDowntime(run: ReplayedRun): boolean {
   const extra = run.breakdown()?.parts.filter(({ condition }) => !conditionNamed(condition).isRoutine) ?? [];
   return extra.reduce((sum, { ms }) => sum + ms, 0) > MAX_EXTRA_DOWNTIME_MS;
 }
@@ -60,7 +60,7 @@ export function failoversWhileServing(document: RunDocument): RunFailover[] {
 }
 
 /** A failover of a running master that only a minority of the Sentinels had marked as down. */
-export function minorityFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
+export function minorityFailoverOf({ document, prepared }: ReplayedRun): RunFailover | undefined {
   return failoversWhileServing(document).find(({ master, from, tryAt, lastOkAt = {} }) => {
     const hasStopped = document.actions.some(
       (each) => each.t < tryAt && endsProcess(each) && each.args.includes(from),
@@ -71,7 +71,7 @@ export function minorityFailoverOf({ document, prepared }: Replay): RunFailover 
 }
 
 /** The failover of a master that had no problem of its own, or only a pause that ended soon after. */
-export function falseFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
+export function falseFailoverOf({ document, prepared }: ReplayedRun): RunFailover | undefined {
   const { actions, events, failovers } = document;
   const soonMs = 2 * maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
   return failovers.find((failover) => {
@@ -87,7 +87,7 @@ export function falseFailoverOf({ document, prepared }: Replay): RunFailover | u
 
 const SERVER_CHANGES: readonly string[] = ['exited', 'oom-killed', 'disk-error', 'role-changed'];
 
-function hasAvoidableResync({ document }: Replay): boolean {
+function hasAvoidableResync({ document }: ReplayedRun): boolean {
   return ['hard-limit', 'soft-limit', 'outside-backlog', 'timeout'].includes(
     mainFullResyncOf(document.fullResyncs)?.cause ?? '',
   );
@@ -97,13 +97,13 @@ function hasAvoidableResync({ document }: Replay): boolean {
  * The harm behind a missed threshold. A missing or slow failover counts as downtime, unless most of the
  * downtime has another reason.
  */
-export function harmOfMissed(name: FigureName, run: Replay): FigureName {
+export function harmOfMissed(name: FigureName, run: ReplayedRun): FigureName {
   if (name === 'failedNextCrash' && run.nextCrash()?.isSpoilt) return 'spoiltFailover';
   return name === 'failoverMs' && separateFailoverPartOf(run) === undefined ? 'downtimeMs' : name;
 }
 
 /** The harms of the run, the leading one first. `missed` has the figures whose thresholds the run misses. */
-export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[] {
+export function harmsOf(run: ReplayedRun, missed: readonly FigureName[] = []): Harm[] {
   const { document, prepared, datasetKeys } = run;
   const figures = figuresOf(run);
   const has = (name: FigureName): boolean => sizeOf(figures[name]) > 0;
@@ -152,7 +152,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
 }
 
 /** The deployment with only the master, replicas and Sentinels of the client that has the longest outage. */
-export function harmedGroupOf({ document, prepared: { scenario } }: Replay): Deployment {
+export function harmedGroupOf({ document, prepared: { scenario } }: ReplayedRun): Deployment {
   const { deployment, clients } = scenario;
   const groups = masterGroupsOf(deployment);
   const downtime = writeDowntimeOf(document);

@@ -7,7 +7,7 @@ import { lastDiscardOf } from '../explain/lostWritesFinding.ts';
 import { memoize } from '../util/memoize.ts';
 import { groupBy } from '../util/sorted.ts';
 import { formatList } from '../util/text/format.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 export interface LossPart {
   readonly count: number;
@@ -50,12 +50,12 @@ function unreplicatedText({ by, reason }: LostWrite, successor: string): string 
 }
 
 /** True unless the server, which was down at that time, was promoted after its start. */
-function startedAsMaster({ document }: Replay, node: string, downAtMs: number): boolean {
+function startedAsMaster({ document }: ReplayedRun, node: string, downAtMs: number): boolean {
   const events = document.events.filter((each) => each.node === node && each.t > downAtMs);
   return !events.some(({ event, message }) => event === 'role-changed' && message === 'master');
 }
 
-function unreplicatedTexts(write: LostWrite, run: Replay, { node, gap }: WriteTrace): PartTexts {
+function unreplicatedTexts(write: LostWrite, run: ReplayedRun, { node, gap }: WriteTrace): PartTexts {
   const text = unreplicatedText(write, node);
   const holders = holdersOf(write);
   if (gap !== 'down') {
@@ -74,7 +74,7 @@ function unreplicatedTexts(write: LostWrite, run: Replay, { node, gap }: WriteTr
   };
 }
 
-function textsOf(write: LostWrite, run: Replay): PartTexts {
+function textsOf(write: LostWrite, run: ReplayedRun): PartTexts {
   const { reason, trace } = write;
   const { because } = lossTextsOf(reason);
   if (reason === 'evicted')
@@ -111,7 +111,7 @@ function mergeParts(alike: readonly LossPart[]): LossPart {
 }
 
 /** The parts of the run's lost writes, the largest first. They add up to the headline's count. */
-export const lossPartsOf = memoize((run: Replay): LossPart[] => {
+export const lossPartsOf = memoize((run: ReplayedRun): LossPart[] => {
   const keyOf = (write: LostWrite): string =>
     [write.by, write.reason, write.trace?.node, holdersOf(write).length].join(' ');
   const groups = [...groupBy(run.lostWrites(), keyOf).values()].sort((a, b) => a.at(-1)!.t - b.at(-1)!.t);

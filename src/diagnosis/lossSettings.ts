@@ -12,9 +12,9 @@ import { memoize } from '../util/memoize.ts';
 import { unlessInputError } from '../util/parsing/diagnostic.ts';
 import { withDeployment } from '../verdict/search/replayRun.ts';
 import { type LossPart, lossPartsOf } from './lossParts.ts';
-import { maxOutageMsAfter, type Replay, replay, shortReplay } from './replay.ts';
+import { maxOutageMsAfter, type ReplayedRun, replay, shortReplay } from './replay.ts';
 
-type Candidate = readonly [setting: SourcedSetting, otherValue: string | number];
+type SettingAlternative = readonly [setting: SourcedSetting, otherValue: string | number];
 
 /** A replay must lose fewer writes in all, by this share of the part. */
 const MIN_KEPT_SHARE = 0.5;
@@ -22,7 +22,10 @@ const MIN_KEPT_SHARE = 0.5;
 const MAX_OWN_SHARE = 0.8;
 
 /** The settings that can keep such writes, each with a value that would, the mildest first. */
-function candidatesOf({ prepared, document }: Replay, { way, server, lastMs }: LossPart): Candidate[] {
+function candidatesOf(
+  { prepared, document }: ReplayedRun,
+  { way, server, lastMs }: LossPart,
+): SettingAlternative[] {
   const { cluster, zeroUs } = new Simulation(prepared, document.seed);
   cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * lastMs)));
   const settingOf = (name: string): SourcedSetting => serverSettingOf(cluster, server, name);
@@ -36,7 +39,7 @@ function candidatesOf({ prepared, document }: Replay, { way, server, lastMs }: L
   const replicas = Math.max(1, runningPeerCount(cluster, server));
   const minimum = settingOf('min-replicas-to-write');
   const wait = prepared.scenario.workload?.waitReplicas ?? 0;
-  const lag: Candidate[] = minimum.value === '0' ? [] : [[settingOf('min-replicas-max-lag'), 1]];
+  const lag: SettingAlternative[] = minimum.value === '0' ? [] : [[settingOf('min-replicas-max-lag'), 1]];
   return [
     ...lag,
     [minimum, Math.max(replicas, Number(minimum.value))],
@@ -59,12 +62,12 @@ function withValue(prepared: PreparedRun, name: string, value: string): Prepared
   return { ...prepared, scenario: { ...scenario, timeline, workload } };
 }
 
-function keepsWrites(run: Replay, part: LossPart, [setting, otherValue]: Candidate): boolean {
+function keepsWrites(run: ReplayedRun, part: LossPart, [setting, otherValue]: SettingAlternative): boolean {
   const changed =
     setting.value === `${otherValue}` ? null : withValue(run.prepared, setting.name, `${otherValue}`);
   if (changed === null) return false;
   const isOfPart = ({ t }: LostWrite): boolean => t >= part.firstMs && t <= part.lastMs;
-  const losesFewer = ({ document, lostWrites }: Replay): boolean =>
+  const losesFewer = ({ document, lostWrites }: ReplayedRun): boolean =>
     document.clients.some(({ lost }) => lost !== null) &&
     lostWrites().length <= run.lostWrites().length - MIN_KEPT_SHARE * part.count &&
     lostWrites().filter(isOfPart).length <= MAX_OWN_SHARE * part.count;
@@ -72,7 +75,7 @@ function keepsWrites(run: Replay, part: LossPart, [setting, otherValue]: Candida
   return losesFewer(shortReplay(changed, seed, maxOutageMsAfter(run))) && losesFewer(replay(changed, seed));
 }
 
-function withSetting(run: Replay, part: LossPart): LossPart {
+function withSetting(run: ReplayedRun, part: LossPart): LossPart {
   const [setting] = (part.way && candidatesOf(run, part).find((each) => keepsWrites(run, part, each))) ?? [];
   if (setting === undefined) return part;
   const lead =
@@ -83,6 +86,6 @@ function withSetting(run: Replay, part: LossPart): LossPart {
 }
 
 /** `lossPartsOf`, with their settings. Takes replays. */
-export const chargedLossPartsOf = memoize((run: Replay): LossPart[] =>
+export const chargedLossPartsOf = memoize((run: ReplayedRun): LossPart[] =>
   lossPartsOf(run).map((part) => withSetting(run, part)),
 );

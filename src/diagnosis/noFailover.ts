@@ -8,11 +8,11 @@ import type { Explanation, NoFailover, PermanentProblem } from '../explain/expla
 import type { RunResult } from '../simulation/run/simulate.ts';
 import { memoize } from '../util/memoize.ts';
 import { filesOf } from '../verdict/filesOf.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 /** The explanation of a run. Simulates the run again. */
 export const explanationOfRun = memoize(
-  ({ prepared, withActualDuration, document }: Replay): Explanation =>
+  ({ prepared, withActualDuration, document }: ReplayedRun): Explanation =>
     explainRun(prepared.isDeployment ? prepared : withActualDuration, document.seed, () => filesOf(prepared)),
 );
 
@@ -22,7 +22,7 @@ export function hasFailover({ document, tests }: Pick<RunResult, 'document' | 't
   return promotionsOf(document).length > 0;
 }
 
-export const noFailoverReasonsOf = memoize((run: Replay): NoFailover[] => {
+export const noFailoverReasonsOf = memoize((run: ReplayedRun): NoFailover[] => {
   const { prepared, document } = run;
   const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(document)?.isOpen;
   if (hasFailover(run) && !endsWithoutWrites) return [];
@@ -32,6 +32,6 @@ export const noFailoverReasonsOf = memoize((run: Replay): NoFailover[] => {
 });
 
 /** The defect that prevents every failover. */
-export function blockerOfRun(run: Replay): PermanentProblem | undefined {
+export function blockerOfRun(run: ReplayedRun): PermanentProblem | undefined {
   return noFailoverReasonsOf(run).flatMap(({ lasting }) => lasting ?? [])[0];
 }

@@ -1,7 +1,7 @@
 /** Finds out whether the run has a different result with other seeds. */
 
 import { endingDifferencesOf, endingOf, endingsUnlike } from '../verdict/search/runEnding.ts';
-import { otherSeedsOf, type Replay, replay, shortReplay } from './replay.ts';
+import { otherSeedsOf, type ReplayedRun, replay, shortReplay } from './replay.ts';
 
 /** The budget of simulated events for all other seeds together. One seed is always tried. */
 const BUDGET_EVENTS = 400_000;
@@ -16,8 +16,8 @@ export interface OtherEndings {
 }
 
 /** Null if all seeds within the budget end alike. */
-export function otherEndingsOf(run: Replay): OtherEndings | null {
-  const others: Replay[] = [];
+export function otherEndingsOf(run: ReplayedRun): OtherEndings | null {
+  const others: ReplayedRun[] = [];
   let events = 0;
   for (const next of otherSeedsOf(run)) {
     if (others.length > 0 && events + run.events > BUDGET_EVENTS) break;

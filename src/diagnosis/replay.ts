@@ -37,7 +37,7 @@ import { timelineEndUs } from '../simulation/run/timeline.ts';
 import { lazy, memoize } from '../util/memoize.ts';
 import { SECOND_US } from '../util/time.ts';
 
-export interface Replay extends MeasuredRun {
+export interface ReplayedRun extends MeasuredRun {
   readonly prepared: PreparedRun;
   /** The same run, with the duration that it has turned out to have. */
   readonly withActualDuration: PreparedRun;
@@ -182,29 +182,30 @@ function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string
 /**
  * The longest outage to simulate for a change of `original`. After it, writes count as stopped permanently.
  */
-export const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
+export const maxOutageMsAfter = (original: ReplayedRun): number =>
+  sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
-function endedReplayOf(prepared: PreparedRun, simulation: Simulation): Replay {
+function endedReplayOf(prepared: PreparedRun, simulation: Simulation): ReplayedRun {
   simulation.endAt(simulation.endUs);
   return replayOf(prepared, simulation, simulation.said);
 }
 
 /** Simulates the whole run. Only its figures may be printed. */
-export function replay(prepared: PreparedRun, seed: number): Replay {
+export function replay(prepared: PreparedRun, seed: number): ReplayedRun {
   const simulation = new Simulation(prepared, seed);
   simulation.runTo();
   return endedReplayOf(prepared, simulation);
 }
 
 /** For a search. It ends once the cluster seems settled, or during an outage that has exceeded `maxOutageMs`. */
-export function shortReplay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
+export function shortReplay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): ReplayedRun {
   const simulation = new Simulation(prepared, seed);
   runUntilKnown(simulation, maxOutageMs);
   return endedReplayOf(prepared, simulation);
 }
 
-/** The `Replay` for a simulation that has already ended. */
-export function replayOf(prepared: PreparedRun, simulation: Simulation, document: RunDocument): Replay {
+/** The `ReplayedRun` for a simulation that has already ended. */
+export function replayOf(prepared: PreparedRun, simulation: Simulation, document: RunDocument): ReplayedRun {
   const { cluster } = simulation;
   const stranded = strandedWritesOf(simulation, document);
   const breakdown = lazy(() => breakdownOf(prepared, document));
@@ -232,7 +233,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
 const MAX_OTHER_SEEDS = 12;
 
 /** The same incident with the following seeds. Each is simulated once, when it is first asked for. */
-export const otherSeedsOf = memoize(({ prepared, document }: Replay): readonly (() => Replay)[] =>
+export const otherSeedsOf = memoize(({ prepared, document }: ReplayedRun): readonly (() => ReplayedRun)[] =>
   Array.from({ length: MAX_OTHER_SEEDS }, (_, index) =>
     lazy(() => shortReplay(prepared, document.seed + 1 + index)),
   ),

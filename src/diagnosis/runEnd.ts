@@ -3,21 +3,21 @@
 import { lostDatasetText } from '../domain/metrics/lostDataset.ts';
 import { figuresOf, sizeOf } from '../explain/figures.ts';
 import { hasExtraMaster } from '../simulation/run/clusterHealth.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
-export const isStillDown = (run: Replay): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
+export const isStillDown = (run: ReplayedRun): boolean => sizeOf(figuresOf(run).downtimeMs) === Infinity;
 
 /**
  * True if the fix ends the outage by a failover during a partition. Its second master is acceptable: a
  * correct cluster also has one until the partition ends.
  */
-const failsOverInPartition = (original: Replay, fixed: Replay): boolean =>
+const failsOverInPartition = (original: ReplayedRun, fixed: ReplayedRun): boolean =>
   isStillDown(original) && !isStillDown(fixed) && fixed.hasCutOffMaster();
 
 /** A state at the end of a run that is worse than any figure. */
 type BadState = 'writes-down' | 'extra-master' | 'lost-dataset';
 
-function badStatesOf(run: Replay, allowsExtraMaster = false): BadState[] {
+function badStatesOf(run: ReplayedRun, allowsExtraMaster = false): BadState[] {
   const { document, prepared, datasetKeys } = run;
   const { deployment } = prepared.scenario;
   const states: BadState[] = [];
@@ -28,7 +28,7 @@ function badStatesOf(run: Replay, allowsExtraMaster = false): BadState[] {
 }
 
 /** True if `fixed` ends in one of the bad states, and `original` does not end in that state. */
-export function endsWorse(original: Replay, fixed: Replay): boolean {
+export function endsWorse(original: ReplayedRun, fixed: ReplayedRun): boolean {
   const before = badStatesOf(original);
   const after = badStatesOf(fixed, failsOverInPartition(original, fixed));
   return after.some((state) => !before.includes(state));
@@ -38,7 +38,7 @@ export function endsWorse(original: Replay, fixed: Replay): boolean {
  * True if the run ends in a bad state, with an unknown loss, or so that no next crash can be tried. Simulates
  * that crash.
  */
-export function hasWorstEnd(run: Replay): boolean {
+export function hasWorstEnd(run: ReplayedRun): boolean {
   const { lostWrites, downtimeMs } = figuresOf(run);
   const isLossUnknown = lostWrites === null && downtimeMs !== null;
   return run.nextCrash()?.trial === null || isLossUnknown || badStatesOf(run).length > 0;
@@ -48,7 +48,7 @@ export function hasWorstEnd(run: Replay): boolean {
  * Compares the ends of the runs, and simulates the next crash for both. `worse`: the fix must not be advised.
  * `weaker`: it may be advised against a graver harm.
  */
-export function endDifferenceOf(original: Replay, fixed: Replay): 'worse' | 'weaker' | 'no-worse' {
+export function endDifferenceOf(original: ReplayedRun, fixed: ReplayedRun): 'worse' | 'weaker' | 'no-worse' {
   if (endsWorse(original, fixed)) return 'worse';
   if (failsOverInPartition(original, fixed)) return 'no-worse';
   const [before, after] = [original.nextCrash(), fixed.nextCrash()];

@@ -21,7 +21,7 @@ import { formatList, formatRoughTime, joinSentences } from '../util/text/format.
 import { toMs } from '../util/time.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossOnsetMs, lossPartsOf } from './lossParts.ts';
-import { type Replay, shortReplay, withActions } from './replay.ts';
+import { type ReplayedRun, shortReplay, withActions } from './replay.ts';
 
 export interface Trigger {
   readonly atMs: number;
@@ -36,7 +36,7 @@ interface Onset {
   readonly latestMs: number;
   /** The start of the outage, for downtime. An action from this time on has stopped the very next write. */
   readonly earliestMs?: number;
-  occursIn(other: Replay): boolean;
+  occursIn(other: ReplayedRun): boolean;
 }
 
 /**
@@ -45,7 +45,7 @@ interface Onset {
 const SHIFT_MS = 1500;
 const MAX_REPLAYS = 4;
 
-function downtimeOnsetOf({ breakdown, prepared }: Replay): Onset {
+function downtimeOnsetOf({ breakdown, prepared }: ReplayedRun): Onset {
   const { client, fromMs, ms } = breakdown()!;
   const writeMs = (prepared.scenario.clients.find(({ name }) => name === client)?.writeUs ?? 0) / 1000;
   const sampleMs = fromMs + Math.min(SHIFT_MS, ms / 2);
@@ -60,9 +60,9 @@ function downtimeOnsetOf({ breakdown, prepared }: Replay): Onset {
   };
 }
 
-function onsetOf(figure: FigureName, run: Replay): Onset {
+function onsetOf(figure: FigureName, run: ReplayedRun): Onset {
   if (figure === 'downtimeMs') return downtimeOnsetOf(run);
-  const occursIn = (other: Replay): boolean =>
+  const occursIn = (other: ReplayedRun): boolean =>
     2 * sizeOf(figuresOf(other)[figure]) > sizeOf(figuresOf(run)[figure]);
   const [loss] = LOSS_FIGURES.includes(figure) && run.evictedKeys() === 0 ? lossPartsOf(run) : [];
   if (loss !== undefined) {
@@ -85,7 +85,7 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
   };
 }
 
-function actionText(action: RunAction, { document, prepared }: Replay): string {
+function actionText(action: RunAction, { document, prepared }: ReplayedRun): string {
   const { args } = action;
   const [left, right] = args.flatMap((arg) => (Array.isArray(arg) ? formatList(arg) : []));
   if (action.do === 'command') {
@@ -109,7 +109,7 @@ function actionText(action: RunAction, { document, prepared }: Replay): string {
   return sentenceAbout(nodes, meaning.plainPredicate);
 }
 
-export function triggerFrom(action: RunAction, run: Replay): Trigger {
+export function triggerFrom(action: RunAction, run: ReplayedRun): Trigger {
   return { atMs: action.t, text: `at ${formatRoughTime(action.t)}, ${actionText(action, run)}` };
 }
 
@@ -151,7 +151,7 @@ function entriesAlike(entry: TimelineEntry, timeline: readonly TimelineEntry[]):
  * The trigger of the harm `figure`. Undefined if the harm occurs without any action, or `MAX_REPLAYS` replays
  * do not find one.
  */
-export function findTrigger(figure: FigureName, run: Replay): Trigger | undefined {
+export function findTrigger(figure: FigureName, run: ReplayedRun): Trigger | undefined {
   const { latestMs, earliestMs = Infinity, occursIn } = onsetOf(figure, run);
   const { actions, seed } = run.document;
   const { timeline } = run.withActualDuration.scenario;

@@ -2,13 +2,13 @@
 
 import type { IneffectiveAction } from '../domain/runResult/runDocument.ts';
 import type { Reason } from './harmReasons.ts';
-import type { Replay } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 import { type Trigger, triggerFrom } from './trigger.ts';
 
-const undoneIn = ({ document }: Replay): IneffectiveAction | undefined =>
+const undoneIn = ({ document }: ReplayedRun): IneffectiveAction | undefined =>
   document.ineffectiveActions?.find(({ reason }) => reason === 'demoted');
 
-function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[] {
+function reasonOf({ document }: ReplayedRun, { t, node }: IneffectiveAction): Reason[] {
   const changes = document.events.filter(
     (each) => each.t >= t && each.node === node && each.event === 'role-changed',
   );
@@ -30,7 +30,7 @@ function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[
 /**
  * The trigger and reasons of a requested failover that the Sentinels undid. Undefined if the run has none.
  */
-export function undoneFailoverOf(run: Replay): { trigger: Trigger; reasons: Reason[] } | undefined {
+export function undoneFailoverOf(run: ReplayedRun): { trigger: Trigger; reasons: Reason[] } | undefined {
   const undone = undoneIn(run);
   const action = run.document.actions.find(
     ({ t, args }) => t === undone?.t && /^sentinel$/i.test(String(args[1])),

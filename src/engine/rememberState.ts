@@ -3,10 +3,10 @@
  * than `copyState` when many runs start from one state.
  */
 
-type Fields = Record<string, unknown>;
+type PlainObject = Record<string, unknown>;
 
 interface RememberedObject {
-  readonly object: Fields;
+  readonly object: PlainObject;
   readonly keys: readonly string[];
   readonly values: readonly unknown[];
 }
@@ -38,7 +38,7 @@ export function rememberState(state: object): () => void {
       reach(each);
     } else {
       const values = Object.values(each);
-      objects.push({ object: each as Fields, keys: Object.keys(each), values });
+      objects.push({ object: each as PlainObject, keys: Object.keys(each), values });
       reach(values);
     }
   }

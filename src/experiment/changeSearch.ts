@@ -38,19 +38,19 @@ export interface SearchedChanges<Change, Outcome> {
 }
 
 /** Yields each value that may be a promise, and gets its result back. So one algorithm serves both kinds of caller. */
-type Steps<Result> = Generator<unknown, Result, unknown>;
+type ResumableSearch<Result> = Generator<unknown, Result, unknown>;
 
-function* resolved<Value>(value: Awaitable<Value>): Steps<Value> {
+function* resolved<Value>(value: Awaitable<Value>): ResumableSearch<Value> {
   return (yield value) as Value;
 }
 
-async function runAsync<Result>(steps: Steps<Result>): Promise<Result> {
+async function runAsync<Result>(steps: ResumableSearch<Result>): Promise<Result> {
   let step = steps.next();
   while (!step.done) step = steps.next(await step.value);
   return step.value;
 }
 
-function runSync<Result>(steps: Steps<Result>): Result {
+function runSync<Result>(steps: ResumableSearch<Result>): Result {
   let step = steps.next();
   while (!step.done) {
     if (step.value instanceof Promise) throw new Error('a synchronous search got a promise');
@@ -63,7 +63,7 @@ function runSync<Result>(steps: Steps<Result>): Result {
 function* confirming<Change, Outcome>(
   search: ChangeSearch<Change, Outcome>,
   whole: Tried<Change, Outcome>,
-): Steps<Tried<Change, Outcome> | null> {
+): ResumableSearch<Tried<Change, Outcome> | null> {
   let fewest = whole;
   for (const change of whole.changes.toReversed()) {
     const changes = fewest.changes.filter((each) => each !== change);
@@ -78,7 +78,7 @@ function* confirming<Change, Outcome>(
 function* searching<Change, Outcome>(
   search: ChangeSearch<Change, Outcome>,
   start: Tried<Change, Outcome>,
-): Steps<SearchedChanges<Change, Outcome>> {
+): ResumableSearch<SearchedChanges<Change, Outcome>> {
   const { compare = () => 0, maxExpansions = 1, isGreedy = false } = search;
   const tried: Tried<Change, Outcome>[] = [];
   const open = [start];

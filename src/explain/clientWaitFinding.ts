@@ -2,14 +2,13 @@
  * Explains a client's long waits: what it waited for, and what ended the wait.
  */
 
+import type { Gap } from '../domain/metrics/writeOutage.ts';
 import type { RunClient } from '../domain/runResult/runDocument.ts';
 import { formatMs, pluralize } from '../util/text/format.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import type { ClientWait } from './observeRun.ts';
 import type { WaitEndCause } from './traceClient.ts';
-
-type Gap = readonly [number, number];
 
 interface GapWaits {
   readonly gap: Gap;
@@ -21,19 +20,19 @@ interface GapWaits {
  * Returns the findings for a client's long waits. Only simulated runs have any, because run results do not
  * record waits.
  */
-export function waitFindings(evidence: Evidence, client: RunClient): Finding[] {
+export function waitFindings(evidence: RunEvidence, client: RunClient): Finding[] {
   return longWaitsOf(evidence, client).map((each) => waitFinding(evidence, client, each));
 }
 
 /** Returns, by client name, a one-line summary of the longest wait in each gap. */
-export function waitSummaries(evidence: Evidence): ReadonlyMap<string, readonly string[]> {
+export function waitSummaries(evidence: RunEvidence): ReadonlyMap<string, readonly string[]> {
   const { clients } = evidence.document;
   return new Map(
     clients.map((client) => [client.name, longWaitsOf(evidence, client).map(({ text }) => text)]),
   );
 }
 
-function longWaitsOf(evidence: Evidence, client: RunClient): GapWaits[] {
+function longWaitsOf(evidence: RunEvidence, client: RunClient): GapWaits[] {
   const waitsByConnection = evidence.run?.waits.get(client.name) ?? [];
   return gapsOf(client).flatMap((gap) => {
     const [waits = []] = waitsByConnection
@@ -71,7 +70,7 @@ function coverMostOfGap(waits: readonly ClientWait[], [start, end]: Gap): boolea
 const lengthOf = ({ from, until }: ClientWait) => (until ?? Number.MAX_VALUE) - from;
 const longestWaitMs = (waits: readonly ClientWait[]) => Math.max(0, ...waits.map(lengthOf));
 
-function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }: GapWaits): Finding {
+function waitFinding(evidence: RunEvidence, client: RunClient, { gap, waits, text }: GapWaits): Finding {
   const [from, until] = gap;
   return {
     kind: 'waited',
@@ -149,7 +148,11 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
 const MIN_IGNORED_MS = 1000;
 
 /** Says why a subscription to +switch-master did not end one of these waits. Empty if it was not in the way. */
-function ignoredSwitchSteps({ run, context }: Evidence, name: string, waits: readonly ClientWait[]): Step[] {
+function ignoredSwitchSteps(
+  { run, context }: RunEvidence,
+  name: string,
+  waits: readonly ClientWait[],
+): Step[] {
   const plan = run?.plans.find((each) => each.name === name);
   if (!plan?.subscribe || plan.library !== undefined) return [];
   const published = context.byEvent
@@ -166,7 +169,7 @@ function ignoredSwitchSteps({ run, context }: Evidence, name: string, waits: rea
 }
 
 /** The same for all clients of a run. */
-export function ignoredSwitchesOf(evidence: Evidence): Step[] {
+export function ignoredSwitchesOf(evidence: RunEvidence): Step[] {
   return evidence.document.clients.flatMap((client) =>
     longWaitsOf(evidence, client).flatMap(({ waits }) => ignoredSwitchSteps(evidence, client.name, waits)),
   );

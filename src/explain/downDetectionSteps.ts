@@ -10,7 +10,7 @@ import { isRepeatedTilt } from '../domain/runResult/stateSpans.ts';
 import { isPodAction } from '../domain/scenario/actionTable.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../util/text/format.ts';
 import { unreachableText } from './electionSteps.ts';
-import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';
+import { concernsNode, downAfterOf, eventsIn, type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step, stepForNodes, withImportance } from './explanation.ts';
 import {
   agreeingSentinels,
@@ -44,7 +44,7 @@ export function actionStep(action: RunAction, node: string): Step {
 }
 
 /** Returns the faults and repairs that affect a node between `from` and `to`. */
-export function actionsOn(evidence: Evidence, node: string, from: number, to: number): RunAction[] {
+export function actionsOn(evidence: RunEvidence, node: string, from: number, to: number): RunAction[] {
   return evidence.document.actions.filter(
     (action) =>
       action.t >= from &&
@@ -58,7 +58,7 @@ export function actionsOn(evidence: Evidence, node: string, from: number, to: nu
  * Returns steps for the actions on nodes other than `host` up to `to`: faults still active at `from`, recent
  * clock jumps and all later actions. Also includes the Sentinels' TILT changes.
  */
-export function otherNodeSteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
+export function otherNodeSteps(evidence: RunEvidence, host: string, from: number, to: number): Step[] {
   const { sentinels, redis } = evidence.context.nodeLabels;
   const others = [...sentinels, ...redis].filter((node) => node !== host);
   const actionSteps = evidence.document.actions.flatMap((action) => {
@@ -75,7 +75,7 @@ export function otherNodeSteps(evidence: Evidence, host: string, from: number, t
   return withImportance('medium', [...actionSteps, ...tiltSteps(evidence, from, to)]);
 }
 
-function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
+function tiltSteps(evidence: RunEvidence, from: number, to: number): Step[] {
   const { events } = evidence.document;
   const changes = eventsIn(evidence, TILT_EVENTS, from - TILT_PERIOD_MS, to).filter(
     (event) => !isRepeatedTilt(events, event),
@@ -94,7 +94,7 @@ const START_EVENTS = new Set(['ready', '+monitor']);
 const TILT_EVENTS = new Set(['+tilt', '-tilt']);
 
 /** True if `fault` is a fault and no repair of the node follows it up to the time `by`. */
-function isFaultActive(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
+function isFaultActive(evidence: RunEvidence, fault: RunAction, node: string, by: number): boolean {
   if (!isFault(fault)) return false;
   // Kubernetes repairs these itself.
   if (isPodAction(fault.do))
@@ -103,7 +103,7 @@ function isFaultActive(evidence: Evidence, fault: RunAction, node: string, by: n
 }
 
 /** Returns the steps for `+sdown` and `+odown` events. The first SDOWN decides the timing; the others repeat it. */
-export function detectionSteps(evidence: Evidence, events: readonly RunEvent[]): Step[] {
+export function detectionSteps(evidence: RunEvidence, events: readonly RunEvent[]): Step[] {
   const firstSdown = events.find(({ event }) => event === '+sdown');
   return events.map((event) =>
     event.event === '+sdown'
@@ -113,7 +113,7 @@ export function detectionSteps(evidence: Evidence, events: readonly RunEvent[]):
 }
 
 /** Returns the step for one Sentinel's `+sdown` event about a master. */
-function sdownStep(evidence: Evidence, event: RunEvent): Step {
+function sdownStep(evidence: RunEvidence, event: RunEvent): Step {
   const { master, host } = parseInstance(event.message);
   const view = viewAt(evidence, event.node, master, '+sdown', event.t);
   if (view === undefined) {
@@ -155,7 +155,7 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
 }
 
 /** Returns the step for one Sentinel's `+odown` event. */
-function odownStep(evidence: Evidence, event: RunEvent): Step {
+function odownStep(evidence: RunEvidence, event: RunEvent): Step {
   const { master } = parseInstance(event.message);
   const view = viewAt(evidence, event.node, master, '+odown', event.t);
   const { agree = 0, needed: quorum = 0 } = parseQuorum(event.message) ?? {};
@@ -174,7 +174,7 @@ function odownStep(evidence: Evidence, event: RunEvent): Step {
  * Explains why Sentinels that mark the master as down reach no quorum. Sentinels with the same reason share a
  * step.
  */
-export function noQuorumSteps(evidence: Evidence, observations: readonly SentinelObservation[]): Step[] {
+export function noQuorumSteps(evidence: RunEvidence, observations: readonly SentinelObservation[]): Step[] {
   const byReason = new Map<string, SentinelObservation[]>();
   for (const observation of observations) {
     const reason = noQuorumReason(evidence, observation);
@@ -192,7 +192,7 @@ export function noQuorumSteps(evidence: Evidence, observations: readonly Sentine
   });
 }
 
-function noQuorumReason(evidence: Evidence, { node, view }: SentinelObservation): string {
+function noQuorumReason(evidence: RunEvidence, { node, view }: SentinelObservation): string {
   const { peers, host } = view;
   if (knowsNoPeersOrReplicas(view)) {
     return `no replica or other Sentinel has been discovered through ${host} since monitoring started or was reset`;

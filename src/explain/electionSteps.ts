@@ -5,13 +5,13 @@ import { parseVote } from '../domain/runResult/eventPayloads.ts';
 import { isForced } from '../domain/runResult/failovers.ts';
 import type { RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../util/text/format.ts';
-import { type Evidence, failoverTimeoutOf, quorumOf, viewAt } from './evidence.ts';
+import { failoverTimeoutOf, quorumOf, type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 import { type MasterView, unreachablePeersOf } from './masterView.ts';
 import { peerRefusalsOf } from './peerRefusals.ts';
 
 /** Returns the step for the start of a failover attempt, with the reason if it was forced or delayed. */
-export function attemptStartStep(evidence: Evidence, failover: RunFailover): Step {
+export function attemptStartStep(evidence: RunEvidence, failover: RunFailover): Step {
   const { leader, epoch, tryAt, master, odownAt } = failover;
   const view = viewAt(evidence, leader, master, '+try-failover', tryAt);
   const what = `starts a failover and requests votes in epoch ${epoch}`;
@@ -45,7 +45,7 @@ export function attemptStartStep(evidence: Evidence, failover: RunFailover): Ste
 }
 
 /** Returns one step per candidate with the votes cast in the epoch of the attempt, in order of first vote. */
-export function voteSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function voteSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const votesByCandidate = new Map<string, RunEvent[]>();
   for (const event of evidence.context.byEvent.get('+vote-for-leader') ?? []) {
     const { candidate, epoch } = parseVote(event.message);
@@ -90,7 +90,7 @@ function voteNumbers({ voters, votesNeeded, peers, quorum }: MasterView): Step['
   return { votes: voters.length, needed: votesNeeded, voters: peers.length + 1, quorum };
 }
 
-export function electedStep(evidence: Evidence, failover: RunFailover): Step | null {
+export function electedStep(evidence: RunEvidence, failover: RunFailover): Step | null {
   const { leader, electedAt, epoch, master } = failover;
   if (electedAt === null) return null;
   const view = viewAt(evidence, leader, master, '+elected-leader', electedAt);
@@ -125,7 +125,7 @@ export function electedStep(evidence: Evidence, failover: RunFailover): Step | n
 /**
  * Returns the number of Sentinels that logged a vote for the leader. Fewer votes may have reached the leader.
  */
-function countLoggedVotes(evidence: Evidence, { leader, epoch }: RunFailover): number {
+function countLoggedVotes(evidence: RunEvidence, { leader, epoch }: RunFailover): number {
   const voters = new Set<string>();
   for (const event of evidence.context.byEvent.get('+vote-for-leader') ?? []) {
     const vote = parseVote(event.message);
@@ -137,7 +137,7 @@ function countLoggedVotes(evidence: Evidence, { leader, epoch }: RunFailover): n
 /**
  * Returns the step for a lost election: the vote count, the missing votes and the earliest time of a retry.
  */
-export function notElectedStep(evidence: Evidence, failover: RunFailover): Step {
+export function notElectedStep(evidence: RunEvidence, failover: RunFailover): Step {
   const { leader, abortedAt, epoch, master, tryAt } = failover;
   const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt!);
   if (view === undefined) return notElectedFromLog(evidence, failover);
@@ -183,7 +183,7 @@ export function unreachableText(names: readonly string[]): string {
   return `${formatList(names)} ${names.length === 1 ? 'is' : 'are'} unreachable`;
 }
 
-function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
+function notElectedFromLog(evidence: RunEvidence, failover: RunFailover): Step {
   const voteCount = countLoggedVotes(evidence, failover);
   const sentinels = evidence.context.nodeLabels.sentinels.length;
   const quorum = quorumOf(evidence, failover.master);

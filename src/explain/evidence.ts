@@ -15,7 +15,7 @@ import { type ObservedRun, observeRun, type SentinelObservation } from './observ
  * The run to explain: its run result and, if it was simulated here, the internal state observed during the
  * run.
  */
-export interface Evidence {
+export interface RunEvidence {
   readonly context: EventContext;
   readonly document: ExplainableRun;
   /** The observed internal state. Null if only a run result is available. */
@@ -26,14 +26,14 @@ export interface Evidence {
   readonly loadFiles?: () => LintContext | null;
 }
 
-export function evidenceOfDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
+export function evidenceOfDocument(document: ExplainableRun, deployment?: Deployment): RunEvidence {
   const context = createEventContext({ ...document, seed: document.seed ?? 0 }, deployment);
   return { context, document, run: null };
 }
 
 const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
 
-export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
+export function evidenceOfRun(prepared: PreparedRun, seed: number): RunEvidence {
   const run = observeRun(prepared, seed);
   const document = { ...run.document, settings: NO_SETTINGS };
   return {
@@ -46,7 +46,7 @@ export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
 
 /** Returns a Sentinel's view of a master at one of that Sentinel's own events. */
 export function viewAt(
-  { run }: Evidence,
+  { run }: RunEvidence,
   node: string,
   master: string,
   event: string,
@@ -63,7 +63,7 @@ export function viewAt(
 
 /** Returns the observed Sentinel views of a master between `from` and `to`, in order. */
 export function observationsIn(
-  { run }: Evidence,
+  { run }: RunEvidence,
   master: string,
   from: number,
   to: number,
@@ -72,7 +72,7 @@ export function observationsIn(
 }
 
 /** Returns the names of the monitored masters, in order of appearance. */
-export function monitoredMasterNames({ context, document }: Evidence): string[] {
+export function monitoredMasterNames({ context, document }: RunEvidence): string[] {
   const names = new Set<string>();
   for (const sentinel of context.deployment?.sentinels ?? []) {
     for (const { name } of sentinel.config.masters) names.add(name);
@@ -96,7 +96,7 @@ function isAboutInstance({ event, message }: RunEvent): boolean {
  * Returns the node that the Sentinels reported as master at time `t`. The first `+switch-master` of a
  * failover counts as the change.
  */
-export function masterNodeAt(evidence: Evidence, master: string, t: number): string | null {
+export function masterNodeAt(evidence: RunEvidence, master: string, t: number): string | null {
   let node = firstMasterNode(evidence, master);
   for (const event of evidence.context.byEvent.get('+switch-master') ?? []) {
     if (event.t > t) break;
@@ -106,7 +106,7 @@ export function masterNodeAt(evidence: Evidence, master: string, t: number): str
   return node;
 }
 
-function firstMasterNode({ context, document, run }: Evidence, master: string): string | null {
+function firstMasterNode({ context, document, run }: RunEvidence, master: string): string | null {
   const observation = run?.observations.find(({ view }) => view.master === master && view.host !== '');
   if (observation !== undefined) return observation.view.host;
   for (const event of document.events) {
@@ -125,7 +125,7 @@ function firstMasterNode({ context, document, run }: Evidence, master: string): 
 /**
  * Returns the quorum from the configuration, the recording or a `+odown` event. Null if none of them has it.
  */
-export function quorumOf(evidence: Evidence, master: string): number | null {
+export function quorumOf(evidence: RunEvidence, master: string): number | null {
   const known = findMonitoredMaster(evidence.context, master)?.quorum ?? evidence.document.settings.quorum;
   if (known !== null) return known;
   for (const event of evidence.context.byEvent.get('+odown') ?? []) {
@@ -136,11 +136,11 @@ export function quorumOf(evidence: Evidence, master: string): number | null {
   return null;
 }
 
-export function downAfterOf(evidence: Evidence, master: string): number | null {
+export function downAfterOf(evidence: RunEvidence, master: string): number | null {
   return findMonitoredMaster(evidence.context, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
 }
 
-export function failoverTimeoutOf(evidence: Evidence, master: string): number | null {
+export function failoverTimeoutOf(evidence: RunEvidence, master: string): number | null {
   return (
     findMonitoredMaster(evidence.context, master)?.failoverTimeoutMs ??
     evidence.document.settings.failoverTimeoutMs
@@ -149,7 +149,7 @@ export function failoverTimeoutOf(evidence: Evidence, master: string): number | 
 
 /** Returns the events with one of these names between `from` and `to`, on any node, in order. */
 export function eventsIn(
-  { document }: Evidence,
+  { document }: RunEvidence,
   names: ReadonlySet<string>,
   from: number,
   to: number,

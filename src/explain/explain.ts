@@ -10,7 +10,7 @@ import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
 import { addRightsText } from '../lint/failoverRights.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import { waitFindings } from './clientWaitFinding.ts';
-import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames } from './evidence.ts';
+import { evidenceOfDocument, evidenceOfRun, monitoredMasterNames, type RunEvidence } from './evidence.ts';
 import type { Explanation, Finding, NoFailover } from './explanation.ts';
 import { attemptSteps, failoverFinding } from './failoverFinding.ts';
 import { isAttemptInProgress } from './failoverObstacle.ts';
@@ -65,7 +65,7 @@ export function whyNoFailover({ findings }: Explanation): NoFailover[] {
   }));
 }
 
-export function explanationOf(evidence: Evidence): Explanation {
+export function explanationOf(evidence: RunEvidence): Explanation {
   const { clients } = evidence.document;
   const findings = [
     ...monitoredMasterNames(evidence).flatMap((master) => masterFindings(evidence, master)),
@@ -87,7 +87,7 @@ export function explanationOf(evidence: Evidence): Explanation {
   return explanationWith(evidence, withoutAdvice);
 }
 
-export function explanationWith(evidence: Evidence, findings: readonly Finding[]): Explanation {
+export function explanationWith(evidence: RunEvidence, findings: readonly Finding[]): Explanation {
   const { scenario, about, seed, source, durationMs } = evidence.document;
   return {
     schema: 'sentinelsim/explanation/1',
@@ -101,7 +101,7 @@ export function explanationWith(evidence: Evidence, findings: readonly Finding[]
   };
 }
 
-function masterFindings(evidence: Evidence, master: string): Finding[] {
+function masterFindings(evidence: RunEvidence, master: string): Finding[] {
   const failovers = evidence.document.failovers.filter((failover) => failover.master === master);
   // A master that Sentinel also lists as its own replica can be promoted to replace itself, which is no
   // success.
@@ -142,7 +142,7 @@ function overlaps(failover: RunFailover, { host, from, until }: Incident): boole
   return failover.from === host && endAt >= from && promotedAt! <= (until ?? Number.POSITIVE_INFINITY);
 }
 
-function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
+function attemptFinding(evidence: RunEvidence, failover: RunFailover): Finding {
   const { master, leader, epoch, outcome, tryAt, abortedAt } = failover;
   const isInProgress = isAttemptInProgress(evidence, failover);
   const end = isInProgress ? 'still in progress at the end of the run' : FAILOVER_OUTCOMES[outcome].ended;

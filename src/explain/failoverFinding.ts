@@ -9,7 +9,7 @@ import { downSpans } from '../domain/runResult/stateSpans.ts';
 import { formatDowntime } from '../util/text/format.ts';
 import { actionStep, actionsOn, detectionSteps, otherNodeSteps } from './downDetectionSteps.ts';
 import { attemptStartStep, electedStep, notElectedStep, voteSteps } from './electionSteps.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
@@ -20,7 +20,7 @@ import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from 
  * Returns the finding for a failover that promoted a replica.
  * @param until The end of the period to cover: the next failover or the end of the run.
  */
-export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
+export function failoverFinding(evidence: RunEvidence, failover: RunFailover, until: number): Finding {
   const { master, from, to, promotedAt, switchAt, odownAt } = failover;
   const { actions } = evidence.document;
   const [startAt, endAt] = periodOf(evidence, failover);
@@ -62,7 +62,7 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
 }
 
 /** The period that `run` reports. In logs, it starts at the step that {@link startText} names, and ends at the first switch. */
-function periodOf({ document }: Evidence, failover: RunFailover): readonly [number, number] {
+function periodOf({ document }: RunEvidence, failover: RunFailover): readonly [number, number] {
   if (document.logs === undefined) return [failoverStartAt(failover, document), failover.promotedAt!];
   const { startAt, switchAt } = phasesOf(failover, document.events, document.actions);
   const endAt = switchAt ?? failover.promotedAt!;
@@ -73,7 +73,7 @@ function periodOf({ document }: Evidence, failover: RunFailover): readonly [numb
 
 /** Names the instant from which the time of a failover counts. */
 function startText(
-  { document }: Evidence,
+  { document }: RunEvidence,
   failover: RunFailover,
   startAt: number,
   action?: RunAction,
@@ -94,7 +94,7 @@ const UNKNOWN_FROM_LOG =
   'the log does not show why this replica was selected, or when INFO and PING were sent';
 
 /** Returns the steps of the attempt itself: election, replica selection and promotion, or the abort. */
-export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function attemptSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const elected = electedStep(evidence, failover);
   return sortSteps([
     attemptStartStep(evidence, failover),
@@ -106,7 +106,7 @@ export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] 
   ]);
 }
 
-function abortSteps(evidence: Evidence, failover: RunFailover): Step[] {
+function abortSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { leader, abortedAt, to, outcome, promotedAt } = failover;
   if (abortedAt === null || promotedAt !== null) return [];
   if (outcome === 'not-elected') return [notElectedStep(evidence, failover)];
@@ -134,7 +134,7 @@ function abortSteps(evidence: Evidence, failover: RunFailover): Step[] {
  * Returns steps for the old master's SDOWN and ODOWN states that were active when the attempt began or during
  * its election.
  */
-function downSteps(evidence: Evidence, failover: RunFailover): Step[] {
+function downSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { electedAt, abortedAt, tryAt, from, master } = failover;
   const end = (electedAt ?? abortedAt ?? tryAt) + 1100;
   const events = downSpans(evidence.document.events)
@@ -145,7 +145,7 @@ function downSteps(evidence: Evidence, failover: RunFailover): Step[] {
 }
 
 /** Explains a failover that its leader did not complete after the promotion. */
-function unfinishedSteps(evidence: Evidence, failover: RunFailover): Step[] {
+function unfinishedSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { outcome, leader, to, promotedAt } = failover;
   if (outcome === 'completed') return [];
   const leaderExit = evidence.document.events.find(

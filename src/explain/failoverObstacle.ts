@@ -9,7 +9,7 @@ import { FAILOVER_OUTCOMES } from '../domain/runResult/outcomeTexts.ts';
 import type { RunFailover } from '../domain/runResult/runDocument.ts';
 import { formatExactMs, formatList, pluralize } from '../util/text/format.ts';
 import { noQuorumSteps } from './downDetectionSteps.ts';
-import { type Evidence, eventsIn, observationsIn, quorumOf, viewAt } from './evidence.ts';
+import { eventsIn, observationsIn, quorumOf, type RunEvidence, viewAt } from './evidence.ts';
 import type { RunPrediction, Step } from './explanation.ts';
 import type { Incident } from './incidents.ts';
 import { agreeingSentinels, knowsNoPeersOrReplicas } from './masterView.ts';
@@ -33,7 +33,7 @@ export interface Obstacle {
 
 /** An incident without a successful failover, with the data needed to explain it. */
 export interface IncidentContext {
-  readonly evidence: Evidence;
+  readonly evidence: RunEvidence;
   readonly incident: Incident;
   readonly attempts: readonly RunFailover[];
   readonly prediction: RunPrediction | null;
@@ -81,7 +81,7 @@ const MIN_BLOCKING_LOOKUP_MS = 100;
 const ATTEMPT_END_EVENTS = new Set(['exited', 'simulated-crash', 'ready', '+reset-master', '-monitor']);
 
 /** True if the attempt is still in progress at the end of the run. */
-export function isAttemptInProgress(evidence: Evidence, attempt: RunFailover): boolean {
+export function isAttemptInProgress(evidence: RunEvidence, attempt: RunFailover): boolean {
   const { leader, master, tryAt, abortedAt, outcome } = attempt;
   if (outcome !== 'unfinished' || abortedAt !== null) return false;
   const { durationMs } = evidence.document;
@@ -118,7 +118,7 @@ function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle 
  * Returns the configuration problem that made the last attempt fail. If there is none, checks the last
  * attempt that won its election, since a lost election can be chance and hide the problem.
  */
-function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
+function permanentBlockerOf(evidence: RunEvidence, ended: readonly RunFailover[]): PermanentBlocker | null {
   const last = ended.at(-1);
   if (last === undefined) return null;
   const lastElected = ended.findLast(({ outcome }) => outcome !== 'not-elected');

@@ -2,13 +2,13 @@
 import type { RunFailover } from '../domain/runResult/runDocument.ts';
 import { type MissingRights, missingFailoverRights } from '../lint/failoverRights.ts';
 import type { EventContext } from './eventContext.ts';
-import { type Evidence, eventsIn } from './evidence.ts';
+import { eventsIn, type RunEvidence } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 
 const HANDOVER_EVENTS = new Set(['+failover-state-wait-promotion', 'role-changed', 'handover-aborted']);
 
 /** Returns the steps from the leader's FAILOVER command to the exchange of roles, or to its abort. */
-export function handoverSteps(evidence: Evidence, failover: RunFailover, until: number): Step[] {
+export function handoverSteps(evidence: RunEvidence, failover: RunFailover, until: number): Step[] {
   const { leader, from, to, selectedAt } = failover;
   // The master's own timeout ends at about the same time as the leader's.
   const end = failover.promotedAt === null ? until + 1000 : until + 1;

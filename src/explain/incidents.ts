@@ -7,7 +7,7 @@ import { type DownSpan, downSpans } from '../domain/runResult/stateSpans.ts';
 import { isPodAction } from '../domain/scenario/actionTable.ts';
 import { formatList } from '../util/text/format.ts';
 import { actionsOn } from './downDetectionSteps.ts';
-import { downAfterOf, type Evidence, masterNodeAt } from './evidence.ts';
+import { downAfterOf, masterNodeAt, type RunEvidence } from './evidence.ts';
 
 /** A period in which a master was unavailable, or marked as down (SDOWN) by at least one Sentinel. */
 export interface Incident {
@@ -26,7 +26,7 @@ export interface Incident {
   readonly sdowns: readonly DownSpan[];
 }
 
-interface Outage {
+interface MasterOutage {
   readonly host: string;
   readonly from: number;
   readonly until: number | null;
@@ -39,7 +39,7 @@ interface Outage {
 const MERGE_GAP_MS = 1000;
 
 /** Returns the incidents of one master, in order. */
-export function incidentsOf(evidence: Evidence, master: string): Incident[] {
+export function incidentsOf(evidence: RunEvidence, master: string): Incident[] {
   const sdowns = downSpans(evidence.document.events).filter(
     ({ began, type, master: name }) => began.event === '+sdown' && type === 'master' && name === master,
   );
@@ -52,7 +52,7 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
   // A pod that is back at a new address can stay silent for a Sentinel, which marks it as down only later.
   const hasNewAddresses = evidence.context.byEvent.has('pod-started');
   const silenceAfterRestartMs = hasNewAddresses ? (downAfterOf(evidence, master) ?? 0) : 0;
-  const merged: Outage[] = [];
+  const merged: MasterOutage[] = [];
   for (const outage of outages) {
     const gapMs = MERGE_GAP_MS + (outage.states.length === 0 ? silenceAfterRestartMs : 0);
     const index = merged.findIndex(
@@ -75,7 +75,7 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
   }));
 }
 
-function mergeOutages(a: Outage, b: Outage): Outage {
+function mergeOutages(a: MasterOutage, b: MasterOutage): MasterOutage {
   const until = latest(a.until, b.until);
   if (b.states.length === 0) return { ...a, until };
   if (a.states.length === 0) {
@@ -92,14 +92,14 @@ function latest(a: number | null, b: number | null): number | null {
 }
 
 /** Such a failover is part of the start-up, and its events are not those of the run. */
-function isReplacedBeforeZero({ run }: Evidence, master: string, host: string): boolean {
+function isReplacedBeforeZero({ run }: RunEvidence, master: string, host: string): boolean {
   const switches = (run?.document.startUp ?? []).filter(({ event }) => event === '+switch-master');
   const last = switches.map(({ message }) => parseSwitch(message)).findLast((each) => each.master === master);
   return last !== undefined && last.to !== host;
 }
 
-function faultOutages(evidence: Evidence, master: string): Outage[] {
-  return evidence.document.actions.flatMap((action): Outage[] => {
+function faultOutages(evidence: RunEvidence, master: string): MasterOutage[] {
+  return evidence.document.actions.flatMap((action): MasterOutage[] => {
     if (isOverBeforeZero(action, evidence.document.actions)) return [];
     const host = masterNodeAt(evidence, master, action.t);
     if (host === null || !action.args.flat().includes(host)) return [];
@@ -119,16 +119,16 @@ function faultOutages(evidence: Evidence, master: string): Outage[] {
 }
 
 /** After any other action on pods, the outage begins when the server exits. */
-function containerCrashOutages(evidence: Evidence, action: RunAction, host: string): Outage[] {
+function containerCrashOutages(evidence: RunEvidence, action: RunAction, host: string): MasterOutage[] {
   if (action.do !== 'crash-container') return [];
   return [createOutage(host, action.t, nextReadyAt(evidence, host, action.t), 'was down')];
 }
 
-function nextReadyAt({ context }: Evidence, node: string, from: number): number | null {
+function nextReadyAt({ context }: RunEvidence, node: string, from: number): number | null {
   return context.byEvent.get('ready')?.find((event) => event.node === node && event.t >= from)?.t ?? null;
 }
 
-function createOutage(host: string, from: number, until: number | null, ...states: string[]): Outage {
+function createOutage(host: string, from: number, until: number | null, ...states: string[]): MasterOutage {
   return { host, from, until, states, faultUntil: until };
 }
 
@@ -140,7 +140,7 @@ function faultDescription(action: RunAction, host: string, condition: string): s
 }
 
 /** Returns the outage caused by a DEBUG SLEEP command, which blocks a server without any machine fault. */
-function sleepOutages({ t, args, reply }: RunAction, host: string): Outage[] {
+function sleepOutages({ t, args, reply }: RunAction, host: string): MasterOutage[] {
   const [node, ...commandArgs] = args.map(String);
   const [, seconds] = /^DEBUG SLEEP ([\d.]+)$/i.exec(commandArgs.join(' ')) ?? [];
   const isRefused = typeof reply === 'string' && reply !== 'OK';
@@ -154,7 +154,7 @@ const UNAVAILABLE_STATES = [
   ['exited', 'ready', 'was down'],
 ] as const;
 
-function stateOutages(evidence: Evidence, master: string): Outage[] {
+function stateOutages(evidence: RunEvidence, master: string): MasterOutage[] {
   return UNAVAILABLE_STATES.flatMap(([began, ended, description]) =>
     (evidence.context.byEvent.get(began) ?? []).flatMap(({ t, node }) => {
       if (t < 0 || masterNodeAt(evidence, master, t) !== node) return [];

@@ -1,11 +1,11 @@
 /** Explains a client that a rollout has locked out. */
 
 import type { RunClient } from '../domain/runResult/runDocument.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
 
 /** Null unless a rollout has given the client a login or a master name that the nodes lack. */
-export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] | null {
+export function lockoutFindings({ run }: RunEvidence, { name, gaps }: RunClient): Finding[] | null {
   const lockout = run?.lockouts.get(name);
   if (!lockout) return null;
   const because = 'each node starts from the config that it has saved';

@@ -4,11 +4,11 @@ import { lossTextsOf } from '../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../domain/runResult/runDocument.ts';
 import { groupBy } from '../util/sorted.ts';
 import { formatList, formatMs, formatRoughTime, formatTimeRange, pluralize } from '../util/text/format.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 
 /** Returns the finding for a client's lost writes, or an empty list if it lost none. */
-export function lostWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
+export function lostWritesFindings(evidence: RunEvidence, client: RunClient): Finding[] {
   const { lost } = client;
   if (lost === null || lost.count === 0) return [];
   const lostWrites = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;

@@ -4,7 +4,7 @@ import { parseDelay, parseInstance } from '../domain/runResult/eventPayloads.ts'
 import type { RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
 import { formatList, formatMs, formatTime } from '../util/text/format.ts';
 import { actionStep, detectionSteps, otherNodeSteps } from './downDetectionSteps.ts';
-import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } from './evidence.ts';
+import { downAfterOf, eventsIn, failoverTimeoutOf, quorumOf, type RunEvidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { attemptSteps } from './failoverFinding.ts';
 import { obstacleOf } from './failoverObstacle.ts';
@@ -17,7 +17,7 @@ import { predictFailover } from './predictions.ts';
  * it.
  */
 export function noFailoverFinding(
-  evidence: Evidence,
+  evidence: RunEvidence,
   incident: Incident,
   attempts: readonly RunFailover[],
 ): Finding {
@@ -57,7 +57,7 @@ export function noFailoverFinding(
   };
 }
 
-function titleOf(evidence: Evidence, incident: Incident, reason: string): string {
+function titleOf(evidence: RunEvidence, incident: Incident, reason: string): string {
   const { master, host, from, faultUntil: until, description, sdowns } = incident;
   const length = (until ?? evidence.document.durationMs) - from;
   const when = `Between ${formatTime(from)} and ${until === null ? 'the end of the run' : formatTime(until)}`;
@@ -67,7 +67,7 @@ function titleOf(evidence: Evidence, incident: Incident, reason: string): string
 }
 
 /** Returns steps for the master loading its data. Sentinel counts -LOADING as a valid reply to PING. */
-function loadingSteps(evidence: Evidence, { host, from, until }: Incident): Step[] {
+function loadingSteps(evidence: RunEvidence, { host, from, until }: Incident): Step[] {
   const end = until ?? evidence.document.durationMs;
   return eventsIn(evidence, LOADING_EVENTS, from - 1, end)
     .filter(({ node }) => node === host)
@@ -83,7 +83,7 @@ function loadingSteps(evidence: Evidence, { host, from, until }: Incident): Step
 
 const LOADING_EVENTS = new Set(['loading', 'loaded']);
 
-function odownEvents(evidence: Evidence, { master, host, from, until }: Incident): RunEvent[] {
+function odownEvents(evidence: RunEvidence, { master, host, from, until }: Incident): RunEvent[] {
   return eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs).filter(
     ({ message }) => {
       const instance = parseInstance(message);
@@ -99,7 +99,7 @@ const ODOWN_EVENTS = new Set(['+odown']);
  * Sentinels that wait because of the same attempt share a step.
  */
 function delayedAttemptSteps(
-  evidence: Evidence,
+  evidence: RunEvidence,
   incident: Incident,
   attempts: readonly RunFailover[],
 ): Step[] {
@@ -128,7 +128,11 @@ function delayedAttemptSteps(
 
 const DELAY_EVENTS = new Set(['next-failover-delay']);
 
-function openQuestions(evidence: Evidence, incident: Incident, attempts: readonly RunFailover[]): string[] {
+function openQuestions(
+  evidence: RunEvidence,
+  incident: Incident,
+  attempts: readonly RunFailover[],
+): string[] {
   const { master, host, sdowns } = incident;
   const withoutSdown = evidence.context.nodeLabels.sentinels.filter(
     (name) => !sdowns.some(({ sentinel }) => sentinel === name),

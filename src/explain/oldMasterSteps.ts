@@ -9,14 +9,14 @@ import { parseInstance } from '../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
 import { formatExactMs, formatMs, formatTime } from '../util/text/format.ts';
 import { actionStep, actionsOn } from './downDetectionSteps.ts';
-import { type Evidence, viewAt } from './evidence.ts';
+import { type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 
 /**
  * Returns the steps about the old master between the promotion and `until`, the next failover or the end of
  * the run.
  */
-export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until: number): Step[] {
+export function oldMasterSteps(evidence: RunEvidence, failover: RunFailover, until: number): Step[] {
   const { from, promotedAt } = failover;
   // In a coordinated failover the old master is a replica before the promotion.
   if (promotedAt === null || failover.coordinated) return [];
@@ -64,14 +64,14 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
 }
 
 /** Whether the server only changes its master, as after `FAILOVER` or `REPLICAOF`. */
-function isReplicaBefore({ document }: Evidence, change: RunEvent): boolean {
+function isReplicaBefore({ document }: RunEvidence, change: RunEvent): boolean {
   const last = document.events.findLast(
     ({ t, node, event }) => node === change.node && t < change.t && ['role-changed', 'ready'].includes(event),
   );
   return last?.event === 'role-changed' && last.message !== 'master';
 }
 
-function demotionStep(evidence: Evidence, demotionEvent: RunEvent): Step {
+function demotionStep(evidence: RunEvidence, demotionEvent: RunEvent): Step {
   const { host, master } = parseInstance(demotionEvent.message);
   const view = viewAt(evidence, demotionEvent.node, master, '+convert-to-slave', demotionEvent.t);
   const replica = view?.replicas.find(({ name }) => name === host);
@@ -103,7 +103,7 @@ function failedSyncStep(node: string, failed: readonly RunEvent[]): Step {
   });
 }
 
-function syncSteps(evidence: Evidence, node: string, from: number, until: number): Step[] {
+function syncSteps(evidence: RunEvidence, node: string, from: number, until: number): Step[] {
   const steps: Step[] = [];
   const events = evidence.document.events.filter(({ t }) => t >= from && t <= until);
   const failed = events.filter(

@@ -3,10 +3,10 @@ import type { SentinelNode } from '../domain/deployment/deployment.ts';
 import { isFault } from '../domain/runResult/actions/classifyActions.ts';
 import { peerRefusal } from '../lint/aclRights.ts';
 import { formatList } from '../util/text/format.ts';
-import { concernsNode, type Evidence } from './evidence.ts';
+import { concernsNode, type RunEvidence } from './evidence.ts';
 
 /** The Sentinels of the deployment. Empty if a command in the run may have changed their users or passwords. */
-function sentinelsAsConfigured({ context, document }: Evidence): readonly SentinelNode[] {
+function sentinelsAsConfigured({ context, document }: RunEvidence): readonly SentinelNode[] {
   const changesLogins = document.actions.some(({ args }) =>
     args.flat().some((word) => /^(?:setuser|deluser|sentinel-(?:user|pass))$/i.test(String(word))),
   );
@@ -20,7 +20,7 @@ interface PeerRefusals {
 }
 
 /** Which of `peers` refuse `node`. A peer that was down or cut off is not said to have refused. */
-export function peerRefusalsOf(evidence: Evidence, node: string, peers: readonly string[]): PeerRefusals {
+export function peerRefusalsOf(evidence: RunEvidence, node: string, peers: readonly string[]): PeerRefusals {
   const sentinels = sentinelsAsConfigured(evidence);
   const asker = sentinels.find(({ name }) => name === node);
   const refusing = (kind: 'login' | 'rights') =>

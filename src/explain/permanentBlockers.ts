@@ -43,7 +43,7 @@ import type { MasterGroup } from '../simulation/run/masterGroups.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { memoize } from '../util/memoize.ts';
 import { findMonitoredMaster } from './eventContext.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { eventsIn, viewAt } from './evidence.ts';
 import type { PermanentProblem } from './explanation.ts';
 import { findingFor, type RunSymptom } from './findingFor.ts';
@@ -57,13 +57,13 @@ export interface PermanentBlocker {
   readonly problem: PermanentProblem;
 }
 
-interface Symptom extends Required<Pick<RunSymptom, 'obstacle' | 'defects'>> {
+interface BlockerSymptom extends Required<Pick<RunSymptom, 'obstacle' | 'defects'>> {
   /** What the run itself proves, for a defect that no rule finds. */
   readonly observed?: { readonly cause: Cause; readonly why?: string; readonly fix?: string };
 }
 
-interface Subject {
-  readonly evidence: Evidence;
+interface BlockedGroup {
+  readonly evidence: RunEvidence;
   readonly deployment: Deployment;
   readonly group: MasterGroup;
   readonly sentinels: readonly SentinelNode[];
@@ -74,7 +74,7 @@ interface Subject {
 const RECONFIGURES =
   /^(?:sentinel (?:reset|monitor|config|set .+ (?:quorum|auth|rename))|config set \S*(?:pass|auth|user|priority|announce|bind|protected)|acl (?:set|del)user)/i;
 
-function subjectOf(evidence: Evidence, master: string): Subject | null {
+function subjectOf(evidence: RunEvidence, master: string): BlockedGroup | null {
   const { deployment } = evidence.context;
   const group = deployment && masterGroupsOf(deployment).find(({ name }) => name === master);
   const isReconfigured = evidence.document.actions.some(({ args }) =>
@@ -97,7 +97,7 @@ function contextInMemory(deployment: Deployment): LintContext {
   return createLintContext({ file: '', problems, aliases, addresses, wiring, ...nodes }, boxes, null);
 }
 
-const lintOf = memoize(({ loadFiles, context: { deployment } }: Evidence) => {
+const lintOf = memoize(({ loadFiles, context: { deployment } }: RunEvidence) => {
   const context = loadFiles?.() ?? contextInMemory(deployment!);
   return { context, findings: findAll(context, BLOCKER_RULES) };
 });
@@ -108,7 +108,7 @@ const DISCOVERY_CAUSES = [helloBlocked, noReplicaKnown, nodeUnreachable, sentine
 /** One period of INFO, and one of the hello messages. */
 const DISCOVERY_MS = 12_000;
 
-function mayHaveStartedInFault(evidence: Evidence, { sentinels }: MasterGroup): boolean {
+function mayHaveStartedInFault(evidence: RunEvidence, { sentinels }: MasterGroup): boolean {
   const { actions, startUp } = evidence.run?.document ?? evidence.document;
   const startedAt = startUp.find(({ event }) => event === '+monitor')?.t ?? 0;
   const discoveredAt = Math.min(0, startedAt + DISCOVERY_MS);
@@ -123,8 +123,8 @@ const blockerFrom = (finding: LintFinding): PermanentBlocker => ({
 });
 
 function blockerOf(
-  { evidence, group, sentinels }: Subject,
-  { observed, ...symptom }: Symptom,
+  { evidence, group, sentinels }: BlockedGroup,
+  { observed, ...symptom }: BlockerSymptom,
 ): PermanentBlocker | null {
   const { context, findings } = lintOf(evidence);
   const own = context.groups.find((each) => serversOf(each).map(nameOf).includes(group.master));
@@ -155,14 +155,14 @@ function blockerOf(
 }
 
 /** If the monitored node is a replica, the line names that replica's master. */
-function monitorLineFix({ deployment, group, sentinels, record }: Subject): string {
+function monitorLineFix({ deployment, group, sentinels, record }: BlockedGroup): string {
   const root = replicationRootsOf(deployment).get(group.master);
   const master = deployment.redis.find(({ name }) => name === root)!;
   return `Use ${suggestMonitorLine(sentinels[0]!, record, master, [...deployment.redis, ...sentinels], deployment).advice}.`;
 }
 
 /** Null unless all Sentinels monitor an address without a server. `host` is the master in the run's events. */
-function addressSymptom(subject: Subject, host: string): Symptom | null {
+function addressSymptom(subject: BlockedGroup, host: string): BlockerSymptom | null {
   const { deployment, sentinels, group } = subject;
   const findsServer = ({ name, config }: SentinelNode) =>
     config.masters.some(
@@ -176,12 +176,12 @@ function addressSymptom(subject: Subject, host: string): Symptom | null {
   };
 }
 
-const TOO_FEW_VOTES: Symptom = {
+const TOO_FEW_VOTES: BlockerSymptom = {
   obstacle: 'too-few-votes',
   defects: [tooFewSentinels, masterNamesDiffer, nodeUnreachable, protectedMode],
 };
 
-function quorumSymptom(subject: Subject, view: MasterView, { actions, from }: Incident): Symptom {
+function quorumSymptom(subject: BlockedGroup, view: MasterView, { actions, from }: Incident): BlockerSymptom {
   const { group, record } = subject;
   if (group.servers.length === 1) return replicaSymptom(subject, view);
   const wasNeverUp = (view.silentSince ?? Infinity) < (actions[0]?.t ?? from) - MAX_NORMAL_SILENCE_MS;
@@ -200,7 +200,7 @@ function quorumSymptom(subject: Subject, view: MasterView, { actions, from }: In
   };
 }
 
-function whyNoReplicaIsKnown(subject: Subject): NonNullable<Symptom['observed']> {
+function whyNoReplicaIsKnown(subject: BlockedGroup): NonNullable<BlockerSymptom['observed']> {
   const { deployment, group, sentinels } = subject;
   const servers = deployment.redis.filter(({ name }) => group.servers.includes(name));
   if (servers.some(({ name, config }) => name === group.master && config.replicaof !== null))
@@ -218,7 +218,7 @@ function whyNoReplicaIsKnown(subject: Subject): NonNullable<Symptom['observed']>
     : { cause: noReplicaKnown };
 }
 
-function replicaSymptom(subject: Subject, { replicas }: MasterView): Symptom {
+function replicaSymptom(subject: BlockedGroup, { replicas }: MasterView): BlockerSymptom {
   const obstacle = 'nothing-to-promote';
   if (replicas.length > 0 && subject.group.servers.length > 1)
     return {
@@ -233,7 +233,7 @@ function replicaSymptom(subject: Subject, { replicas }: MasterView): Symptom {
 }
 
 /** If only some replicas refuse the commands of a promotion, another run may select one of the others. */
-function refusesEveryPromotion({ evidence, group }: Subject): boolean {
+function refusesEveryPromotion({ evidence, group }: BlockedGroup): boolean {
   const { context } = lintOf(evidence);
   const own = context.groups.find(({ master }) => nameOf(master) === group.master);
   const refuses = (master: RedisDraft) =>
@@ -244,9 +244,9 @@ function refusesEveryPromotion({ evidence, group }: Subject): boolean {
 }
 
 function attemptSymptom(
-  subject: Subject,
+  subject: BlockedGroup,
   { master, outcome, leader, abortedAt }: RunFailover,
-): Symptom | null {
+): BlockerSymptom | null {
   if (outcome === 'not-elected') return TOO_FEW_VOTES;
   if (outcome === 'replica-timeout' && refusesEveryPromotion(subject))
     return { obstacle: 'nothing-to-promote', defects: [renamedCommand, sentinelRights] };
@@ -256,7 +256,7 @@ function attemptSymptom(
 
 /** Why no attempt starts. `view` is that of the Sentinel with the most agreeing peers, if they miss the quorum. */
 export function findQuorumBlocker(
-  evidence: Evidence,
+  evidence: RunEvidence,
   incident: Incident,
   view?: MasterView,
 ): PermanentBlocker | null {
@@ -267,7 +267,7 @@ export function findQuorumBlocker(
 }
 
 /** Why this attempt failed, if further attempts will fail in the same way. */
-export function findAttemptBlocker(evidence: Evidence, attempt: RunFailover): PermanentBlocker | null {
+export function findAttemptBlocker(evidence: RunEvidence, attempt: RunFailover): PermanentBlocker | null {
   const subject = subjectOf(evidence, attempt.master);
   if (subject === null || attempt.abortedAt === null) return null;
   const symptom = addressSymptom(subject, attempt.from) ?? attemptSymptom(subject, attempt);

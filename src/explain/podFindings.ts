@@ -4,7 +4,7 @@ import { podOfNode } from '../domain/deployment/platforms/pods.ts';
 import { podEventText } from '../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import { formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import type { Finding } from './explanation.ts';
 import { podStep } from './podSteps.ts';
 
@@ -20,7 +20,7 @@ const STATUS_EVENTS: ReadonlySet<string> = new Set([
   'container-back-off',
 ]);
 
-export function podFindings(evidence: Evidence): Finding[] {
+export function podFindings(evidence: RunEvidence): Finding[] {
   const { document, context } = evidence;
   if (!document.events.some(({ event }) => isPodEvent(event))) return [];
   const eventsByPod = new Map<string, RunEvent[]>();
@@ -33,7 +33,7 @@ export function podFindings(evidence: Evidence): Finding[] {
   return [...eventsByPod].flatMap(([pod, events]) => podFinding(evidence, pod, events) ?? []);
 }
 
-function podFinding(evidence: Evidence, pod: string, events: readonly RunEvent[]): Finding | null {
+function podFinding(evidence: RunEvidence, pod: string, events: readonly RunEvent[]): Finding | null {
   const named = (name: string) => events.filter(({ event }) => event === name);
   const counts = [
     [named('pod-started').length, 'start with a new address', 'starts with a new address'],

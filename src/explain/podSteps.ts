@@ -5,7 +5,7 @@ import { podEventText } from '../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import { formatExactMs } from '../util/text/format.ts';
 import type { EventContext } from './eventContext.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Importance, type Step, step } from './explanation.ts';
 
 const IMPORTANCE: Readonly<Record<PodEventName, Importance>> = {
@@ -50,7 +50,7 @@ export function podServerText({ document, nodeLabels }: EventContext, event: Run
 const RESTART_EVENTS: ReadonlySet<string> = new Set(['pod-started', 'container-restarted']);
 
 /** Null unless the event is a pod event, or one that `podServerText` describes. */
-export function podStep({ context }: Pick<Evidence, 'context'>, event: RunEvent): Step | null {
+export function podStep({ context }: Pick<RunEvidence, 'context'>, event: RunEvent): Step | null {
   const { t, node } = event;
   if (isPodEvent(event.event))
     return step(t, node, podEventText(event), { importance: IMPORTANCE[event.event], isClause: true });
@@ -59,7 +59,7 @@ export function podStep({ context }: Pick<Evidence, 'context'>, event: RunEvent)
 }
 
 /** Returns the steps of a server's pod between two times, and those of a termination that is under way at `from`. */
-export function podSteps(evidence: Evidence, node: string, from: number, to: number): Step[] {
+export function podSteps(evidence: RunEvidence, node: string, from: number, to: number): Step[] {
   const own = evidence.document.events.filter((event) => event.node === node && event.t <= to);
   const last = own.findLast(({ event, t }) => t <= from && TERMINATION_BOUNDS.has(event));
   const since = last === undefined || last.event === 'ready' ? from : last.t;

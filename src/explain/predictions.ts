@@ -1,6 +1,6 @@
 import { parseInstance } from '../domain/runResult/eventPayloads.ts';
 import { formatList, formatRoughTime, formatTime } from '../util/text/format.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import type { RunPrediction } from './explanation.ts';
 
 const afterRunText = (ms: number): string => `in the ${formatRoughTime(ms)} after the run`;
@@ -10,7 +10,7 @@ const afterRunText = (ms: number): string => `in the ${formatRoughTime(ms)} afte
  * @param isMarkedDown True if a Sentinel has the master marked as down (SDOWN) at the end of the run.
  */
 export function predictFailover(
-  evidence: Evidence,
+  evidence: RunEvidence,
   master: string,
   isMarkedDown: boolean,
 ): RunPrediction | null {
@@ -50,7 +50,7 @@ export function predictFailover(
  * Predicts a client's next acknowledged write. Null if only a run result is available, or if the client is
  * not in a write outage at the end of the run.
  */
-export function predictNextWrite(evidence: Evidence, client: string): RunPrediction | null {
+export function predictNextWrite(evidence: RunEvidence, client: string): RunPrediction | null {
   const later = evidence.run?.continued();
   const { durationMs } = evidence.document;
   const spans = later?.clients.find(({ name }) => name === client)?.spans ?? [];

@@ -9,14 +9,14 @@ import { failedSwitchesOf } from '../domain/runResult/stateSpans.ts';
 import { firstOfEach } from '../util/sorted.ts';
 import { formatExactMs, formatList, formatMs, formatTime } from '../util/text/format.ts';
 import { nextAttemptText } from './electionSteps.ts';
-import { type Evidence, eventsIn, viewAt } from './evidence.ts';
+import { eventsIn, type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 import { handoverSteps } from './handoverSteps.ts';
 import type { MasterView } from './masterView.ts';
 import { whyChosen, whyRejected } from './replicaSelectionReasons.ts';
 
 /** Returns steps for the selected replica and for each rejected replica, with the reason. */
-export function selectionSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function selectionSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { leader, master, selectedAt, to } = failover;
   if (selectedAt === null || to === null) return [];
   const view = viewAt(evidence, leader, master, '+selected-slave', selectedAt);
@@ -48,7 +48,7 @@ function rejectedReplicaSteps(view: MasterView, to: string | null, selectedAt: n
 }
 
 /** Returns steps for an attempt without an eligible replica, with the check that each replica failed. */
-export function noGoodReplicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function noGoodReplicaSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { leader, master, abortedAt } = failover;
   const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt!);
   const what = 'finds no eligible replica and aborts the failover';
@@ -65,7 +65,7 @@ export function noGoodReplicaSteps(evidence: Evidence, failover: RunFailover): S
 }
 
 /** Returns steps for SLAVEOF NO ONE or the handover, and for the INFO reply in which the leader sees the promotion. */
-export function promotionSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function promotionSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { leader, master, to, selectedAt, promotedAt } = failover;
   if (selectedAt === null || to === null) return [];
   const until = promotedAt ?? failover.abortedAt ?? evidence.document.durationMs;
@@ -119,7 +119,7 @@ function promotionSeenStep(
  * Returns steps for each Sentinel's switch to the new master: the others through a hello message, the leader
  * last.
  */
-export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
+export function switchSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { promotedAt, leader, master, to, switchAt } = failover;
   if (promotedAt === null) return [];
   const others = (evidence.context.byEvent.get('+switch-master') ?? []).filter((event) => {
@@ -170,7 +170,7 @@ function groupByTime(events: readonly RunEvent[], windowMs: number): RunEvent[][
   return groups;
 }
 
-function helloSenderOf({ context }: Evidence, event: RunEvent): string | undefined {
+function helloSenderOf({ context }: RunEvidence, event: RunEvent): string | undefined {
   const update = (context.byEvent.get('+config-update-from') ?? []).findLast(
     ({ node, t }) => node === event.node && t <= event.t && event.t - t < 50,
   );
@@ -180,7 +180,7 @@ function helloSenderOf({ context }: Evidence, event: RunEvent): string | undefin
 const RECONF_EVENTS = new Set(['+slave-reconf-sent', '+slave-reconf-done', '-slave-reconf-sent-timeout']);
 
 /** Returns steps for the reconfiguration of the remaining replicas, with the time each took. */
-function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
+function replicaSteps(evidence: RunEvidence, failover: RunFailover): Step[] {
   const { promotedAt, leader, switchAt, to } = failover;
   const events = eventsIn(
     evidence,
@@ -219,7 +219,7 @@ function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
   });
 }
 
-function leaderSwitchStep(evidence: Evidence, failover: RunFailover, others: readonly RunEvent[]): Step {
+function leaderSwitchStep(evidence: RunEvidence, failover: RunFailover, others: readonly RunEvent[]): Step {
   const { leader, to, switchAt, promotedAt } = failover;
   const timedOut = (evidence.context.byEvent.get('+failover-end-for-timeout') ?? []).some(
     ({ node, t }) => node === leader && t >= promotedAt! && t <= switchAt!,

@@ -6,7 +6,7 @@ import { parseInstance, parseSwitch } from '../domain/runResult/eventPayloads.ts
 import type { RunAction, RunClient, RunEvent, RunReceived } from '../domain/runResult/runDocument.ts';
 import { formatDowntime, formatMs, pluralize } from '../util/text/format.ts';
 import { actionStep } from './downDetectionSteps.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { predictNextWrite } from './predictions.ts';
 import { staleClientMs } from './staleClient.ts';
@@ -106,7 +106,7 @@ interface RefusedSpan {
 const MERGE_GAP_MS = 300;
 
 /** Returns one finding for each period in which a client's writes were refused. */
-export function refusedWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
+export function refusedWritesFindings(evidence: RunEvidence, client: RunClient): Finding[] {
   return spansOf(evidence, client).flatMap((each) => {
     const kinds = kindsIn(client, each);
     return kinds.length === 0 ? [] : [refusedWritesFinding(evidence, client, each, kinds)];
@@ -135,7 +135,7 @@ function outageTextsOf(client: RunClient): typeof WRITER_TEXTS {
 /**
  * Returns the client's outage periods. An acknowledged write or two between refusals does not end a period.
  */
-function spansOf(evidence: Evidence, client: RunClient): RefusedSpan[] {
+function spansOf(evidence: RunEvidence, client: RunClient): RefusedSpan[] {
   const { durationMs } = evidence.document;
   if (isReceiver(client)) {
     return client.received.gaps.map(([from, to]) => ({
@@ -187,7 +187,7 @@ function kindsIn({ refused, refusedAt }: RunClient, { from, until }: RefusedSpan
 }
 
 function refusedWritesFinding(
-  evidence: Evidence,
+  evidence: RunEvidence,
   client: RunClient,
   period: RefusedSpan,
   kinds: readonly string[],
@@ -227,7 +227,7 @@ function refusedWritesFinding(
 }
 
 function kindStep(
-  evidence: Evidence,
+  evidence: RunEvidence,
   client: RunClient,
   kind: string,
   period: RefusedSpan,
@@ -255,7 +255,7 @@ function kindStep(
  * Returns the reason, from the server's own state, for the client's first refusal of this kind. Undefined if
  * unknown.
  */
-function serverRefusal({ run }: Evidence, { name }: RunClient, kind: string, first: number | null) {
+function serverRefusal({ run }: RunEvidence, { name }: RunClient, kind: string, first: number | null) {
   if (first === null) return undefined;
   return run?.refusals.find((refusal) => refusal.client === name && refusal.kind === kind);
 }
@@ -296,7 +296,7 @@ const FIRST_REFUSAL_WINDOW_MS = 1000;
  * period.
  */
 function causeSteps(
-  evidence: Evidence,
+  evidence: RunEvidence,
   client: RunClient,
   kinds: readonly string[],
   period: RefusedSpan,
@@ -323,7 +323,7 @@ function causeSteps(
  * Returns a step for each node and client among an action's arguments, but not for others such as `full` for
  * a disk.
  */
-function actionSteps({ context, document }: Evidence, action: RunAction): Step[] {
+function actionSteps({ context, document }: RunEvidence, action: RunAction): Step[] {
   const { sentinels, redis } = context.nodeLabels;
   const known = new Set([...sentinels, ...redis, ...document.clients.map(({ name }) => name)]);
   const targets = action.args
@@ -364,7 +364,7 @@ const END_LOOKBACK_MS = 2500;
  * success.
  */
 function endSteps(
-  evidence: Evidence,
+  evidence: RunEvidence,
   kinds: readonly string[],
   from: number,
   until: number,

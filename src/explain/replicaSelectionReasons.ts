@@ -4,7 +4,7 @@ import { formatExactMs, formatMs, formatNumber, pluralize } from '../util/text/f
 import type { Step } from './explanation.ts';
 import type { ReplicaView } from './masterView.ts';
 
-type Reason = Pick<Step, 'because' | 'rule' | 'numbers' | 'importance'>;
+type SelectionReason = Pick<Step, 'because' | 'rule' | 'numbers' | 'importance'>;
 
 type IneligibilityText = (ineligibility: Ineligibility, replica: ReplicaView) => string;
 
@@ -26,7 +26,7 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Ineligibility['test'], IneligibilityT
  * Returns why this replica was not selected. Null if it is eligible and does not rank below a selected
  * replica.
  */
-export function whyRejected(replica: ReplicaView, chosen: ReplicaView | undefined): Reason | null {
+export function whyRejected(replica: ReplicaView, chosen: ReplicaView | undefined): SelectionReason | null {
   const { ineligibility } = replica;
   if (ineligibility !== null) {
     const { forMs, limitMs, test } = ineligibility;

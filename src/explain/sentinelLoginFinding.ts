@@ -3,12 +3,12 @@
 import { clientPassword } from '../domain/causes/accessCauses.ts';
 import type { RunClient } from '../domain/runResult/runDocument.ts';
 import { sentinelLoginProblem } from '../domain/scenario/clientCredentials.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
 import { notSimulated } from './fixText.ts';
 
 /** For a client that is never served. Null if it can log in, or if its credentials are unknown, as in a recording. */
-export function sentinelLoginFinding({ run, context }: Evidence, client: RunClient): Finding | null {
+export function sentinelLoginFinding({ run, context }: RunEvidence, client: RunClient): Finding | null {
   const plan = run?.plans.find(({ name }) => name === client.name);
   if (plan === undefined || context.deployment === undefined) return null;
   const problem = sentinelLoginProblem(plan, context.deployment);

@@ -15,7 +15,7 @@ import { describeHealthProblem } from '../simulation/run/finalState.ts';
 import { groupBy } from '../util/sorted.ts';
 import { capitalize, formatBytes, pluralize } from '../util/text/format.ts';
 import { eventsOf, findRedisNode } from './eventContext.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type Finding, type Step, step, withImportance } from './explanation.ts';
 import { notSimulated } from './fixText.ts';
 import { outputLimitFix } from './outputLimitFix.ts';
@@ -37,7 +37,7 @@ function isStartWithOwnData({ t, node, event }: RunEvent, events: readonly RunEv
   return next === undefined || next.message === 'master';
 }
 
-function lostDatasetFindings({ document, context, datasetKeys }: Evidence): Finding[] {
+function lostDatasetFindings({ document, context, datasetKeys }: RunEvidence): Finding[] {
   const { deployment } = context;
   const loss = lostDatasetText(document, deployment, datasetKeys);
   const master = document.final.find((view) => 'role' in view && view.role === 'master')?.node;
@@ -87,7 +87,7 @@ function lostDatasetFindings({ document, context, datasetKeys }: Evidence): Find
   return [{ ...finding, at: start.t, steps: withImportance('high', steps) }];
 }
 
-function oomKillFindings({ document, context }: Evidence): Finding[] {
+function oomKillFindings({ document, context }: RunEvidence): Finding[] {
   const all = eventsWithStartUp(document).filter(({ event }) => event === 'oom-killed');
   return [...groupBy(all, ({ node }) => node)].map(([node, kills]) => {
     const limit = findRedisNode(context, node)?.memoryLimit;
@@ -121,7 +121,7 @@ function oomKillFindings({ document, context }: Evidence): Finding[] {
   });
 }
 
-function extraMasterFindings({ document, context: { deployment } }: Evidence): Finding[] {
+function extraMasterFindings({ document, context: { deployment } }: RunEvidence): Finding[] {
   if (deployment === undefined || !hasExtraMaster(document, deployment)) return [];
   const problem = healthProblemsOf(document, deployment).find(({ code }) => code === 'master-count')!;
   const at = document.failovers.findLast(({ promotedAt }) => promotedAt !== null)?.promotedAt ?? 0;
@@ -145,7 +145,7 @@ const REPEATING_CAUSES: readonly FullResync['cause'][] = [
   'timeout',
 ];
 
-function resyncFindings({ document, context, run }: Evidence): Finding[] {
+function resyncFindings({ document, context, run }: RunEvidence): Finding[] {
   const lastActionMs = document.actions.at(-1)?.t ?? 0;
   return [...groupBy(document.fullResyncs ?? [], ({ replica }) => replica)].map(([replica, resyncs]) => {
     const main = mainFullResyncOf(resyncs)!;
@@ -178,7 +178,7 @@ function resyncFindings({ document, context, run }: Evidence): Finding[] {
 }
 
 /** The resyncs after a lost data set are its consequence, and are among its steps. */
-export function serverFindingsOf(evidence: Evidence): Finding[] {
+export function serverFindingsOf(evidence: RunEvidence): Finding[] {
   const lost = lostDatasetFindings(evidence);
   const resyncs = resyncFindings(evidence).filter(
     ({ at, outcome }) => outcome !== undefined || !lost.some((each) => each.at <= at),

@@ -6,10 +6,10 @@ import type { RunDocument } from '../domain/runResult/runDocument.ts';
 /** A client that asks the Sentinels again has reached the new master after this time. */
 const RECONNECT_MS = 2000;
 
-type Run = Pick<RunDocument, 'events' | 'failovers'>;
+type StaleClientRun = Pick<RunDocument, 'events' | 'failovers'>;
 
 /** The part of the gap in which the new master accepted writes, if the demotion of the old one ends the gap. Otherwise 0. */
-export function staleClientMs({ events, failovers }: Run, [from, to]: Gap): number {
+export function staleClientMs({ events, failovers }: StaleClientRun, [from, to]: Gap): number {
   const promotion = failovers.findLast(({ promotedAt }) => promotedAt !== null && promotedAt < to);
   if (promotion === undefined) return 0;
   const demotion = events.find(

@@ -2,7 +2,7 @@
 
 import { isFault } from '../domain/runResult/actions/classifyActions.ts';
 import { formatExactMs, formatList, formatMs, formatRoughTime } from '../util/text/format.ts';
-import { downAfterOf, type Evidence, observationsIn } from './evidence.ts';
+import { downAfterOf, observationsIn, type RunEvidence } from './evidence.ts';
 import { type Step, step, stepForNodes } from './explanation.ts';
 import type { Incident } from './incidents.ts';
 import { probeIntervalUs } from './observeRun.ts';
@@ -32,7 +32,7 @@ export interface UndetectedGroup extends UndetectedReason {
 }
 
 /** Groups the Sentinels that did not mark the master as down by their reason. */
-export function undetectedGroups(evidence: Evidence, incident: Incident): UndetectedGroup[] {
+export function undetectedGroups(evidence: RunEvidence, incident: Incident): UndetectedGroup[] {
   if (evidence.run === null) return undetectedInDocument(evidence, incident);
   const groups = new Map<string, { nodes: string[]; longest: UndetectedReason }>();
   for (const node of evidence.context.nodeLabels.sentinels) {
@@ -57,7 +57,7 @@ function createGroup(nodes: readonly string[], undetected: UndetectedReason): Un
   };
 }
 
-function whyUndetected(evidence: Evidence, incident: Incident, node: string): UndetectedReason {
+function whyUndetected(evidence: RunEvidence, incident: Incident, node: string): UndetectedReason {
   const { durationMs } = evidence.document;
   const { master, host, from, faultUntil } = incident;
   const end = incident.until ?? durationMs;
@@ -99,7 +99,7 @@ function whyUndetected(evidence: Evidence, incident: Incident, node: string): Un
 
 /** Without a simulation, the only possible check is to compare the fault's duration with down-after. */
 function undetectedInDocument(
-  evidence: Evidence,
+  evidence: RunEvidence,
   { master, host, from, until, sdowns }: Incident,
 ): UndetectedGroup[] {
   if (sdowns.length > 0) return [];

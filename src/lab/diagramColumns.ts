@@ -1,12 +1,12 @@
 /** Assigns nodes to the columns of the diagram, so that each site, host and pod covers adjacent columns. */
 import type { Scenario } from '../domain/scenario/scenario.ts';
-import { type FailureDomain, failureDomainsOf, nodeNamesOf } from './failureDomains.ts';
+import { failureDomainsOf, nodeNamesOf, type SelectableDomain } from './failureDomains.ts';
 
 /** The names in one column. The client is one that runs on the column's host. */
-type Column = Readonly<Record<'sentinel' | 'server' | 'client', string | undefined>>;
+type HostColumn = Readonly<Record<'sentinel' | 'server' | 'client', string | undefined>>;
 
 interface DomainSpan {
-  readonly domain: FailureDomain;
+  readonly domain: SelectableDomain;
   /** The number of domains around it. */
   readonly depth: number;
   /** Its columns, `to` excluded. */
@@ -26,10 +26,10 @@ export function columnsOf(
   hasFrames = true,
   last: readonly string[] = [],
 ): {
-  readonly columns: readonly Column[];
+  readonly columns: readonly HostColumn[];
   readonly spans: readonly DomainSpan[];
 } {
-  const columns: Column[] = [];
+  const columns: HostColumn[] = [];
   const spans: DomainSpan[] = [];
   const addColumns = (nodes: readonly string[]) => {
     const servers = deployment.redis.filter(({ name }) => isShown(name) && nodes.includes(name));
@@ -42,7 +42,7 @@ export function columnsOf(
         client: local[index]?.name,
       });
   };
-  const place = (nodes: readonly string[], domains: readonly FailureDomain[], depth: number) => {
+  const place = (nodes: readonly string[], domains: readonly SelectableDomain[], depth: number) => {
     let rest = nodes;
     for (const domain of domains) {
       if (!domain.nodes.every((node) => rest.includes(node))) continue;
@@ -57,7 +57,7 @@ export function columnsOf(
     }
     addColumns(rest);
   };
-  const rankOf = ({ nodes }: FailureDomain): number => Number(nodes.every((node) => last.includes(node)));
+  const rankOf = ({ nodes }: SelectableDomain): number => Number(nodes.every((node) => last.includes(node)));
   const all = failureDomainsOf(deployment)
     .filter(({ nodes }) => nodes.some(isShown))
     .sort((a, b) => rankOf(a) - rankOf(b));

@@ -10,7 +10,7 @@ import type { Scenario, Target } from '../domain/scenario/scenario.ts';
 import type { Trace } from '../explain/trace/recordTrace.ts';
 import { isDownAt, isolationAt } from './nodeViewModels.ts';
 
-export interface FailureDomain {
+export interface SelectableDomain {
   readonly kind: 'site' | 'host' | 'pod';
   readonly name: string;
   /** Its servers and Sentinels. */
@@ -19,11 +19,11 @@ export interface FailureDomain {
 }
 
 /** Sites, then hosts, then pods. */
-export function failureDomainsOf(deployment: Deployment): FailureDomain[] {
+export function failureDomainsOf(deployment: Deployment): SelectableDomain[] {
   const { sites, hosts } = placementOf(deployment);
   const pods = [...podsOf(deployment)].map(([name, { nodes }]) => ({ name, nodes, target: nodes }));
   const known = nodeNamesOf(deployment);
-  const withKind = (kind: FailureDomain['kind'], groups: readonly Omit<FailureDomain, 'kind'>[]) =>
+  const withKind = (kind: SelectableDomain['kind'], groups: readonly Omit<SelectableDomain, 'kind'>[]) =>
     groups.map(({ name, nodes, target }) => ({
       kind,
       name,
@@ -40,13 +40,13 @@ export function nodeNamesOf({ redis, sentinels }: Deployment): string[] {
 }
 
 /** `site east`, but `host-1` for a name that says what it is. */
-export function domainLabel({ kind, name }: Pick<FailureDomain, 'kind' | 'name'>): string {
+export function domainLabel({ kind, name }: Pick<SelectableDomain, 'kind' | 'name'>): string {
   return name.startsWith(kind) ? name : `${kind} ${name}`;
 }
 
 export type DomainState = 'up' | 'down' | 'partitioned';
 
-export function domainStateAt(trace: Trace, { kind, nodes }: FailureDomain, t: number): DomainState {
+export function domainStateAt(trace: Trace, { kind, nodes }: SelectableDomain, t: number): DomainState {
   const running = nodes.filter((node) => !isDownAt(trace, node, t));
   if (running.length > 0)
     return running.every((node) => isolationAt(trace, node, t) !== 0) ? 'partitioned' : 'up';

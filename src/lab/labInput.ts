@@ -12,7 +12,7 @@ import type { RichText } from './richText.ts';
 import type { ScenarioChange } from './scenarioChanges.ts';
 import type { VisibleParts } from './visibleParts.ts';
 
-export interface Choice {
+export interface QuizOption {
   readonly text: RichText;
   /** The right answer in the lesson's own run. */
   readonly isTrue: boolean;
@@ -24,7 +24,7 @@ export interface Choice {
 
 /** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
-  readonly choices: readonly Choice[];
+  readonly choices: readonly QuizOption[];
   /** Explanation shown after the user has chosen. It applies only while a choice with `isTrue` is right. */
   readonly answer: RichText;
 }

@@ -6,7 +6,7 @@ import { EVENTS } from '../../models/events.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { addError, addWarning, fileStart, type Problems } from '../util/parsing/problems.ts';
 import { editDistance, typoSuggestion } from '../util/parsing/typoSuggestion.ts';
-import type { Choice } from './labInput.ts';
+import type { QuizOption } from './labInput.ts';
 import { FIGURES, isFigureName } from './lessonRun.ts';
 import type { LessonStep } from './lessonSteps.ts';
 import { isParameterName, PARAMETERS } from './parameters.ts';
@@ -28,7 +28,7 @@ export interface KeyLine {
 export interface LessonBody {
   title: string;
   readonly ask: RichText[];
-  readonly choices: (Choice & { readonly lists: readonly KeyLine[]; readonly position: Position })[];
+  readonly choices: (QuizOption & { readonly lists: readonly KeyLine[]; readonly position: Position })[];
   readonly answer: RichText[];
   readonly solution: RichText[];
   readonly steps: ParsedStep[];
@@ -41,7 +41,7 @@ interface ParsedStep extends LessonStep {
   readonly wholeText: LessonStep['text'];
 }
 
-interface Source {
+interface LessonSource {
   readonly file: string;
   readonly blocks: readonly RootContent[];
   readonly problems: Problems;
@@ -57,11 +57,11 @@ const TAG_BY_TYPE: Partial<Record<Nodes['type'], RichElement['tag']>> = {
   blockquote: 'blockquote',
 };
 
-function positionOf({ position }: Nodes, { file }: Source, linesBelow = 0): Position {
+function positionOf({ position }: Nodes, { file }: LessonSource, linesBelow = 0): Position {
   return { ...fileStart(file), line: position!.start.line + linesBelow };
 }
 
-function richTextOf(node: Nodes, source: Source): RichText {
+function richTextOf(node: Nodes, source: LessonSource): RichText {
   if (node.type === 'definition') return [];
   if (node.type === 'text') {
     for (const { 0: found, 1: name, index } of node.value.matchAll(PLACEHOLDER)) {
@@ -96,7 +96,7 @@ function isChoice(item: ListItem): boolean {
   return first?.type === 'text' && /^\[[ x]\] /i.test(first.value);
 }
 
-function choiceOf(item: ListItem, source: Source): LessonBody['choices'][number] {
+function choiceOf(item: ListItem, source: LessonSource): LessonBody['choices'][number] {
   const [first, ...rest] = inlinesOf(item).map((each) => richTextOf(each, source));
   const marked = plainTextOf(first!);
   const lists = takeKeyLines(item, ['when'], source);
@@ -112,7 +112,7 @@ function choiceOf(item: ListItem, source: Source): LessonBody['choices'][number]
 }
 
 /** Removes a leading "At `+sdown on s1`:" or "At `2s`:" from the item, and returns its meaning. */
-function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
+function takeStepTime(item: ListItem, source: LessonSource): LessonStep['at'] {
   const inlines = inlinesOf(item);
   const [word, code, rest] = inlines;
   if (word?.type !== 'text' || !/^at\s$/i.test(word.value) || code?.type !== 'inlineCode') return null;
@@ -144,7 +144,7 @@ function keyLineOf(text: string): { readonly word: string; readonly value: strin
 }
 
 /** For a key that is misspelt, or is not in a nested list. `keys` are those that its place can have. */
-function warnOfUnreadKey(node: Nodes, keys: readonly string[], source: Source): void {
+function warnOfUnreadKey(node: Nodes, keys: readonly string[], source: LessonSource): void {
   const paragraph = node.type === 'listItem' ? node.children[0] : node;
   if (paragraph?.type !== 'paragraph') return;
   const text = paragraph.children.map((each) => ('value' in each ? each.value : '')).join('');
@@ -165,7 +165,7 @@ function warnOfUnreadKey(node: Nodes, keys: readonly string[], source: Source): 
 }
 
 /** Removes the items such as `- nodes: r1, app` from the lists nested in a step, and returns them. */
-function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: Source): KeyLine[] {
+function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: LessonSource): KeyLine[] {
   const lists: KeyLine[] = [];
   for (const block of step.children) warnOfUnreadKey(block, keys, source);
   for (const block of step.children.filter((each) => each.type === 'list'))
@@ -185,7 +185,7 @@ function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: S
 }
 
 /** For a list that has the form of steps or choices, where neither is read. */
-function warnOfUnreadSteps({ children }: List, source: Source): void {
+function warnOfUnreadSteps({ children }: List, source: LessonSource): void {
   const item = children.find((each) => isChoice(each) || /^(?:at `|\[ ?x? ?\])/i.test(markdownOf(each)));
   if (item !== undefined)
     addWarning(source.problems, positionOf(item, source), 'this list is shown as text', {
@@ -207,7 +207,7 @@ export function parseLessonBody(
 ): LessonBody {
   const blocks = fromMarkdown(markdown).children;
   warnOfUnrenderedMarkdown(blocks, file, problems);
-  const source: Source = { file, blocks, problems };
+  const source: LessonSource = { file, blocks, problems };
   const body: LessonBody = { title: '', ask: [], choices: [], answer: [], solution: [], steps: [] };
   const headingOf = (block?: RootContent) =>
     block?.type === 'heading' ? plainTextOf(richTextOf(block, { ...source, problems: [] })) : '';

@@ -5,7 +5,7 @@
 
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../domain/scenario/scenario.ts';
-import type { Field } from '../explain/trace/messageFields.ts';
+import type { MessageField } from '../explain/trace/messageFields.ts';
 import type { Trace } from '../explain/trace/recordTrace.ts';
 import { stringifyWithMaps } from '../util/text/jsonWithMaps.ts';
 import { ConditionRecorder } from './conditionRecorder.ts';
@@ -13,7 +13,7 @@ import { type CrashForecast, crashForecastOf } from './crashForecast.ts';
 import { joinTraces } from './joinTraces.ts';
 import { liveNarrationOf } from './liveNarration.ts';
 import { LossRecorder } from './lossRecorder.ts';
-import type { ConditionTracks, RunView } from './runView.ts';
+import type { ConditionTracks, TracedAnalysis } from './runView.ts';
 import {
   analysisWithoutNarration,
   assertFitsInLab,
@@ -58,7 +58,7 @@ export class LiveRun {
   #checkpoints: Checkpoint[] = [];
 
   /** The run up to its duration. Before `fromMs`, the trace has only the states of the nodes. */
-  view(prepared: PreparedRun, seed: number, fromMs: number): RunView {
+  view(prepared: PreparedRun, seed: number, fromMs: number): TracedAnalysis {
     assertFitsInLab(prepared);
     const { scenario } = prepared;
     const fromUs = Math.max(START_US, Math.floor(1000 * fromMs));
@@ -90,7 +90,7 @@ export class LiveRun {
   }
 
   /** The fields of a message of the latest view. */
-  fieldsOf(row: number): Field[] {
+  fieldsOf(row: number): MessageField[] {
     return messageFields(rowsOf(this.#log.exchanges)[row]!, this.#simulation);
   }
 

@@ -6,7 +6,7 @@ import { groupBy } from '../util/sorted.ts';
 import { capitalizeWord, formatDowntime, formatList, joinSentences, pluralize } from '../util/text/format.ts';
 import type { CrashForecast } from './crashForecast.ts';
 import { focusedMasterAt, isDownAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
-import type { RunView } from './runView.ts';
+import type { TracedAnalysis } from './runView.ts';
 import { EVENT_SHOWN_MS, stepAt } from './sandbox.ts';
 import { quorumAndMajorityAt } from './tallies.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
@@ -40,7 +40,7 @@ const MAX_PROBLEMS = 2;
 const gapsOf = ({ document }: Trace, client: string): Trace['document']['clients'][number]['gaps'] =>
   document.clients.find(({ name }) => name === client)?.gaps ?? [];
 
-export function liveStatusAt(view: RunView, t: number): LiveStatus {
+export function liveStatusAt(view: TracedAnalysis, t: number): LiveStatus {
   const { trace, narration, conditions = {}, missingWrites } = view;
   const writers = Object.keys(conditions).filter(
     (client) => client in trace.clients && trackEntryAt(trace.clients[client]!, t).snapshot.everyMs !== null,
@@ -176,7 +176,7 @@ function detailOf(trace: Trace, status: LiveStatus, t: number, forecast: CrashFo
 }
 
 export function liveSentenceAt(
-  view: RunView,
+  view: TracedAnalysis,
   t: number,
   forecast: CrashForecast | null = null,
 ): LiveSentence {

@@ -9,7 +9,7 @@ import { formatList } from '../util/text/format.ts';
 import { describeDomainAction, nodeNamesOf } from './failureDomains.ts';
 import type { MessageSelector } from './lessonSteps.ts';
 
-export interface Sentence {
+export interface NarratedSentence {
   readonly node: string | null;
   readonly text: string;
   readonly because: string;
@@ -20,14 +20,14 @@ export interface Sentence {
 export interface NarrationStep {
   /** Time in ms after time zero. */
   readonly t: number;
-  readonly sentences: readonly [Sentence, ...Sentence[]];
+  readonly sentences: readonly [NarratedSentence, ...NarratedSentence[]];
   /** In the sandbox: the messages that are drawn until the next step. */
   readonly arrows?: readonly MessageSelector[];
 }
 
 const SAME_INSTANT_MS = 0.5;
 
-function sentenceOf(step: Step): Sentence {
+function sentenceOf(step: Step): NarratedSentence {
   const { node, because, rule } = step;
   return { node, text: stepSentence(step), because, rule };
 }
@@ -74,7 +74,7 @@ export function narrationOf(
     ({ at }) => at !== null && at >= fromMs,
   );
   steps.sort((a, b) => a.at! - b.at!);
-  const narration: { t: number; sentences: [Sentence, ...Sentence[]] }[] = [];
+  const narration: { t: number; sentences: [NarratedSentence, ...NarratedSentence[]] }[] = [];
   for (const step of steps) {
     const sentence = sentenceOf(step);
     const last = narration.at(-1);

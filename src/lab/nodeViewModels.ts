@@ -36,9 +36,9 @@ export interface SentinelViewModel extends NodeViewModel, Described {
   readonly silence: number;
 }
 
-type Texts = Pick<NodeViewModel, 'detail'> & Described;
+type NodeTexts = Pick<NodeViewModel, 'detail'> & Described;
 
-const withVerb = (verb: string, detail: string): Texts => ({ detail, predicate: `${verb} ${detail}` });
+const withVerb = (verb: string, detail: string): NodeTexts => ({ detail, predicate: `${verb} ${detail}` });
 
 export function trackEntryAt<Snapshot>(
   track: Track<Snapshot>,
@@ -155,7 +155,7 @@ function downSinceText(track: Track<ServerSnapshot>, t: number): string {
   return lastUpIndex < 0 ? '' : `since t = ${formatRoughTime(track[lastUpIndex + 1]!.t)}`;
 }
 
-function replicationTexts({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): Texts {
+function replicationTexts({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): NodeTexts {
   if (master === null) return { detail: '' };
   if (isResyncing) return withVerb('is in a', `full resync from ${master}`);
   if (link !== 'up') return withVerb('has', `no link to ${master}`);
@@ -164,7 +164,7 @@ function replicationTexts({ master, link, isMasterReachable, isResyncing }: Serv
     : withVerb('receives', `no data from ${master}`);
 }
 
-const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, Texts>> = {
+const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, NodeTexts>> = {
   NOREPLICAS: { detail: 'rejects writes (NOREPLICAS)' },
   LOADING: withVerb('is', 'loading its dataset'),
   MISCONF: { detail: 'rejects writes (MISCONF)' },
@@ -287,9 +287,9 @@ const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], 
 function sentinelLabels(
   snapshot: SentinelSnapshot,
   silentMs: number,
-): Texts & Pick<NodeViewModel, 'brief' | 'briefest' | 'tone'> {
+): NodeTexts & Pick<NodeViewModel, 'brief' | 'briefest' | 'tone'> {
   const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
-  const labels = (texts: string | Texts, brief: string, tone: Tone = 'plain', briefest?: string) => ({
+  const labels = (texts: string | NodeTexts, brief: string, tone: Tone = 'plain', briefest?: string) => ({
     ...(typeof texts === 'string' ? { detail: texts } : texts),
     brief,
     briefest,
@@ -297,7 +297,7 @@ function sentinelLabels(
   });
   const reporting = (master: string) =>
     labels(`reports ${master} as master`, `reports ${master}`, 'plain', `→ ${master}`);
-  const suspecting = (texts: string | Texts, brief: string) =>
+  const suspecting = (texts: string | NodeTexts, brief: string) =>
     vote
       ? labels(texts, `voted for ${vote.candidate}`, 'bad', `for ${vote.candidate}`)
       : labels(texts, brief, 'bad');
@@ -310,7 +310,7 @@ function sentinelLabels(
       briefest,
     );
   };
-  const withQuorum = (text: string): Texts => ({
+  const withQuorum = (text: string): NodeTexts => ({
     detail: `ODOWN: ${text}`,
     predicate: `has reached the quorum (ODOWN): ${text}`,
   });

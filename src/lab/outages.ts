@@ -19,7 +19,7 @@ interface OutagePart {
   readonly spans: readonly Gap[];
 }
 
-export interface Outage {
+export interface OutageBreakdown {
   readonly client: string;
   readonly fromMs: number;
   /** The total of the parts without a number. */
@@ -28,7 +28,7 @@ export interface Outage {
   readonly parts: readonly OutagePart[];
 }
 
-export function outagesOf(prepared: PreparedRun, document: RunDocument): Outage[] {
+export function outagesOf(prepared: PreparedRun, document: RunDocument): OutageBreakdown[] {
   const numbers = new Map<string, number>();
   return allBreakdownsOf(prepared, document).map((breakdown) => {
     const main = mainPartsOf(breakdown);
@@ -51,7 +51,7 @@ export function outagesOf(prepared: PreparedRun, document: RunDocument): Outage[
 }
 
 /** The part of the first sample from `t` on, so that at an event it describes what follows. */
-export function partAt({ parts }: Outage, t: number): OutagePart | undefined {
+export function partAt({ parts }: OutageBreakdown, t: number): OutagePart | undefined {
   const sampledAt = t + STEP_MS / 2;
   return parts.find(({ spans }) => spans.some(([from, to]) => from <= sampledAt && sampledAt < to));
 }

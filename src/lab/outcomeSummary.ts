@@ -4,7 +4,7 @@ import { countResyncs } from '../domain/metrics/resyncs.ts';
 import { type MetricName, RUN_METRICS } from '../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import { asLowerBound, formatNumber, formatRoughTime, pluralize } from '../util/text/format.ts';
-import type { RunView } from './runView.ts';
+import type { TracedAnalysis } from './runView.ts';
 
 export interface OutcomeChange {
   /** Describes the changed run. Empty if no compared figure differs. */
@@ -27,9 +27,9 @@ const COMPARED_METRICS: readonly (readonly [
 /** Durations that differ by no more than this count as equal. */
 const TOLERANCE_MS = 50;
 
-const fullResyncsOf = ({ trace }: RunView) => countResyncs(trace.document).full;
+const fullResyncsOf = ({ trace }: TracedAnalysis) => countResyncs(trace.document).full;
 
-export function compareOutcomes(before: RunView, after: RunView): OutcomeChange {
+export function compareOutcomes(before: TracedAnalysis, after: TracedAnalysis): OutcomeChange {
   for (const [name, format, describe] of COMPARED_METRICS) {
     const [old, value] = [before.figures[name], after.figures[name]];
     if (old === null || value === null) continue;

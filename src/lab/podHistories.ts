@@ -4,16 +4,20 @@ import type { Deployment } from '../domain/deployment/deployment.ts';
 import { podsOf } from '../domain/deployment/platforms/pods.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 
-export type PodPhase = 'terminating' | 'absent' | 'starting' | 'not ready';
+export type DisplayedPodPhase = 'terminating' | 'absent' | 'starting' | 'not ready';
 
 export interface PodHistory {
   readonly pod: string;
   /** Times are in ms after time zero. */
-  readonly spans: readonly { readonly from: number; readonly to: number; readonly phase: PodPhase }[];
+  readonly spans: readonly {
+    readonly from: number;
+    readonly to: number;
+    readonly phase: DisplayedPodPhase;
+  }[];
 }
 
 /** Null stands for a ready pod. */
-const PHASE_AFTER: Partial<Record<PodEventName, PodPhase | null>> = {
+const PHASE_AFTER: Partial<Record<PodEventName, DisplayedPodPhase | null>> = {
   'pod-terminating': 'terminating',
   'pod-evicted': 'terminating',
   'pod-removed': 'absent',
@@ -25,7 +29,7 @@ const PHASE_AFTER: Partial<Record<PodEventName, PodPhase | null>> = {
 /** Leaves out the pods that were always ready. */
 export function podHistoriesOf({ events, durationMs }: RunDocument, deployment: Deployment): PodHistory[] {
   return [...podsOf(deployment)].flatMap(([pod, { nodes }]) => {
-    const changes: { readonly t: number; readonly phase: PodPhase | null }[] = [];
+    const changes: { readonly t: number; readonly phase: DisplayedPodPhase | null }[] = [];
     for (const { t, node, event } of events) {
       const phase = nodes.includes(node) ? PHASE_AFTER[event as PodEventName] : undefined;
       const isLeaving = changes.at(-1)?.phase === 'terminating';

@@ -12,13 +12,13 @@ const REPAIRS = [
   { label: 'Reconnect', fault: 'isolate', repair: 'rejoin', alsoEndedBy: [] },
 ] as const;
 
-export interface Repair {
+export interface RepairAction {
   readonly label: string;
   readonly fault: Action['do'];
   readonly action: Action;
 }
 
-export function repairsOf(node: string, timeline: readonly TimelineEntry[], nowUs: number): Repair[] {
+export function repairsOf(node: string, timeline: readonly TimelineEntry[], nowUs: number): RepairAction[] {
   return REPAIRS.flatMap(({ label, fault, repair, alsoEndedBy }) => {
     const verbs: readonly string[] = [fault, repair, ...alsoEndedBy];
     const last = timeline.findLast(

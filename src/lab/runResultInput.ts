@@ -23,14 +23,14 @@ export function isRunDocument(path: string): boolean {
   return /\.(json|jsonl|ndjson)$/i.test(path);
 }
 
-type Replay = (input: SimulatedInput) => ExplainableRun['events'];
+type EventReplay = (input: SimulatedInput) => ExplainableRun['events'];
 
 /**
  * `seed` selects a run in a file with several; null selects the first.
  * @param replay simulates the embedded scenario, to find damage before the page does
  * @throws InputError if the file cannot be read or is not a valid run result.
  */
-export function loadDocumentInput(file: string, seed: number | null, replay?: Replay): LabInput {
+export function loadDocumentInput(file: string, seed: number | null, replay?: EventReplay): LabInput {
   const { run, at } = readRunDocument(file, seed);
   try {
     return labInputOf(run, replay);
@@ -55,7 +55,7 @@ const outlineOf = (events: ExplainableRun['events']) =>
     .sort()
     .join('\n');
 
-function labInputOf(run: ExplainableRun, replay?: Replay): LabInput {
+function labInputOf(run: ExplainableRun, replay?: EventReplay): LabInput {
   const prepared = embeddedScenarioOf(run);
   if (prepared === null) return recordedInputOf(run);
   if (Number.isNaN(workloadOf(prepared.scenario).events)) throw new TypeError('a time is not a number');

@@ -20,7 +20,7 @@ import type { UnmetCondition } from '../simulation/conditions/breakdown.ts';
 import { judgeExpectation } from '../simulation/run/evaluateExpectations.ts';
 import type { LessonCondition } from './lessonSteps.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
-import { type Outage, outagesOf } from './outages.ts';
+import { type OutageBreakdown, outagesOf } from './outages.ts';
 import { type PodHistory, podHistoriesOf } from './podHistories.ts';
 
 /** By client. An entry counts only within a gap of that client, and is null while no write is due. */
@@ -38,7 +38,7 @@ export interface RunAnalysis {
   readonly heldConditions: readonly string[];
   readonly pods: readonly PodHistory[];
   /** Empty for a recorded run. */
-  readonly outages: readonly Outage[];
+  readonly outages: readonly OutageBreakdown[];
   /** Set in the sandbox, in place of `outages`. */
   readonly conditions?: ConditionTracks;
   /** Set in the sandbox. */
@@ -48,7 +48,7 @@ export interface RunAnalysis {
   readonly phases: FailoverPhases | null;
 }
 
-export interface RunView extends RunAnalysis {
+export interface TracedAnalysis extends RunAnalysis {
   readonly trace: Trace;
 }
 
@@ -87,7 +87,7 @@ export function analyzeRun(
 type ExplainedRecording = ExplainableRun & { readonly explanation?: Explanation };
 
 /** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
-export function recordedRunView(recording: ExplainedRecording): RunView {
+export function recordedRunView(recording: ExplainedRecording): TracedAnalysis {
   const { settings: _, played: __, explanation = explainDocument(recording), ...run } = recording;
   const document: RunDocument = { ...run, seed: run.seed ?? 0 };
   const messages = buildMessageTable([], [], 0, () => '');
@@ -116,7 +116,7 @@ const LEAD_IN_MS = 500;
  * Returns the default playback position: just before the cause of the first failover, or else before the
  * first fault.
  */
-export function initialTimeOf({ phases, trace }: RunView): number {
+export function initialTimeOf({ phases, trace }: TracedAnalysis): number {
   const { actions } = trace.document;
   const firstAt =
     phases?.startAt ?? actions.find((action) => action.t >= -TRACE_LEAD_MS && mayBeFault(action))?.t ?? 0;

@@ -18,13 +18,13 @@ export interface Tally {
   }[];
 }
 
-type History = readonly (SentinelSnapshot | null)[];
+type SnapshotHistory = readonly (SentinelSnapshot | null)[];
 
 /** The attempt that is under way at the end of `past`. */
-const attemptOf = (past: History): History =>
+const attemptOf = (past: SnapshotHistory): SnapshotHistory =>
   past.slice(past.findLastIndex((each) => each === null || each.state === 'none') + 1);
 
-function votesOf(name: string, past: History): Tally[] {
+function votesOf(name: string, past: SnapshotHistory): Tally[] {
   const attempt = attemptOf(past);
   const [first] = attempt;
   // SENTINEL FAILOVER starts an attempt without ODOWN, and needs no votes.
@@ -45,7 +45,7 @@ function votesOf(name: string, past: History): Tally[] {
 }
 
 /** The replicas that a leader is pointing at the new master at the end of `past`. */
-function switchingOf(past: History): Tally[] {
+function switchingOf(past: SnapshotHistory): Tally[] {
   const leader = past.at(-1);
   if (!leader?.switching?.count) return [];
   return [
@@ -59,13 +59,13 @@ function switchingOf(past: History): Tally[] {
 }
 
 /** Drops the wait for the next attempt, so that a lost election stays in view. */
-function withoutWait(past: History): History {
+function withoutWait(past: SnapshotHistory): SnapshotHistory {
   return past.slice(0, past.findLastIndex((each) => !(each?.odown && each.state === 'none')) + 1);
 }
 
 interface SentinelHistory {
   readonly name: string;
-  readonly past: History;
+  readonly past: SnapshotHistory;
 }
 
 function historiesUntil(trace: Trace, t: number): SentinelHistory[] {

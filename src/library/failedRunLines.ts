@@ -4,7 +4,7 @@ import { diagnoseCause } from '../diagnosis/cause.ts';
 import { causeText } from '../diagnosis/causeText.ts';
 import { harmsOf } from '../diagnosis/harms.ts';
 import { harmText } from '../diagnosis/harmText.ts';
-import { type Replay, replayOf } from '../diagnosis/replay.ts';
+import { type ReplayedRun, replayOf } from '../diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import { isRepair } from '../domain/runResult/actions/classifyActions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -18,14 +18,14 @@ import { mastersText } from './mastersText.ts';
 import { summaryOf } from './runSummary.ts';
 import { documentAfter, lostAfter, type SetUp, setUpOf } from './setUp.ts';
 
-interface Scope {
+interface FailureScope {
   readonly setUp?: SetUp | null;
   /** Set if the property has failed for the state at the end of the run, and not for its figures. */
   readonly isOfMoment?: boolean;
 }
 
 /** Runs `simulation` to its end. */
-function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: PreparedRun): Replay {
+function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: PreparedRun): ReplayedRun {
   simulation.runTo();
   if (setUp === null) return replayOf(prepared, simulation, simulation.document());
   const document = documentAfter(setUp, simulation);
@@ -37,7 +37,7 @@ function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: Prep
 }
 
 /** The run from its last fault or command on. Undefined if nothing that counts precedes that. */
-function lastStepOf({ prepared, document }: Replay, setUp: SetUp | null): Replay | undefined {
+function lastStepOf({ prepared, document }: ReplayedRun, setUp: SetUp | null): ReplayedRun | undefined {
   const steps = document.actions.filter((each) => !isRepair(each) && each.t > (setUp?.endMs ?? -Infinity));
   const stepMs = steps.at(-1)?.t ?? 0;
   if (stepMs <= 0 || steps[0]!.t === stepMs) return undefined;
@@ -46,7 +46,7 @@ function lastStepOf({ prepared, document }: Replay, setUp: SetUp | null): Replay
   return replayAfter(setUpOf(simulation), simulation, prepared);
 }
 
-function unknownLossNote({ document }: Replay): string | undefined {
+function unknownLossNote({ document }: ReplayedRun): string | undefined {
   if (!Number.isNaN(summaryOf(document).lostWrites)) return undefined;
   const masters = document.final.flatMap((view) =>
     'role' in view && view.role === 'master' ? view.node : [],
@@ -55,7 +55,7 @@ function unknownLossNote({ document }: Replay): string | undefined {
   return `The figure lostWrites is NaN, because it needs exactly one master, and at the end ${state}`;
 }
 
-function downNodesNote({ document }: Replay, violation: string): string | undefined {
+function downNodesNote({ document }: ReplayedRun, violation: string): string | undefined {
   const down = document.final.flatMap((view) => ('down' in view ? view.node : []));
   if (down.length === 0 || !/\bNaN\b/.test(violation)) return undefined;
   return `The figures of a node that is down are NaN. Down at the end: ${formatList(down)}`;
@@ -64,7 +64,7 @@ function downNodesNote({ document }: Replay, violation: string): string | undefi
 function describeRun(
   { prepared, seed }: ArbitraryRun,
   violation: string,
-  { setUp = null, isOfMoment }: Scope,
+  { setUp = null, isOfMoment }: FailureScope,
 ): string[] {
   const simulation = new Simulation(prepared, seed);
   const run = replayAfter(setUp, simulation, prepared);
@@ -101,7 +101,7 @@ function describeRun(
 }
 
 /** Simulates the run again. An error in that must not hide the violation, or keep the run from being saved. */
-export function failedRunLines(failed: ArbitraryRun, violation: string, scope: Scope = {}): string[] {
+export function failedRunLines(failed: ArbitraryRun, violation: string, scope: FailureScope = {}): string[] {
   try {
     return describeRun(failed, violation, scope);
   } catch (error) {

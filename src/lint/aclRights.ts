@@ -100,7 +100,7 @@ function deniesPromotion(monitor: Monitor, { node }: RedisDraft): boolean {
 }
 
 /** What one server denies to one Sentinel. */
-interface Denial {
+interface SentinelDenial {
   readonly hit: PermissionHit;
   readonly server: RedisDraft;
   readonly missing: readonly MissingCommand[];
@@ -108,7 +108,7 @@ interface Denial {
   readonly preventsPromotion: boolean;
 }
 
-function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
+function denialsOf(monitor: Monitor, group: ReplicationGroup): SentinelDenial[] {
   const eligible = group.replicas.filter(({ node }) => node.config.replicaPriority !== 0);
   const refusing = eligible.filter((replica) => deniesPromotion(monitor, replica));
   const isBlocked = refusing.length > 0 && refusing.length === eligible.length;
@@ -128,9 +128,9 @@ function denialsOf(monitor: Monitor, group: ReplicationGroup): Denial[] {
 }
 
 /** The master stands for a replica with the same denial and consequence, and comes first if it cannot be monitored. */
-function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | undefined {
+function gravestOf(denials: readonly SentinelDenial[], master: RedisDraft): SentinelDenial | undefined {
   const refusal = denials.find(({ preventsPromotion }) => preventsPromotion);
-  const isGraver = ({ server, missing }: Denial): boolean =>
+  const isGraver = ({ server, missing }: SentinelDenial): boolean =>
     server === master &&
     (['PING', 'INFO'].includes(missing[0]!.request.kind) ||
       (refusal !== undefined &&
@@ -145,14 +145,14 @@ function gravestOf(denials: readonly Denial[], master: RedisDraft): Denial | und
   );
 }
 
-interface Attempt {
+interface LoginAttempt {
   readonly server: RedisDraft | SentinelDraft;
   readonly session: LoginResult;
   readonly commands: readonly RequiredCommand[];
 }
 
 /** Grants each user what it lacks, on the nodes where it does. */
-function adviceOn(attempts: readonly Attempt[]): string {
+function adviceOn(attempts: readonly LoginAttempt[]): string {
   const denied = attempts.flatMap(({ server, session, commands }) => {
     const rules = rulesText(missingCommands(commands, session));
     return rules === '' ? [] : { server, user: session!.user, rules };
@@ -223,7 +223,7 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Permis
   );
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
   const sentinelHit = sentinelPermissionHit(group);
-  const attemptsOn = (server: RedisDraft): Attempt[] =>
+  const attemptsOn = (server: RedisDraft): LoginAttempt[] =>
     servers.flatMap(({ node }) =>
       node === server.node
         ? []

@@ -31,25 +31,25 @@ import type { SimulatedHit } from './rule.ts';
 import type { BrokenLinks } from './writeObstacles.ts';
 
 /** Credentials. An empty string means not configured. */
-interface Credentials {
+interface ConfiguredCredentials {
   readonly user: string;
   readonly password: string;
 }
 
 export type LoginResult = { readonly user: string; readonly limits: Limits } | null;
 
-function tryLogin(server: Accounts, { user, password }: Credentials): LoginResult {
+function tryLogin(server: Accounts, { user, password }: ConfiguredCredentials): LoginResult {
   const answer = logIn(server, { kind: 'AUTH', user: user === '' ? null : user, password });
   return 'limits' in answer ? { user: user || DEFAULT_USER, limits: answer.limits } : null;
 }
 
 /** Logs in like a client that carries on as the default user if AUTH fails. */
-function loginOrDefault(server: Accounts, login: Credentials): LoginResult {
+function loginOrDefault(server: Accounts, login: ConfiguredCredentials): LoginResult {
   const session = login.password === '' ? null : tryLogin(server, login);
   return session ?? (needsNoAuth(server) ? { user: DEFAULT_USER, limits: defaultLimits(server) } : null);
 }
 
-function replicaCredentials({ config }: RedisNode): Credentials {
+function replicaCredentials({ config }: RedisNode): ConfiguredCredentials {
   return { user: config.masteruser, password: config.masterauth };
 }
 
@@ -69,7 +69,7 @@ export function loginAsSentinel({ master }: Pick<Monitor, 'master'>, server: Red
 export const isReplicaRefused: BrokenLinks = ({ node: from }, { node: to }) =>
   from.kind === 'redis' && to.kind === 'redis' && loginAsReplica(from, to) === null;
 
-const senderOf = (name: string, { user, password }: Credentials) => ({
+const senderOf = (name: string, { user, password }: ConfiguredCredentials) => ({
   name,
   user: user || null,
   password: password || null,
@@ -120,7 +120,7 @@ interface CredentialDirectives {
 function explainLoginFailure(
   server: Accounts,
   serverName: string,
-  login: Credentials,
+  login: ConfiguredCredentials,
   directives: CredentialDirectives,
 ): string {
   const name = login.user === '' ? DEFAULT_USER : login.user;
@@ -250,7 +250,9 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
 }
 
 /** Sentinels log in to each other with `sentinel-pass`, or else with their own password (S-LINK-12). */
-function peerCredentials({ config: { sentinelUser, sentinelPass, requirepass } }: SentinelNode): Credentials {
+function peerCredentials({
+  config: { sentinelUser, sentinelPass, requirepass },
+}: SentinelNode): ConfiguredCredentials {
   return sentinelPass === ''
     ? { user: '', password: requirepass }
     : { user: sentinelUser, password: sentinelPass };

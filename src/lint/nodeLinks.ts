@@ -1,13 +1,13 @@
 /** The connections that the nodes of a group need, before and after a failover. */
+
+import type { HostPort } from '../../models/network/address.ts';
 import { defaultAnnouncedPort } from '../../models/tls.ts';
-import { arrivalPortOf, type HostPort } from '../domain/deployment/addressResolution.ts';
-import type { RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
+import { arrivalPortOf } from '../domain/deployment/addressResolution.ts';
+import type { NodeDraft } from '../domain/deployment/deploymentDraft.ts';
 import { faultRelyingOnReplicas, faultRelyingOnSentinels } from './findingFault.ts';
 import { type LintContext, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import type { SimulatedHit } from './rule.ts';
 import { possibleMastersOf } from './writeObstacles.ts';
-
-type NodeDraft = RedisDraft | SentinelDraft;
 
 export interface NodeLink {
   readonly from: NodeDraft;

@@ -1,7 +1,7 @@
 /** Finds nodes that Sentinels cannot reach, or that they mistake for another node. */
 
 import { isProtected, listensLocally } from '../../models/acl/remoteAccess.ts';
-import { isLoopback } from '../../models/network/address.ts';
+import { type HostPort, isLoopback } from '../../models/network/address.ts';
 import { canMeet } from '../../models/network/membership.ts';
 import type { RedisConfig } from '../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../models/sentinel/config.ts';
@@ -10,7 +10,6 @@ import { servicePortOf } from '../../models/tls.ts';
 import { bindOrder, nodeUnreachable, protectedMode } from '../domain/causes/accessCauses.ts';
 import { wrongAnnouncedAddress } from '../domain/causes/sentinelCauses.ts';
 import {
-  type HostPort,
   isReachableAsAnnounced,
   machineOf,
   networksOf,

@@ -3,7 +3,7 @@
  * tries each server that may be promoted as the master, and the loss of each server, host and site.
  */
 import { votesNeeded } from '../../models/sentinel/quorum.ts';
-import type { RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
+import type { NodeDraft, RedisDraft } from '../domain/deployment/deploymentDraft.ts';
 import { findNodeName } from '../domain/deployment/deploymentDraft.ts';
 import { placementOf, siteNounOf, zoneConditionOf } from '../domain/deployment/placement.ts';
 import {
@@ -14,8 +14,6 @@ import {
   type ReplicationGroup,
   serversOf,
 } from './lintContext.ts';
-
-type NodeDraft = RedisDraft | SentinelDraft;
 
 /** Whether a server cannot replicate from another, or a Sentinel cannot use a server or ask another Sentinel. */
 export type BrokenLinks = (from: NodeDraft, to: NodeDraft) => boolean;

@@ -15,7 +15,7 @@ import {
   UNSUPPORTED_RULE,
 } from '../util/parsing/problems.ts';
 import { likelyPasswordsIn } from '../util/text/knownPasswords.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { listRepository } from './repositoryFiles.ts';
 
 export const filesOfRepository = (root: string): string[] =>
@@ -37,7 +37,7 @@ export function readAnsibleProject(
   path: string,
   options: LoadOptions,
   collectsAllErrors: boolean,
-): DeploymentSource | null {
+): SourcedDeployment | null {
   const project = readAnsible(path, options, filesOfRepository);
   if (project === null) return null;
   const { draft, playbooks, usedFiles } = project;
@@ -68,7 +68,7 @@ function mayCopy({ text, playbooks, roles }: Project, file: string): boolean {
 
 /** The project that copies config files to its hosts, if they form no cluster by themselves. */
 export function projectThatCopies(
-  { draft, containers, compose }: DeploymentSource,
+  { draft, containers, compose }: SourcedDeployment,
   path: string,
   options: LoadOptions,
 ): Project | null {

@@ -31,7 +31,7 @@ import { childText, readYaml } from '../util/parsing/yamlTree.ts';
 import { isWithin } from '../util/paths.ts';
 import { formatList } from '../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../util/text/knownPasswords.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
 import { listRepository } from './repositoryFiles.ts';
@@ -249,7 +249,7 @@ function noteOtherDeployments(
 }
 
 /** `path` is the target that stands for the chart. */
-export function readChart(chart: string, path: string, options: LoadOptions): DeploymentSource | null {
+export function readChart(chart: string, path: string, options: LoadOptions): SourcedDeployment | null {
   const isValuesFile = pathKind(path) === 'file' && basename(path) !== 'Chart.yaml';
   const valuesFiles = [...(isValuesFile ? [path] : []), ...(options.file ?? [])];
   const defaults = [join(chart, 'values.yaml')].filter((file) => pathKind(file) === 'file');

@@ -20,7 +20,7 @@ import { listFolder, pathKind } from '../util/parsing/readFiles.ts';
 import { isWithin } from '../util/paths.ts';
 import { formatList, formatNumber } from '../util/text/format.ts';
 import { sentinelsimCommand, shellCommand } from '../util/text/shellCommand.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { findDeployments, HELM_VALUES } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { listRepository } from './repositoryFiles.ts';
@@ -29,7 +29,7 @@ import { rejectSetupFiles, setupFilesIn } from './setupFiles.ts';
 const LISTED_MAX = 24;
 const NAMED_MAX = 3;
 
-type Read = (path: string, options: LoadOptions) => DeploymentSource;
+type DeploymentReader = (path: string, options: LoadOptions) => SourcedDeployment;
 
 function argumentsOf({ path, overrides }: FoundDeployment): string {
   return [path, ...loadOptionsToArgs({ file: overrides })].join(' ');
@@ -62,20 +62,20 @@ function unrenderedError(chart: string): InputError {
   return toInputError(problems);
 }
 
-export function isLoadable({ draft }: DeploymentSource): boolean {
+export function isLoadable({ draft }: SourcedDeployment): boolean {
   const problems = [...draft.problems];
   checkStructure({ ...draft, problems }, true, false);
   return !hasErrors(problems);
 }
 
 /** Loose config files may belong to a Compose project elsewhere, so they count only if they fit together. */
-function hasOwnSentinels(source: DeploymentSource): boolean {
+function hasOwnSentinels(source: SourcedDeployment): boolean {
   if (source.compose !== undefined) return definesSentinels(source.compose);
   if (source.draft.kubernetes !== undefined && !isLoadable(source)) return false;
   return source.draft.sentinels.length > 0 && (source.containers || isLoadable(source));
 }
 
-function withNote(source: DeploymentSource, file: string, text: string): DeploymentSource {
+function withNote(source: SourcedDeployment, file: string, text: string): SourcedDeployment {
   const notes: Problems = [];
   addNote(notes, fileStart(file), text, { rule: CHOICE_RULE });
   source.draft.problems.unshift(...notes);
@@ -87,8 +87,8 @@ function readFound(
   chart: string | undefined,
   folder: string,
   options: LoadOptions,
-  read: Read,
-): DeploymentSource {
+  read: DeploymentReader,
+): SourcedDeployment {
   const { path, overrides } = found;
   const subject = overrides.length === 0 ? '' : ` with ${formatList([...overrides])}`;
   const text =
@@ -103,7 +103,7 @@ function readFound(
 }
 
 /** Config files in the subfolders of a repository may be one of its several deployments. */
-function withOthersNamed(own: DeploymentSource, folder: string): DeploymentSource {
+function withOthersNamed(own: SourcedDeployment, folder: string): SourcedDeployment {
   const { containers, compose, draft } = own;
   if (containers || compose !== undefined || listFolder(folder).some((name) => name.endsWith('.conf')))
     return own;
@@ -123,7 +123,7 @@ function withOthersNamed(own: DeploymentSource, folder: string): DeploymentSourc
  * files are searched.
  * @throws InputError if there are several deployments, with a note for each.
  */
-export function readFolder(folder: string, options: LoadOptions, read: Read): DeploymentSource {
+export function readFolder(folder: string, options: LoadOptions, read: DeploymentReader): SourcedDeployment {
   const own = readOrError(() => read(folder, options));
   const isRejected = own instanceof InputError;
   if (!isRejected && hasOwnSentinels(own) && (options.isStored || own.dockerfile === undefined))
@@ -151,11 +151,11 @@ export function readFolder(folder: string, options: LoadOptions, read: Read): De
   return readFound(found, chart, folder, options, read);
 }
 
-function problemsOf(read: DeploymentSource | InputError): readonly Diagnostic[] {
+function problemsOf(read: SourcedDeployment | InputError): readonly Diagnostic[] {
   return read instanceof InputError ? read.diagnostics : read.draft.problems;
 }
 
-function errorCountOf(read: DeploymentSource | InputError): number {
+function errorCountOf(read: SourcedDeployment | InputError): number {
   return problemsOf(read).filter(({ severity, rule }) => severity === 'error' || rule === 'does-not-start')
     .length;
 }
@@ -164,7 +164,11 @@ function errorCountOf(read: DeploymentSource | InputError): number {
  * Reads a file. A Compose file that is incomplete alone is read as an override of the default file of its
  * folder, if that supplies what it lacks.
  */
-export function readFileWithBase(file: string, options: LoadOptions, read: Read): DeploymentSource {
+export function readFileWithBase(
+  file: string,
+  options: LoadOptions,
+  read: DeploymentReader,
+): SourcedDeployment {
   const own = readOrError(() => read(file, options));
   const base = findDefaultComposeFile(dirname(file));
   const isRejected = own instanceof InputError;

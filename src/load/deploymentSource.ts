@@ -6,7 +6,7 @@ import type { YamlNode } from '../util/parsing/yamlTree.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import type { ReadFiles } from './unreadInstructions.ts';
 
-export interface DeploymentSource {
+export interface SourcedDeployment {
   readonly name: string;
   readonly draft: DeploymentDraft;
   /** True if each node runs in its own container. */

@@ -13,7 +13,7 @@ import { addNote, addWarning, CHOICE_RULE, type Problems } from '../util/parsing
 import { child, type YamlNode } from '../util/parsing/yamlTree.ts';
 import { formatList } from '../util/text/format.ts';
 import { shellQuote } from '../util/text/shellCommand.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import type { ReadFiles } from './unreadInstructions.ts';
@@ -23,7 +23,7 @@ export function helmSource(
   draft: DeploymentDraft,
   values: YamlNode | undefined,
   files: Pick<ReadFiles, 'withSection' | 'others'>,
-): DeploymentSource {
+): SourcedDeployment {
   const section = child(values, 'x-sentinelsim');
   return {
     name,
@@ -41,7 +41,7 @@ export function readHelm(
   file: string,
   { file: more = [] }: LoadOptions,
   notes: Problems = [],
-): DeploymentSource {
+): SourcedDeployment {
   const root = mergeValuesFiles([file, ...more], notes);
   const name = basename(resolve(dirname(file)));
   const draft = readHelmValues(root, file);
@@ -53,7 +53,7 @@ export function readHelm(
 }
 
 /** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
-export function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
+export function readRelease(files: readonly ManifestFile[]): SourcedDeployment | null {
   const hasMore = ({ file, text }: ManifestFile) =>
     isKustomization(file)
       ? hasPatches(text)

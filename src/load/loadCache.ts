@@ -9,10 +9,10 @@ import {
   withIsolatedSecrets,
 } from '../util/text/knownPasswords.ts';
 
-type Load<Result> = (path: string, options: LoadOptions) => Result;
+type Loader<Result> = (path: string, options: LoadOptions) => Result;
 
 /** `load` gets no fault, and no change but that of the server's version, which decides how files are read. */
-export function cachedLoad<Result>(load: Load<Result>): Load<Result> {
+export function cachedLoad<Result>(load: Loader<Result>): Loader<Result> {
   const cache = createReadCache<{ readonly result: Result; readonly secrets: KnownSecrets }>();
   return (path, { change = [], fault: _, ...others }) => {
     const options = { ...onlyLoadOptions(others), change: change.filter(({ name }) => name === SERVER) };

@@ -16,7 +16,7 @@ import { checkStructure } from '../domain/deployment/validation/checkStructure.t
 import { checkFixedAddresses } from '../domain/deployment/validation/fixedAddresses.ts';
 import { withOriginalMasters } from '../domain/deployment/validation/outdatedRoles.ts';
 import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
-import { LOGIN_ADVICE, LOGIN_ITEM, refusedLogin, type Snapshot } from '../domain/liveState/snapshot.ts';
+import { type LiveSnapshot, LOGIN_ADVICE, LOGIN_ITEM, refusedLogin } from '../domain/liveState/snapshot.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../domain/scenario/workloadSettings.ts';
@@ -53,7 +53,7 @@ import {
 import { child } from '../util/parsing/yamlTree.ts';
 import { capitalizeAdvice } from '../util/text/format.ts';
 import { rememberPasswordsIn, withIsolatedSecrets } from '../util/text/knownPasswords.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { cachedLoad } from './loadCache.ts';
 import { reportOutsideSetup } from './outsideSetup.ts';
@@ -74,7 +74,7 @@ export function readDeploymentSource(
   path: string,
   options: LoadOptions,
   collectsAllErrors = false,
-): DeploymentSource {
+): SourcedDeployment {
   // `allow` applies to every format, and adds to what the files allow.
   const { set: settings = [] } = options;
   const set = settings.filter((each) => !isAllowSetting(each));
@@ -167,7 +167,7 @@ function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeplo
   };
 }
 
-function reportSnapshot({ nodes, assumptions }: Snapshot, folder: string, problems: Problems): void {
+function reportSnapshot({ nodes, assumptions }: LiveSnapshot, folder: string, problems: Problems): void {
   const servers = nodes.filter(({ kind }) => kind === 'server');
   // Any failure of a simulation may then come from the default settings.
   if (servers.some(refusedLogin) && servers.every(({ config }) => config === null))
@@ -185,7 +185,7 @@ function reportSnapshot({ nodes, assumptions }: Snapshot, folder: string, proble
   });
 }
 
-function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deployment {
+function deploymentFrom(source: SourcedDeployment, options: LoadOptions): Deployment {
   const { name, draft: unchecked, containers, keepsNames, placement, libraries = [], compose } = source;
   const { problems } = unchecked;
   const { asIfMended = false, sentinelsOptional = false } = options;

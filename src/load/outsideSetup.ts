@@ -16,7 +16,7 @@ import {
 } from '../util/parsing/problems.ts';
 import { pathKind, withoutTrackingReads } from '../util/parsing/readFiles.ts';
 import { isStream } from '../util/parsing/streamPaths.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { DOCUMENT, INSTALLS_SENTINEL, type TextFile, textFilesIn } from './sentinelMentions.ts';
 import { hasPlaceholder, lacksRoles, templateLimitAt } from './setupFiles.ts';
 import { reportTemplates } from './templateFiles.ts';
@@ -32,13 +32,13 @@ const SCRIPT = /\.(?:sh|bash|ps1|pp|sls|tf)$|^Vagrantfile$/;
 const PROGRAM = /\.(?:py|rb|[cm]?js|ts|go|php|pl)$/;
 const SENDS_MONITOR = /sentinel[\W_]{1,4}monitor\b/i;
 
-interface Line {
+interface SetupLine {
   readonly at: Position;
   readonly text: string;
 }
 
 /** The hosts of masters, which Redis accepts whatever they are. */
-function masterHostsOf({ redis, sentinels }: DeploymentDraft): Line[] {
+function masterHostsOf({ redis, sentinels }: DeploymentDraft): SetupLine[] {
   const lines = [
     ...redis.map(({ places }) => ({ place: places.get('replicaof'), index: 1 })),
     ...sentinels.flatMap(({ node, places }) =>
@@ -51,7 +51,7 @@ function masterHostsOf({ redis, sentinels }: DeploymentDraft): Line[] {
 }
 
 /** The files with a command that replaces a word of the line. */
-function toolsFor({ at, text }: Line, files: () => TextFile[]): TextFile[] {
+function toolsFor({ at, text }: SetupLine, files: () => TextFile[]): TextFile[] {
   const [, first, second] = TEMPLATE_MARK.exec(text) ?? [];
   const marked = first ?? second;
   const names = text.match(VARIABLE)?.map((name) => `\\b${name}\\b`) ?? [];
@@ -82,7 +82,7 @@ export function rejectPlaceholders(folder: string, problems: Problems): void {
 }
 
 /** Null if the line has no placeholder that another tool fills in. */
-function toolFor(line: Line, source: DeploymentSource, files: () => TextFile[]): string | null {
+function toolFor(line: SetupLine, source: SourcedDeployment, files: () => TextFile[]): string | null {
   const tools = toolsFor(line, files);
   // What the deployment's own scripts do with it has been simulated.
   if (!tools.every(isUnreadBy(source))) return null;
@@ -90,7 +90,7 @@ function toolFor(line: Line, source: DeploymentSource, files: () => TextFile[]):
   return TEMPLATE_MARK.test(line.text) ? 'another tool' : null;
 }
 
-function reportPlaceholder(source: DeploymentSource, files: () => TextFile[]): void {
+function reportPlaceholder(source: SourcedDeployment, files: () => TextFile[]): void {
   const { problems } = source.draft;
   const rejected = problems
     .filter(({ severity, rule }) => severity === 'error' && rule !== UNSUPPORTED_RULE)
@@ -110,7 +110,7 @@ function reportPlaceholder(source: DeploymentSource, files: () => TextFile[]): v
 }
 
 /** A script that installs Sentinel says nothing about containers. */
-function reportSentinelSetup(source: DeploymentSource, files: () => TextFile[]): void {
+function reportSentinelSetup(source: SourcedDeployment, files: () => TextFile[]): void {
   const { sentinels, problems } = source.draft;
   if (sentinels.some(({ node }) => node.config.masters.length > 0)) return;
   if (hasErrors(problems) || problems.some(({ code }) => code === 'unknown-roles')) return;
@@ -130,13 +130,13 @@ function reportSentinelSetup(source: DeploymentSource, files: () => TextFile[]):
 }
 
 /** The unknown files of an `include` pattern may have the lines that assign the roles. */
-function markUnknownIncludes({ draft }: DeploymentSource): void {
+function markUnknownIncludes({ draft }: SourcedDeployment): void {
   const { problems } = draft;
   const index = problems.findIndex(({ notChecked }) => notChecked === INCLUDE_ITEM);
   if (index >= 0 && lacksRoles(draft)) problems[index] = { ...problems[index]!, code: 'unknown-roles' };
 }
 
-export function reportOutsideSetup(path: string, source: DeploymentSource): void {
+export function reportOutsideSetup(path: string, source: SourcedDeployment): void {
   // The readers of templates know what they have filled in.
   if (isStream(path) || source.draft.renderedBy !== undefined) return;
   markUnknownIncludes(source);

@@ -8,10 +8,10 @@ import { mayBeAssigned } from '../input/compose/bindAddressCheck.ts';
 import { PRIVATE_ADDRESS } from '../input/compose/remoteAddresses.ts';
 import { addNote } from '../util/parsing/problems.ts';
 import { readText } from '../util/parsing/readFiles.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 
 /** The name of a container begins with that of its project, for which we take the folder's unless the files state one. */
-function projectBehind(host: string, { draft, compose }: DeploymentSource): string | null {
+function projectBehind(host: string, { draft, compose }: SourcedDeployment): string | null {
   if (compose === undefined) return null;
   const { name, files } = compose.project;
   const statesName = (file: string): boolean => {
@@ -27,7 +27,7 @@ function projectBehind(host: string, { draft, compose }: DeploymentSource): stri
 }
 
 /** What we chose and how to state it. Null if no other choice gives a server this address. */
-function choiceBehind(host: string, { draft, compose, containers }: DeploymentSource): string | null {
+function choiceBehind(host: string, { draft, compose, containers }: SourcedDeployment): string | null {
   if (compose === undefined) {
     const clusterIp = [...draft.aliases.keys()].find(
       (each) => isIP(each) && draft.wiring.invented?.has(each),
@@ -49,7 +49,7 @@ function choiceBehind(host: string, { draft, compose, containers }: DeploymentSo
   return null;
 }
 
-export function reportPossibleAddress(source: DeploymentSource): void {
+export function reportPossibleAddress(source: SourcedDeployment): void {
   const { draft } = source;
   const references = [
     ...draft.sentinels.flatMap(({ node, places }) =>

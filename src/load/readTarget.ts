@@ -41,7 +41,7 @@ import { listFolder, pathKind } from '../util/parsing/readFiles.ts';
 import { child, type YamlNode } from '../util/parsing/yamlTree.ts';
 import { formatList } from '../util/text/format.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import { readHelm, readRelease } from './helmSources.ts';
 import { dockerfilesOf, mayFillIn } from './imageFiles.ts';
@@ -70,7 +70,11 @@ function unknownStartError(dockerfile: string): InputError {
  * Reads a folder without a compose file: Helm values if it has them, otherwise one configuration file per
  * node.
  */
-function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
+function readPlainFolder(
+  folder: string,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+): SourcedDeployment {
   const problems: Problems = [];
   const values = valuesFileOf(folder, options.file ?? [], problems);
   if (values !== undefined) return readHelm(values, options, problems);
@@ -120,7 +124,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
   return { name: basename(resolve(folder)), draft, containers: false, dockerfile };
 }
 
-function composeSource(compose: ComposeDeployment, containers: boolean): DeploymentSource {
+function composeSource(compose: ComposeDeployment, containers: boolean): SourcedDeployment {
   const { project, nodes: draft } = compose;
   const placement = project.extension ?? undefined;
   const applications = applicationServices(project.services, draft.origins);
@@ -140,7 +144,7 @@ function composeSource(compose: ComposeDeployment, containers: boolean): Deploym
   return { name: project.name, draft, containers, placement, libraries, withProxies, compose, readFiles };
 }
 
-function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): DeploymentSource {
+function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): SourcedDeployment {
   const { project, nodes } = compose;
   if (options.hosts !== undefined && options.hosts.size > 0) {
     addError(nodes.problems, fileStart(project.file), '--hosts does not apply to a Compose file', {
@@ -153,7 +157,7 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
 }
 
 /** A folder stands for its manifests only if its other files are no deployment with Sentinels. */
-function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
+function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): SourcedDeployment {
   const isFolder = pathKind(path) === 'folder';
   const manifests = isFolder && isComposeFolder(path, options) ? [] : findManifests(path);
   const readOther = () => readOtherFormat(path, options, collectsAllErrors);
@@ -174,7 +178,7 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
   };
 }
 
-function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
+function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): SourcedDeployment {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !isComposeFolder(path, options)) {
     const machines = readMachineFolders(path, options, collectsAllErrors);
@@ -193,7 +197,11 @@ function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: 
   return published === null ? singleProjectSource(alone, options) : composeSource(published, false);
 }
 
-export function readTarget(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
+export function readTarget(
+  path: string,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+): SourcedDeployment {
   const read = (target: string, reading: LoadOptions) => readAnyFormat(target, reading, collectsAllErrors);
   const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
   const plain = readOrError(() => {

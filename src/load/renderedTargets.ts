@@ -17,7 +17,7 @@ import { isWithin } from '../util/paths.ts';
 import { projectThatCopies, readAnsibleProject, reportUnreadProject } from './ansibleSource.ts';
 import { chartsAt, lacksSentinels, readChart } from './chartSource.ts';
 import { isLoadable, severalError } from './chooseDeployment.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { templateLimitAt } from './setupFiles.ts';
@@ -32,7 +32,7 @@ export function readRendered(
   path: string,
   options: LoadOptions,
   collectsAllErrors: boolean,
-): DeploymentSource | null {
+): SourcedDeployment | null {
   const charts = chartsAt(path);
   const leftOut = charts.filter((chart) => !isWithin(path, chart) && lacksSentinels(chart, options));
   const [chart, ...others] = charts.filter((each) => !leftOut.includes(each));
@@ -55,7 +55,7 @@ export function readRendered(
 }
 
 /** The errors of a deployment with Sentinels are an answer too. */
-function needsRendering(path: string, plain: DeploymentSource | InputError): boolean {
+function needsRendering(path: string, plain: SourcedDeployment | InputError): boolean {
   const isRejected = plain instanceof InputError;
   if (!isRejected && isLoadable(plain)) return false;
   if (pathKind(path) !== 'folder') return isRejected;
@@ -66,10 +66,10 @@ function needsRendering(path: string, plain: DeploymentSource | InputError): boo
 /** Config files without a Sentinel do not hide a chart or playbook. If that does not load, they still do. */
 function aroundLoneFiles(
   path: string,
-  plain: DeploymentSource,
+  plain: SourcedDeployment,
   options: LoadOptions,
   collectsAllErrors: boolean,
-): DeploymentSource {
+): SourcedDeployment {
   const { containers, compose, draft } = plain;
   const hasSentinelFile = (folder: string): boolean =>
     draft.sentinels.every(({ node }) => isWithin(node.at.file, folder));
@@ -105,10 +105,10 @@ function asTemplateLimit(error: InputError): InputError {
 /** `plain` is what the other readers make of the path. */
 export function plainOrRendered(
   path: string,
-  plain: DeploymentSource | InputError,
+  plain: SourcedDeployment | InputError,
   options: LoadOptions,
   collectsAllErrors: boolean,
-): DeploymentSource {
+): SourcedDeployment {
   const rendered = needsRendering(path, plain) ? readRendered(path, options, collectsAllErrors) : null;
   if (rendered !== null) return rendered;
   if (plain instanceof InputError) throw asTemplateLimit(plain);

@@ -8,7 +8,7 @@ import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../uti
 import { readText } from '../util/parsing/readFiles.ts';
 import type { RepositoryFolder } from './repositoryFiles.ts';
 
-interface Kind {
+interface SetupFileKind {
   readonly role: 'template' | 'script' | 'proxy' | 'deployment';
   readonly name: RegExp;
   readonly content: RegExp;
@@ -17,7 +17,7 @@ interface Kind {
   readonly hasNoReader?: true;
 }
 
-export interface SetupFile extends Pick<Kind, 'role' | 'description' | 'hasNoReader'> {
+export interface SetupFile extends Pick<SetupFileKind, 'role' | 'description' | 'hasNoReader'> {
   readonly at: Position;
   /** Without comments. */
   readonly text: string;
@@ -33,7 +33,7 @@ const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;
 const SETS_UP = new RegExp(`${ADDS_SENTINEL.source}|${ADDS_REPLICA.source}`, 'i');
 
 /** The first that matches counts. */
-const KINDS: readonly Kind[] = [
+const KINDS: readonly SetupFileKind[] = [
   {
     role: 'proxy',
     name: /haproxy|\.cfg(?:\.\w+)?$/i,

@@ -9,7 +9,7 @@ import type { Diagnostic } from '../util/parsing/diagnostic.ts';
 import { addNote, fileStart, UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
 import { pathKind, readText } from '../util/parsing/readFiles.ts';
 import { escapeRegExp } from '../util/text/escapeRegExp.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { DOCUMENT, type TextFile } from './sentinelMentions.ts';
 import { lacksRoles } from './setupFiles.ts';
 
@@ -42,14 +42,14 @@ function generatesFrom({ text }: TextFile, file: string): boolean {
   );
 }
 
-interface Evidence {
+interface TemplateSign {
   readonly text: string;
   /** False if only the name suggests a template. */
   readonly isGenerated: boolean;
 }
 
 /** Says what shows that the file is a template. Null if nothing does. */
-function evidenceFor(file: string, isUnread: (script: TextFile) => boolean): Evidence | null {
+function evidenceFor(file: string, isUnread: (script: TextFile) => boolean): TemplateSign | null {
   if (pathKind(file) !== 'file') return null;
   const name = basename(file);
   const script = scriptsNear(file).find((each) => isUnread(each) && generatesFrom(each, file));
@@ -62,7 +62,10 @@ function evidenceFor(file: string, isUnread: (script: TextFile) => boolean): Evi
 }
 
 /** Redis refuses a mistyped line in every file that is made from the template. A name alone excuses only placeholders. */
-function holdsWhenFilled({ rule = 'does-not-start', at }: Diagnostic, { isGenerated }: Evidence): boolean {
+function holdsWhenFilled(
+  { rule = 'does-not-start', at }: Diagnostic,
+  { isGenerated }: TemplateSign,
+): boolean {
   if (isGenerated ? rule !== 'bad-directive' : !RULES_OF_LINES.test(rule)) return false;
   const values = readLineAt(at).trim().split(/\s+/).slice(1);
   const replaces = ({ text }: TextFile): boolean =>
@@ -89,7 +92,7 @@ export function templateLimitFor(error: Diagnostic): Diagnostic | null {
 
 /** What a container does with its own files is simulated, so only the files that define the nodes count. */
 export function reportTemplates(
-  { draft, compose }: DeploymentSource,
+  { draft, compose }: SourcedDeployment,
   isUnread: (script: TextFile) => boolean,
 ): void {
   const { redis, sentinels, problems } = draft;

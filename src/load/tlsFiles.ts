@@ -4,16 +4,13 @@ import { dirname, join, posix } from 'node:path';
 import { isTlsPort, listensOn, tlsOf } from '../../models/tls.ts';
 import { nodesOnSameMachine } from '../domain/deployment/addressResolution.ts';
 import { addNotChecked } from '../domain/deployment/coverage.ts';
-import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
+import type { DeploymentDraft, NodeDraft } from '../domain/deployment/deploymentDraft.ts';
 import { type BlockedStart, withBlockedStarts } from '../domain/deployment/validation/blockedStarts.ts';
 import type { NodeOrigin } from '../input/compose/containerNodes.ts';
 import { directivePosition } from '../lint/lintContext.ts';
 import { entryOf, mountOf, readFile, unlessFileError } from '../platforms/containers/containerFiles.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { expiryDayOf } from './certificateExpiry.ts';
-
-type NodeDraft = RedisDraft | SentinelDraft;
-type Origins = ReadonlyMap<string, NodeOrigin> | undefined;
 
 const CA_DIRECTIVES = ['tls-ca-cert-file', 'tls-ca-cert-dir'];
 const FILE_DIRECTIVES = ['tls-cert-file', 'tls-key-file', ...CA_DIRECTIVES];
@@ -52,7 +49,7 @@ function identityOf(
   each: NodeDraft,
   directive: string,
   { containerSetup }: DeploymentDraft,
-  origins: Origins,
+  origins: ReadonlyMap<string, NodeOrigin> | undefined,
 ): string | null {
   const { name } = each.node;
   const origin = origins?.get(name);
@@ -95,7 +92,11 @@ function textBeside(configFile: string, path: string): string {
   return opened.find((each) => 'text' in each)?.text ?? '';
 }
 
-function reportExpiry(nodes: readonly NodeDraft[], draft: DeploymentDraft, origins: Origins): void {
+function reportExpiry(
+  nodes: readonly NodeDraft[],
+  draft: DeploymentDraft,
+  origins: ReadonlyMap<string, NodeOrigin> | undefined,
+): void {
   const hasContainers = (origins ?? draft.containerSetup) !== undefined;
   for (const each of nodes)
     for (const directive of ['tls-cert-file', 'tls-client-cert-file', 'tls-ca-cert-file']) {
@@ -114,7 +115,11 @@ function reportExpiry(nodes: readonly NodeDraft[], draft: DeploymentDraft, origi
     }
 }
 
-function reportCertificates(nodes: readonly NodeDraft[], draft: DeploymentDraft, origins: Origins): void {
+function reportCertificates(
+  nodes: readonly NodeDraft[],
+  draft: DeploymentDraft,
+  origins: ReadonlyMap<string, NodeOrigin> | undefined,
+): void {
   const files = nodes.flatMap((each) =>
     FILE_DIRECTIVES.filter((directive) => argumentOf(each, directive) !== '').map((directive) => ({
       directive,
@@ -149,7 +154,10 @@ function reportCertificates(nodes: readonly NodeDraft[], draft: DeploymentDraft,
 }
 
 /** An inline topology has no files, and needs no certificates. */
-export function withTlsFilesChecked(draft: DeploymentDraft, origins: Origins): DeploymentDraft {
+export function withTlsFilesChecked(
+  draft: DeploymentDraft,
+  origins: ReadonlyMap<string, NodeOrigin> | undefined,
+): DeploymentDraft {
   const all = [...draft.redis, ...draft.sentinels];
   const nodes = all.filter((each) => tlsOf(each.node.config) !== undefined || isOn(each, 'tls-cluster'));
   if (draft.chart === undefined) reportCertificates(nodes, draft, origins);

@@ -9,7 +9,7 @@ import type { RedisNode, SentinelNode } from '../domain/deployment/deployment.ts
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import { isVersionAtLeast, serverHas } from '../domain/deployment/versions/versions.ts';
 
-interface Line {
+interface NodeDirective {
   /** Without the word `sentinel`. */
   readonly name: string;
   readonly args: readonly string[];
@@ -17,7 +17,7 @@ interface Line {
 }
 
 /** Sentinel ignores an empty `sentinel-user` or `sentinel-pass`. */
-function whyNoRestart({ name, args, node }: Line): string | null {
+function whyNoRestart({ name, args, node }: NodeDirective): string | null {
   if (!/^(?:auth|sentinel)-(?:pass|user)$/.test(name)) return null;
   const value = args.at(-1)!;
   const needsQuotes =
@@ -29,7 +29,7 @@ function whyNoRestart({ name, args, node }: Line): string | null {
     : null;
 }
 
-function whyRefused({ name, args, node }: Line): string | null {
+function whyRefused({ name, args, node }: NodeDirective): string | null {
   if (name === 'port' && node.config.port === 0) return 'the node does not listen on any port';
   const hasSeveralClasses = name === 'client-output-buffer-limit' && args.length > 4;
   return hasSeveralClasses && !isVersionAtLeast(node.server, '7.0')
@@ -38,7 +38,10 @@ function whyRefused({ name, args, node }: Line): string | null {
 }
 
 /** A real Sentinel 6.2 then marks a healthy master as down. A replica falls back to another address. */
-function whyNoConnection({ name, args: [first = ''], node }: Line, draft: DeploymentDraft): string | null {
+function whyNoConnection(
+  { name, args: [first = ''], node }: NodeDirective,
+  draft: DeploymentDraft,
+): string | null {
   if (name !== 'bind' || node.kind !== 'sentinel' || isVersionAtLeast(node.server, '7.0')) return null;
   const local = nodesOnSameMachine(node.name, draft.wiring);
   return isLoopback(first) && draft.redis.some((each) => !local.includes(each.node.name))
@@ -47,7 +50,7 @@ function whyNoConnection({ name, args: [first = ''], node }: Line, draft: Deploy
 }
 
 /** An absolute path of a host is assumed to exist. A relative one depends on how the node is started. */
-function whyNoFolder({ name, args: [path = ''] }: Line): string | null {
+function whyNoFolder({ name, args: [path = ''] }: NodeDirective): string | null {
   const folder =
     name === 'dir' ? path : name === 'logfile' || name === 'unixsocket' ? posix.dirname(path) : '.';
   return /^(?:\/|\.[/\\]?$|[a-z]:)/i.test(folder)
@@ -56,7 +59,10 @@ function whyNoFolder({ name, args: [path = ''] }: Line): string | null {
 }
 
 /** The readers of files settle these themselves. */
-function whyNotInTopology({ name, args, node }: Line, { redis, addresses }: DeploymentDraft): string | null {
+function whyNotInTopology(
+  { name, args, node }: NodeDirective,
+  { redis, addresses }: DeploymentDraft,
+): string | null {
   const isOwn = (host: string) =>
     /^(?:-|[*:]|0\.0\.0\.0$|$)/.test(host) ||
     isLoopback(host) ||

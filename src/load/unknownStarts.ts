@@ -1,13 +1,13 @@
 /** Finds containers that may start a Sentinel or a replica in a way that is not simulated. */
 
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
-import { type Field, field, listAt, scalarsBelow, textAt } from '../input/kubernetes/fields.ts';
+import { field, listAt, type ManifestField, scalarsBelow, textAt } from '../input/kubernetes/fields.ts';
 import { COPY_HINT } from '../input/waysOut.ts';
 import { isAssumedCopy } from '../platforms/containers/images/knownImages.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../util/parsing/problems.ts';
 import type { YamlNode } from '../util/parsing/yamlTree.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { addsMissingNodes } from './setupFiles.ts';
 
 /** A container that runs the default command of its image. */
@@ -25,7 +25,7 @@ const SENTINEL_PORT = /^26\d{3}$/;
 const podContainersOf = ({ objects = [] }: DeploymentDraft): YamlNode[] =>
   objects.flatMap(({ root }) => listAt(root, 'spec', 'template', 'spec', 'containers'));
 
-function containersOf({ compose, draft }: DeploymentSource): PlainContainer[] {
+function containersOf({ compose, draft }: SourcedDeployment): PlainContainer[] {
   if (compose !== undefined)
     return [...compose.nodes.origins.values()]
       .map(({ instance }) => instance.service)
@@ -57,7 +57,7 @@ function contradictionIn({ variables, ports }: PlainContainer): string | undefin
 }
 
 /** An image of another registry is taken for a copy of the official one, unless its container contradicts that. */
-function reportUnknownImage(source: DeploymentSource, problems: Problems): void {
+function reportUnknownImage(source: SourcedDeployment, problems: Problems): void {
   for (const container of containersOf(source)) {
     const contradiction = isAssumedCopy(container.image) && contradictionIn(container);
     if (!contradiction) continue;
@@ -72,7 +72,7 @@ function reportUnknownImage(source: DeploymentSource, problems: Problems): void 
 }
 
 /** Whether the commands, or a script of a ConfigMap that they name, set up nodes that the deployment lacks. */
-function setsUpNodes(commands: Field, draft: DeploymentDraft): boolean {
+function setsUpNodes(commands: ManifestField, draft: DeploymentDraft): boolean {
   const line = scalarsBelow(commands)
     .map(({ text }) => text)
     .join(' ');
@@ -111,7 +111,7 @@ function markSetupJobs(draft: DeploymentDraft): void {
   }
 }
 
-export function reportUnknownStarts(source: DeploymentSource): void {
+export function reportUnknownStarts(source: SourcedDeployment): void {
   const problems: Problems = [];
   reportUnknownImage(source, problems);
   reportSetupHook(source.draft, problems);

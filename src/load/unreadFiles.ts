@@ -13,7 +13,7 @@ import { pathKind, readText, withoutTrackingReads } from '../util/parsing/readFi
 import { isStream } from '../util/parsing/streamPaths.ts';
 import { isWithin } from '../util/paths.ts';
 import { formatList, pluralize } from '../util/text/format.ts';
-import type { DeploymentSource } from './deploymentSource.ts';
+import type { SourcedDeployment } from './deploymentSource.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 import { sentinelMentionIn, type TextFile, textFilesIn } from './sentinelMentions.ts';
 import { ADDS_SENTINEL, addsMissingNodes, type SetupFile, setupFilesIn } from './setupFiles.ts';
@@ -25,7 +25,7 @@ const VARIABLE_MASTER = /(?:replicaof|slaveof|monitor +\S+) +(?:\S+ +)?\S*[$%{]/
 const CONTAINER_FILE = /(?:Docker|Container)file|compose.*\.ya?ml$|^Chart\.yaml$/i;
 
 /** The files and folders that the reader has had. It reports by itself what it leaves out of them. */
-function usedPathsOf({ draft, compose, readFiles }: DeploymentSource): string[] {
+function usedPathsOf({ draft, compose, readFiles }: SourcedDeployment): string[] {
   const services = compose?.project.services ?? [];
   const steps = [...(compose?.nodes.origins.values() ?? [])].flatMap(({ image }) => image.steps);
   return [
@@ -37,7 +37,7 @@ function usedPathsOf({ draft, compose, readFiles }: DeploymentSource): string[] 
   ];
 }
 
-export function isUnreadBy(source: DeploymentSource): (file: TextFile) => boolean {
+export function isUnreadBy(source: SourcedDeployment): (file: TextFile) => boolean {
   const used = [...usedPathsOf(source), ...(source.readFiles?.withSection ?? [])];
   return ({ file }) => !used.some((each) => isWithin(file, each));
 }
@@ -54,7 +54,7 @@ function ownersOf(file: string, folders: readonly RepositoryFolder[]): string[] 
   });
 }
 
-function namesNode({ text }: SetupFile, { draft, containers }: DeploymentSource): boolean {
+function namesNode({ text }: SetupFile, { draft, containers }: SourcedDeployment): boolean {
   const names = [
     ...draft.redis.map(({ node }) => node.name),
     ...draft.aliases.keys(),
@@ -72,20 +72,20 @@ function namesNode({ text }: SetupFile, { draft, containers }: DeploymentSource)
   );
 }
 
-function usesPublishedPort({ text }: SetupFile, { draft }: DeploymentSource): boolean {
+function usesPublishedPort({ text }: SetupFile, { draft }: SourcedDeployment): boolean {
   return [...text.matchAll(/-cli\b.* -p *(\d+)/g)].some(([, port]) =>
     draft.wiring.localhostPorts?.has(Number(port)),
   );
 }
 
-function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
+function concernsNodes(file: SetupFile, source: SourcedDeployment): boolean {
   if (file.role === 'deployment') return false;
   if (file.role === 'proxy') return source.draft.renderedBy === 'Ansible' || namesNode(file, source);
   return ADDS_SENTINEL.test(file.text) && namesNode(file, source);
 }
 
 /** Where the files that were read have no Sentinel, any mention of one may be the cluster that the user means. */
-function nameOtherFiles(others: readonly string[], root: string, source: DeploymentSource): void {
+function nameOtherFiles(others: readonly string[], root: string, source: SourcedDeployment): void {
   const { sentinels, problems } = source.draft;
   const needsWayOut = sentinels.length === 0 && !hasErrors(problems) && !problems.some(hasWayOut);
   const named = others.slice(0, NAMED_MAX);
@@ -101,7 +101,7 @@ function nameOtherFiles(others: readonly string[], root: string, source: Deploym
   });
 }
 
-function report(path: string, source: DeploymentSource, { isStored }: LoadOptions): void {
+function report(path: string, source: SourcedDeployment, { isStored }: LoadOptions): void {
   const { draft, compose } = source;
   const isFolder = pathKind(path) === 'folder';
   const isAnsible = draft.renderedBy === 'Ansible';
@@ -145,6 +145,6 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
   if (isFolder && !isStored) nameOtherFiles(others, root, source);
 }
 
-export function reportUnreadFiles(path: string, source: DeploymentSource, options: LoadOptions): void {
+export function reportUnreadFiles(path: string, source: SourcedDeployment, options: LoadOptions): void {
   if (!isStream(path)) withoutTrackingReads(() => report(path, source, options));
 }

@@ -7,7 +7,7 @@ import { stringifyWithMaps } from './text/jsonWithMaps.ts';
 /** A command loads its target several times, and `--baseline` has two, each with its variants. */
 const MAX_ENTRIES = 16;
 
-interface Entry<Result> {
+interface CacheEntry<Result> {
   readonly key: string;
   readonly reads: readonly (Omit<RecordedRead, 'result'> & { readonly fingerprint: string })[];
   readonly result: Result;
@@ -20,10 +20,10 @@ export function fingerprintOf(result: unknown): string {
   return createHash('sha256').update(bytes).digest('base64');
 }
 
-const isUpToDate = ({ reads }: Entry<unknown>): boolean =>
+const isUpToDate = ({ reads }: CacheEntry<unknown>): boolean =>
   reads.every((read) => fingerprintOf(repeatRead(read)) === read.fingerprint);
 
-function entryOf<Result>(key: string, load: () => Result): Entry<Result> {
+function entryOf<Result>(key: string, load: () => Result): CacheEntry<Result> {
   const endRecording = startRecording();
   let result: Result;
   let reads: RecordedRead[];
@@ -44,7 +44,7 @@ export type ReadCache<Result> = (inputs: unknown, load: () => Result) => Result;
 
 export function createReadCache<Result>(): ReadCache<Result> {
   /** The most recently used first. */
-  let entries: readonly Entry<Result>[] = [];
+  let entries: readonly CacheEntry<Result>[] = [];
   return (inputs, load) => {
     // These decide which file a path names, and which helm renders a chart.
     const key = stringifyWithMaps([inputs, process.cwd(), homedir(), process.env.PATH]);

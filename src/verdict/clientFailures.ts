@@ -6,7 +6,7 @@ import { maskPasswordsIn } from '../domain/clients/maskPasswords.ts';
 import { APPLICATION_RULE } from '../domain/deployment/applicationWiring.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import type { Application } from '../experiment/runner/applications.ts';
+import type { ApplicationUnderTest } from '../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../experiment/runner/clientOutcomes.ts';
 import { isAllowedAt } from '../lint/readAllowed.ts';
 import type { RunResult } from '../simulation/run/simulate.ts';
@@ -43,7 +43,7 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
 }
 
 /** `failure` says what fails with this library. */
-function libraryFailure(application: Application, failure: Clauses): KnownFailure {
+function libraryFailure(application: ApplicationUnderTest, failure: Clauses): KnownFailure {
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
   const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
@@ -55,7 +55,7 @@ function libraryFailure(application: Application, failure: Clauses): KnownFailur
 }
 
 export interface OwnLibraryResult {
-  readonly application: Application;
+  readonly application: ApplicationUnderTest;
   readonly failedCheck?: string | undefined;
   /** What fails first with the library. */
   readonly failure: Clauses | undefined;

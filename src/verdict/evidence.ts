@@ -16,7 +16,7 @@ import { capitalize } from '../util/text/format.ts';
 import { applicationFailures } from './applicationFailures.ts';
 import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
 import { shortageFailures } from './exhaustedResources.ts';
-import { type Facts, factsOf, type KnownFacts } from './facts.ts';
+import { factsOf, type KnownFacts, type VerdictFacts } from './facts.ts';
 import { followUpFailures } from './followUpFailures.ts';
 import { ineffectiveActionFailures } from './ineffectiveActionFailures.ts';
 import { lintFailures } from './lintFailures.ts';
@@ -50,35 +50,35 @@ export type Caller =
 /** In the order of a report. What needs a further fault or condition must not hide what is certain. */
 const RANKS = ['required', 'leading', 'certain', 'unchecked', 'possible', 'last'] as const;
 
-type Skip = readonly [reason: string, ...callers: Caller[]];
+type SkipRule = readonly [reason: string, ...callers: Caller[]];
 
 /** `subject` is the application that a finding of `check` is about. */
-type Found = KnownFailure & { readonly subject?: string | undefined };
+type FoundFailure = KnownFailure & { readonly subject?: string | undefined };
 
-interface Row {
+interface WarningSource {
   /** For the manual. */
   readonly when: string;
-  find(facts: Facts): readonly Found[];
+  find(facts: VerdictFacts): readonly FoundFailure[];
   /** Default: `certain`. */
-  rank?(failure: KnownFailure, facts: Facts): (typeof RANKS)[number];
+  rank?(failure: KnownFailure, facts: VerdictFacts): (typeof RANKS)[number];
   /** Set if it reads only the one run, so that it applies to each run of a batch. */
   readonly isPerRun?: true;
-  readonly skippedBy: readonly Skip[];
+  readonly skippedBy: readonly SkipRule[];
 }
 
 const OTHER_ROW = 'Another row covers it.';
 const FEW_FAULTS = 'They try only the given faults, as `test --fault` does.';
 const NO_RECOVERY = 'They judge settings or alert rules, and search no faults.';
-const OWN_FINDINGS: Skip = ['They list these among their own findings.', 'check'];
-const OWN_CODE: Skip = [
+const OWN_FINDINGS: SkipRule = ['They list these among their own findings.', 'check'];
+const OWN_CODE: SkipRule = [
   'They judge your code, on a cluster that may be defective on purpose.',
   'rehearse',
   'assertions',
 ];
-const NO_FAULTS: readonly Skip[] = [OWN_CODE, [NO_RECOVERY, 'check', 'alerts']];
-const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simulate']];
-const NO_THRESHOLDS: Skip = ['They take no threshold, not even from the files.', 'survive', 'lab'];
-const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
+const NO_FAULTS: readonly SkipRule[] = [OWN_CODE, [NO_RECOVERY, 'check', 'alerts']];
+const NO_SEARCH: readonly SkipRule[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simulate']];
+const NO_THRESHOLDS: SkipRule = ['They take no threshold, not even from the files.', 'survive', 'lab'];
+const OWN_CHECKS: SkipRule = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
 
 const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
 
@@ -243,7 +243,7 @@ export const EVIDENCE = {
     rank: () => 'unchecked',
     skippedBy: [OWN_FINDINGS],
   },
-} satisfies Record<string, Row>;
+} satisfies Record<string, WarningSource>;
 
 /** The rows about one command's own question. Only that command has their facts, so it calls them itself. */
 export const COMMAND_EVIDENCE = {
@@ -275,19 +275,19 @@ export const COMMAND_EVIDENCE = {
   },
 };
 
-export const ROWS: readonly Row[] = Object.values(EVIDENCE);
+export const ROWS: readonly WarningSource[] = Object.values(EVIDENCE);
 /** What a report tells with any verdict, or without one. */
-export const LEADING_ROWS: readonly Row[] = [
+export const LEADING_ROWS: readonly WarningSource[] = [
   EVIDENCE.unsimulatedCommands,
   EVIDENCE.ineffectiveActions,
   EVIDENCE.failedStarts,
   EVIDENCE.refutingInput,
 ];
 /** What may make a result untrue. */
-export const REFUTING_ROWS: readonly Row[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
+export const REFUTING_ROWS: readonly WarningSource[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
-const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>
+const repeats = ({ code, allow = code, subject }: FoundFailure, earlier: KnownFailure): boolean =>
   allow === earlier.code && subject === earlier.application?.name;
 
 /** The most important first. */

@@ -10,7 +10,7 @@ import { withTestClients } from '../experiment/faults/testClients.ts';
 import { afterRunOf } from '../experiment/followUps/afterRun.ts';
 import type { Requirement } from '../experiment/requirements/evaluateRequirement.ts';
 import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
-import { type Application, untestedLibrariesOf } from '../experiment/runner/applications.ts';
+import { type ApplicationUnderTest, untestedLibrariesOf } from '../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
 import { runChecksOf } from '../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../simulation/run/scriptAssumptions.ts';
@@ -45,7 +45,7 @@ export interface KnownFacts {
   readonly scriptAssumptions?: readonly string[];
   readonly podRestarts?: readonly PodRestart[];
   /** The libraries of `--client`, which the caller's own runs have had in place of the project's. */
-  readonly namedLibraries?: readonly Application[];
+  readonly namedLibraries?: readonly ApplicationUnderTest[];
   /** The clients that the caller has simulated besides those of `prepared`. Default: `namedLibraries`. */
   readonly otherClients?: readonly Pick<ClientPlan, 'library'>[];
   readonly ownLibraries?: readonly OwnLibraryResult[];
@@ -117,4 +117,4 @@ export function factsOf(known: KnownFacts) {
   };
 }
 
-export type Facts = ReturnType<typeof factsOf>;
+export type VerdictFacts = ReturnType<typeof factsOf>;

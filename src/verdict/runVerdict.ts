@@ -2,7 +2,7 @@
 
 import type { CheckOutcome, KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../experiment/requirements/runThresholds.ts';
-import { type Application, selectApplications } from '../experiment/runner/applications.ts';
+import { type ApplicationUnderTest, selectApplications } from '../experiment/runner/applications.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import type { RunResult } from '../simulation/run/simulate.ts';
 import { type Forecasts, forecastsOf } from './clients/libraryForecasts.ts';
@@ -37,7 +37,7 @@ const CAUTIONS = [EVIDENCE.podRestarts, EVIDENCE.directConnections];
 export function furtherEvidenceOf(
   { prepared, namedRuns }: RunWithThresholds,
   run: RunResult,
-  requested: readonly Application[],
+  requested: readonly ApplicationUnderTest[],
   { runs, require }: { readonly runs: number; readonly require?: readonly string[] },
 ): FurtherEvidence {
   const { deployment } = prepared.scenario;

@@ -9,7 +9,7 @@ import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
 import type { Requirement } from '../experiment/requirements/evaluateRequirement.ts';
-import { type Application, withClientLibraries } from '../experiment/runner/applications.ts';
+import { type ApplicationUnderTest, withClientLibraries } from '../experiment/runner/applications.ts';
 import type { CaseOutcome } from '../experiment/runner/caseSampler.ts';
 import {
   caseAt,
@@ -51,7 +51,7 @@ interface TrialOptions {
 export function trySingleFaults(
   prepared: PreparedRun,
   seed: number,
-  applications: readonly Application[],
+  applications: readonly ApplicationUnderTest[],
   { repeats = false, requirements = [], scope }: TrialOptions = {},
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);

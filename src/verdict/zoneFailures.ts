@@ -9,14 +9,14 @@ import { majorityOnOneMachine } from '../lint/rules/majorityOnOneMachine.ts';
 import { replicasOnOneMachine } from '../lint/rules/replicasOnOneMachine.ts';
 import { findAll } from '../lint/runRules.ts';
 import { capitalize } from '../util/text/format.ts';
-import type { Facts } from './facts.ts';
+import type { VerdictFacts } from './facts.ts';
 import { faultSummary } from './faultSummary.ts';
 import { trySingleFaults } from './singleFaultEvidence.ts';
 
 const PLACEMENT_RULES = [majorityOnOneMachine, replicasOnOneMachine];
 
 /** A clause on the first run that fails with the zones as declared sites. */
-function failedRunText({ prepared, deployment, seed, requirements }: Facts): string | undefined {
+function failedRunText({ prepared, deployment, seed, requirements }: VerdictFacts): string | undefined {
   const declared = {
     ...prepared,
     scenario: { ...prepared.scenario, deployment: withCertainZones(deployment) },
@@ -33,7 +33,7 @@ function failedRunText({ prepared, deployment, seed, requirements }: Facts): str
   return `${failedRun.violation} when ${faultSummary({ ...scenario, timeline })}`;
 }
 
-export function assumedZoneFailures(facts: Facts): KnownFailure[] {
+export function assumedZoneFailures(facts: VerdictFacts): KnownFailure[] {
   const { prepared, deployment, lintContext, hasFatalZone } = facts;
   const zones = zonesOf(deployment);
   if (zones?.restsOn === undefined || hasTimeline(prepared) || allowsNotChecked(deployment, ZONES_ITEM))

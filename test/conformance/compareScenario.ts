@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { comparedDocumentSchema, RunNormalizer } from '../../src/addons/compare/comparedDocument.ts';
 import { type ComparedMeasure, compareRuns } from '../../src/addons/compare/compareRuns.ts';
-import type { ObservedRun } from '../../src/addons/compare/observedRun.ts';
+import type { RunObservations } from '../../src/addons/compare/observedRun.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { outagesOf, type RunOutages } from './compareOutages.ts';
 import { failoverSequences, type SentinelRole } from './failoverOrder.ts';
@@ -43,7 +43,8 @@ export function compareScenario(name: string, seeds: number): ScenarioComparison
   const observe = (document: unknown) => observer.normalize(comparedDocumentSchema.parse(document));
   const recorded = recordings.map(observe);
   const hasOnlyClients = recorded.every(({ events, finalFacts }) => events.length + finalFacts.length === 0);
-  const asRecorded = (run: ObservedRun) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);
+  const asRecorded = (run: RunObservations) =>
+    hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run;
   const runs = Array.from({ length: seeds }, (_, index) => {
     const { document } = simulate(prepared, index + 1);
     return { observed: asRecorded(observe(document)), outages: outagesOf(document) };

@@ -3,6 +3,7 @@
  * all library models share: write bookkeeping, timers, CPU contention and connections.
  */
 import type { Message, Reply } from '../../commands.ts';
+import type { HostPort } from '../../network/address.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../process.ts';
 import { drawBelow, drawFrom, drawUint32, type RandomStream } from '../../random.ts';
 import { authenticate } from '../authenticate.ts';
@@ -79,7 +80,7 @@ export interface Application<LibraryState = unknown> extends WriteRecord {
   readonly schedulerRng: RandomStream;
 }
 
-type Handler<LibraryState> = (application: Application<LibraryState>, host: Host) => void;
+type ApplicationHandler<LibraryState> = (application: Application<LibraryState>, host: Host) => void;
 
 /** The model of one client library: its options and its event handlers. */
 export interface Library<LibraryState> {
@@ -99,9 +100,9 @@ export interface Library<LibraryState> {
   /** Creates the library's initial state. */
   create(spec: ApplicationSpec): LibraryState;
   /** Called when the application creates its client object. */
-  start: Handler<LibraryState>;
+  start: ApplicationHandler<LibraryState>;
   /** Called for each write. The library completes the write with {@link acknowledge} or {@link reject}. */
-  write: Handler<LibraryState>;
+  write: ApplicationHandler<LibraryState>;
   connected(application: Application<LibraryState>, host: Host, connection: ConnectionId): void;
   /** Called when a connection closes or a connection attempt fails. */
   lost(
@@ -119,9 +120,9 @@ export interface Library<LibraryState> {
   /** Set if `receive` handles WRONGPASS. Otherwise that reply closes the connection, and `lost` is called. */
   readonly receivesRefusedLogin?: true;
   /** The handler of each timer, indexed like {@link Application.timers}. */
-  readonly timers: readonly Handler<LibraryState>[];
+  readonly timers: readonly ApplicationHandler<LibraryState>[];
   /** Called after each message on the subscription's connection. */
-  subscriptionMessage?: Handler<LibraryState>;
+  subscriptionMessage?: ApplicationHandler<LibraryState>;
   /** True if the running timers only fail commands, and none will close the connection to a silent master. */
   keepsSilentConnection?(application: Application<LibraryState>): boolean;
   /** The library writes to an old master that comes back, until it is demoted. No option prevents that. */
@@ -319,32 +320,31 @@ export function helperThreadDelayUs(application: Application, durationUs: number
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-}
-
 /** A connection opened by a client library. */
-export interface Link {
+export interface LibraryLink {
   /** 0 if the connection has closed. */
   connection: ConnectionId;
-  readonly endpoint: Endpoint;
+  readonly endpoint: HostPort;
   /** The number of outstanding replies to the handshake commands. */
   handshakeReplies: number;
 }
 
-export function isSameEndpoint(one: Endpoint, other: Endpoint): boolean {
+export function isSameEndpoint(one: HostPort, other: HostPort): boolean {
   return one.host === other.host && one.port === other.port;
 }
 
 /** Starts connecting to `endpoint`. Returns null if the hostname does not resolve. */
-export function openLink(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Link | null {
+export function openLink(
+  host: Host,
+  endpoint: HostPort,
+  keepAlive: KeepAlive | null = null,
+): LibraryLink | null {
   const address = host.resolve(endpoint.host);
   if (address === null) return null;
   return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, handshakeReplies: 0 };
 }
 
-export function closeLink(host: Host, link: Link | null): void {
+export function closeLink(host: Host, link: LibraryLink | null): void {
   if (link !== null && link.connection !== 0) host.close(link.connection);
 }
 
@@ -354,7 +354,7 @@ export function closeLink(host: Host, link: Link | null): void {
  */
 export function sendHandshake(
   host: Host,
-  link: Link,
+  link: LibraryLink,
   { user, password }: { readonly user: string | null; readonly password: string | null },
 ): void {
   link.handshakeReplies = 1 + authenticate(host, link.connection, password, user);

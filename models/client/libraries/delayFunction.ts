@@ -11,7 +11,7 @@ export type Delay = string | null;
  * A value in a delay function. As a result, a number is a delay in milliseconds, and null or false means no
  * further attempt.
  */
-type Value = number | null | boolean;
+type DelayValue = number | null | boolean;
 
 type Random = () => number;
 
@@ -55,7 +55,12 @@ const OPERATORS: readonly Readonly<Record<string, (left: number, right: number) 
   { '*': (a, b) => a * b, '/': (a, b) => a / b, '%': (a, b) => a % b },
 ];
 
-const CONSTANTS: Readonly<Record<string, Value>> = { null: null, undefined: null, false: false, true: true };
+const CONSTANTS: Readonly<Record<string, DelayValue>> = {
+  null: null,
+  undefined: null,
+  false: false,
+  true: true,
+};
 
 /** Returns the index of the token at which the function body starts; 0 for a bare expression. */
 function findBodyStart(tokens: readonly string[]): number {
@@ -66,7 +71,7 @@ function findBodyStart(tokens: readonly string[]): number {
 class DelayEvaluator {
   readonly #tokens: readonly string[];
   readonly #random: Random;
-  readonly #variables = new Map<string, Value>();
+  readonly #variables = new Map<string, DelayValue>();
   #position = 0;
 
   constructor(text: string, times: number, random: Random) {
@@ -79,7 +84,7 @@ class DelayEvaluator {
     if (parameter !== undefined) this.#variables.set(parameter, times);
   }
 
-  result(): Value {
+  result(): DelayValue {
     const value = this.#accept('{') ? (this.#body() ?? null) : this.#conditional();
     this.#accept(';');
     if (this.#position < this.#tokens.length) throw new DelaySyntaxError();
@@ -90,8 +95,8 @@ class DelayEvaluator {
    * Evaluates statements (`const`, `let`, `if`, `return`) up to the closing brace. Returns undefined if none
    * of them returned.
    */
-  #body(): Value | undefined {
-    let returned: Value | undefined;
+  #body(): DelayValue | undefined {
+    let returned: DelayValue | undefined;
     while (!this.#accept('}')) {
       const value = this.#statement();
       returned ??= value;
@@ -99,7 +104,7 @@ class DelayEvaluator {
     return returned;
   }
 
-  #statement(): Value | undefined {
+  #statement(): DelayValue | undefined {
     if (this.#accept('{')) return this.#body();
     if (this.#accept('if')) {
       const condition = this.#group();
@@ -120,7 +125,7 @@ class DelayEvaluator {
     return value ?? false;
   }
 
-  #conditional(): Value {
+  #conditional(): DelayValue {
     const value = this.#binary(0);
     if (!this.#accept('?')) return value;
     const whenTrue = this.#conditional();
@@ -129,7 +134,7 @@ class DelayEvaluator {
     return value ? whenTrue : whenFalse;
   }
 
-  #binary(level: number): Value {
+  #binary(level: number): DelayValue {
     const operators = OPERATORS[level];
     if (operators === undefined) return this.#power();
     let value = this.#binary(level + 1);
@@ -144,13 +149,13 @@ class DelayEvaluator {
     return value;
   }
 
-  #power(): Value {
+  #power(): DelayValue {
     if (this.#accept('-')) return -Number(this.#power());
     const base = this.#operand();
     return this.#accept('**') ? Number(base) ** Number(this.#power()) : base;
   }
 
-  #operand(): Value {
+  #operand(): DelayValue {
     if (this.#peek() === '(') return this.#group();
     const token = this.#next();
     if (/^\d/.test(token)) return Number(token);
@@ -160,7 +165,7 @@ class DelayEvaluator {
     return known;
   }
 
-  #group(): Value {
+  #group(): DelayValue {
     this.#expect('(');
     const value = this.#conditional();
     this.#expect(')');

@@ -5,6 +5,7 @@
  */
 
 import type { Message, Reply } from '../../commands.ts';
+import type { HostPort } from '../../network/address.ts';
 import type { ConnectionId, Host } from '../../process.ts';
 import { bulkStringsOf } from '../discovery.ts';
 import { type ClientErrorKind, errorKind } from '../refusals.ts';
@@ -14,10 +15,9 @@ import {
   type ApplicationSpec,
   acknowledge,
   closeLink,
-  type Endpoint,
   isSameEndpoint,
   type Library,
-  type Link,
+  type LibraryLink,
   NEVER,
   openLink,
   reject,
@@ -61,9 +61,9 @@ const OPTIONS = {
 const TIMER = { blocked: 0, listeners: 1 } as const;
 
 /** A thread that monitors one Sentinel. */
-interface Listener {
+interface MasterListener {
   readonly address: SentinelAddress;
-  link: Link | null;
+  link: LibraryLink | null;
   /** True once the Sentinel has answered the query for the master. */
   hasMasterReply: boolean;
   /** When the connection or query times out or, while disconnected, when the thread reconnects. */
@@ -72,15 +72,15 @@ interface Listener {
 
 interface JedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
-  readonly listeners: readonly Listener[];
-  master: Endpoint | null;
-  link: Link | null;
+  readonly listeners: readonly MasterListener[];
+  master: HostPort | null;
+  link: LibraryLink | null;
 
   /** True if the server has closed the idle connection, which the next call discovers. */
   isStale: boolean;
 }
 
-type Client = Application<JedisState>;
+type JedisClient = Application<JedisState>;
 
 function createState({ options, sentinels }: ApplicationSpec): JedisState {
   return {
@@ -94,7 +94,7 @@ function createState({ options, sentinels }: ApplicationSpec): JedisState {
 
 // --- Sentinels --------------------------------------------------------------------------------------------------
 
-function listen(client: Client, host: Host, listener: Listener): void {
+function listen(client: JedisClient, host: Host, listener: MasterListener): void {
   listener.hasMasterReply = false;
   listener.link = openLink(host, listener.address);
   const { connectionTimeoutMillis } = client.state.options.sentinelClientConfig;
@@ -103,18 +103,18 @@ function listen(client: Client, host: Host, listener: Listener): void {
 }
 
 /** Disconnects a listener, which reconnects after `subscribeRetryWaitTimeMillis`. */
-function stopListening(client: Client, host: Host, listener: Listener): void {
+function stopListening(client: JedisClient, host: Host, listener: MasterListener): void {
   closeLink(host, listener.link);
   listener.link = null;
   listener.dueUs = host.nowUs + client.state.options.subscribeRetryWaitTimeMillis;
 }
 
 /** Sets the timer that all listener threads share to their earliest deadline. */
-function scheduleListeners({ state, timers }: Client): void {
+function scheduleListeners({ state, timers }: JedisClient): void {
   timers[TIMER.listeners] = Math.min(...state.listeners.map(({ dueUs }) => dueUs));
 }
 
-function wakeListeners(client: Client, host: Host): void {
+function wakeListeners(client: JedisClient, host: Host): void {
   for (const listener of client.state.listeners) {
     if (listener.dueUs > host.nowUs) continue;
     if (listener.link === null) listen(client, host, listener);
@@ -123,7 +123,12 @@ function wakeListeners(client: Client, host: Host): void {
   scheduleListeners(client);
 }
 
-function onSentinelMessage(client: Client, host: Host, listener: Listener, message: Message): void {
+function onSentinelMessage(
+  client: JedisClient,
+  host: Host,
+  listener: MasterListener,
+  message: Message,
+): void {
   const link = listener.link!;
   const { masterName } = client.spec;
   if (link.handshakeReplies > 0) {
@@ -142,7 +147,7 @@ function onSentinelMessage(client: Client, host: Host, listener: Listener, messa
 }
 
 /** Switches to a new master. An idle connection is closed; one in use stays open until its reply arrives. */
-function changeMaster(client: Client, host: Host, master: Endpoint): void {
+function changeMaster(client: JedisClient, host: Host, master: HostPort): void {
   const { state } = client;
   if (state.master !== null && isSameEndpoint(state.master, master)) return;
   const isFirst = state.master === null;
@@ -153,7 +158,7 @@ function changeMaster(client: Client, host: Host, master: Endpoint): void {
 
 // --- Writes -----------------------------------------------------------------------------------------------------
 
-function write(client: Client, host: Host): void {
+function write(client: JedisClient, host: Host): void {
   const { state } = client;
   if (state.master === null) return;
   if (state.isStale) {
@@ -169,12 +174,12 @@ function write(client: Client, host: Host): void {
   else setTimer(client, host, TIMER.blocked, state.options.clientConfig.connectionTimeoutMillis || null);
 }
 
-function send(client: Client, host: Host): void {
+function send(client: JedisClient, host: Host): void {
   sendWrite(client, host, client.state.link!.connection, client.sequence);
   awaitReply(client, host);
 }
 
-function awaitReply(client: Client, host: Host): void {
+function awaitReply(client: JedisClient, host: Host): void {
   const { socketTimeoutMillis, blockingSocketTimeoutMillis } = client.state.options.clientConfig;
   const isBlocking = client.task.command === 'BLPOP' && client.state.link!.handshakeReplies === 0;
   setTimer(
@@ -185,7 +190,7 @@ function awaitReply(client: Client, host: Host): void {
   );
 }
 
-function onReply(client: Client, host: Host, reply: Reply): void {
+function onReply(client: JedisClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.link!;
   if (link.handshakeReplies > 0) {
@@ -198,13 +203,13 @@ function onReply(client: Client, host: Host, reply: Reply): void {
   if (!isSameEndpoint(link.endpoint, state.master!)) dropConnection(client, host);
 }
 
-function fail(client: Client, host: Host, reason: ClientErrorKind): void {
+function fail(client: JedisClient, host: Host, reason: ClientErrorKind): void {
   stopTimer(client, TIMER.blocked);
   dropConnection(client, host);
   reject(client, host, reason);
 }
 
-function dropConnection({ state }: Client, host: Host): void {
+function dropConnection({ state }: JedisClient, host: Host): void {
   closeLink(host, state.link);
   state.link = null;
   state.isStale = false;
@@ -212,7 +217,7 @@ function dropConnection({ state }: Client, host: Host): void {
 
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
-function findListener({ listeners }: JedisState, connection: ConnectionId): Listener | undefined {
+function findListener({ listeners }: JedisState, connection: ConnectionId): MasterListener | undefined {
   return listeners.find(({ link }) => link?.connection === connection);
 }
 

@@ -1,11 +1,11 @@
 /** Parses Sentinel's descriptions of masters, replicas and Sentinels for the client library models. */
 import type { Reply } from '../../commands.ts';
+import type { HostPort } from '../../network/address.ts';
 import { wordBehind } from '../../replyMap.ts';
-import type { Endpoint } from './application.ts';
 
 export interface InstanceInfo {
   readonly name: string;
-  readonly endpoint: Endpoint;
+  readonly endpoint: HostPort;
   readonly flags: readonly string[];
   readonly otherSentinels: number;
 }
@@ -33,7 +33,7 @@ export function hasFlag({ flags }: InstanceInfo, unwanted: readonly string[]): b
 }
 
 /** Returns the addresses of the listed instances that have none of the `unwanted` flags. */
-export function endpointsOf(reply: Reply, unwanted: readonly string[]): Endpoint[] {
+export function endpointsOf(reply: Reply, unwanted: readonly string[]): HostPort[] {
   return parseInstances(reply)
     .filter((instance) => !hasFlag(instance, unwanted))
     .map(({ endpoint }) => endpoint);

@@ -2,7 +2,7 @@
 import { usersOf } from '../../acl/userLine.ts';
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import { addressOf, type ClientListEntry, formatClientListLine } from '../../connection/clientListLine.ts';
-import type { Endpoint } from '../../connection/endpoint.ts';
+import type { CommandEndpoint } from '../../connection/endpoint.ts';
 import { refuseListValue, setClientName } from '../../connection/session.ts';
 import {
   ANY,
@@ -33,7 +33,7 @@ function typeFilter(type: string): Filter | Reply {
   return (client) => flags.test(client.flags);
 }
 
-function lines({ traits }: Endpoint, clients: readonly ClientListEntry[]): Reply {
+function lines({ traits }: CommandEndpoint, clients: readonly ClientListEntry[]): Reply {
   return {
     kind: 'verbatim',
     text: clients.map((each) => `${formatClientListLine(traits, each)}\n`).join(''),
@@ -41,7 +41,7 @@ function lines({ traits }: Endpoint, clients: readonly ClientListEntry[]): Reply
   };
 }
 
-function list(endpoint: Endpoint, [option, ...values]: readonly string[]): Reply {
+function list(endpoint: CommandEndpoint, [option, ...values]: readonly string[]): Reply {
   const clients = endpoint.clients();
   if (option === undefined) return lines(endpoint, clients);
   if (option.toUpperCase() === 'TYPE' && values.length === 1) {
@@ -54,7 +54,7 @@ function list(endpoint: Endpoint, [option, ...values]: readonly string[]): Reply
   return lines(endpoint, chosen);
 }
 
-function killFilter({ accounts, caller }: Endpoint, option: string, value: string): Filter | Reply {
+function killFilter({ accounts, caller }: CommandEndpoint, option: string, value: string): Filter | Reply {
   switch (option) {
     case 'ID':
       if (!isInteger(value) || Number(value) < 1) return errorReply('ERR client-id should be greater than 0');
@@ -77,7 +77,7 @@ function killFilter({ accounts, caller }: Endpoint, option: string, value: strin
   }
 }
 
-function kill(endpoint: Endpoint, args: readonly string[]): Reply {
+function kill(endpoint: CommandEndpoint, args: readonly string[]): Reply {
   const isOldForm = args.length === 1;
   const words = isOldForm ? ['ADDR', args[0]!, 'SKIPME', 'no'] : ['SKIPME', 'yes', ...args];
   if (words.length % 2 === 1) return SYNTAX;
@@ -96,14 +96,14 @@ function kill(endpoint: Endpoint, args: readonly string[]): Reply {
 }
 
 /** Only a CLIENT PAUSE with bad arguments gets here; a valid one is a typed request. */
-function refusePause(_endpoint: Endpoint, [timeout, ...rest]: readonly string[]): Reply {
+function refusePause(_endpoint: CommandEndpoint, [timeout, ...rest]: readonly string[]): Reply {
   if (rest.length > 1) return subcommandSyntax('client', 'pause');
   if (!/^(write|all)$/i.test(rest[0] ?? 'all'))
     return errorReply('ERR CLIENT PAUSE mode must be WRITE or ALL');
   return errorReply(`ERR timeout is ${isInteger(timeout!) ? 'negative' : 'not an integer or out of range'}`);
 }
 
-function setInfo({ caller }: Endpoint, [option, value]: readonly string[]): Reply {
+function setInfo({ caller }: CommandEndpoint, [option, value]: readonly string[]): Reply {
   const field = lookUp(
     { 'lib-name': 'libraryName', 'lib-ver': 'libraryVersion' } as const,
     option!.toLowerCase(),
@@ -114,7 +114,7 @@ function setInfo({ caller }: Endpoint, [option, value]: readonly string[]): Repl
   return refusal ?? OK;
 }
 
-const SUBCOMMANDS: Subcommands<Endpoint> = {
+const SUBCOMMANDS: Subcommands<CommandEndpoint> = {
   list: { least: 0, most: ANY, run: list },
   kill: { least: 1, most: ANY, run: kill },
   info: { least: 0, run: (endpoint) => list(endpoint, ['ID', String(endpoint.caller.connection)]) },
@@ -127,9 +127,9 @@ const SUBCOMMANDS: Subcommands<Endpoint> = {
   ...unsimulated('caching', 'help', 'reply', 'tracking', 'trackinginfo', 'unblock'),
 };
 
-const WITH_SETINFO: Subcommands<Endpoint> = { ...SUBCOMMANDS, setinfo: { least: 2, run: setInfo } };
+const WITH_SETINFO: Subcommands<CommandEndpoint> = { ...SUBCOMMANDS, setinfo: { least: 2, run: setInfo } };
 
-export function clientCommand(endpoint: Endpoint, args: readonly string[]): Reply {
+export function clientCommand(endpoint: CommandEndpoint, args: readonly string[]): Reply {
   const { traits } = endpoint;
   const subcommands = traits.clientSetInfo ? WITH_SETINFO : SUBCOMMANDS;
   const isKnown = lookUp(subcommands, args[0]?.toLowerCase() ?? '') !== undefined;

@@ -3,7 +3,7 @@
 import { defaultLimits, needsNoAuth } from '../../acl/access.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';
 import { OK, type Reply } from '../../commands.ts';
-import type { AclEndpoint, Endpoint } from '../../connection/endpoint.ts';
+import type { AclEndpoint, CommandEndpoint } from '../../connection/endpoint.ts';
 import {
   ANY,
   runSubcommand,
@@ -26,7 +26,7 @@ import { hello } from './helloCommand.ts';
 import type { CommandHandler } from './scriptCalls.ts';
 import { resetTransaction } from './transactionState.ts';
 
-function endpointOf(state: RedisState, host: Host, caller: Client): Endpoint {
+function endpointOf(state: RedisState, host: Host, caller: Client): CommandEndpoint {
   return {
     traits: state.traits,
     accounts: state.config,
@@ -74,10 +74,10 @@ function reset(state: RedisState, _host: Host, client: Client): Reply {
   return { kind: 'status', text: 'RESET', switchesTo: 2 };
 }
 
-type Subscribers = ReadonlyMap<string, readonly ConnectionId[]>;
+type ChannelSubscribers = ReadonlyMap<string, readonly ConnectionId[]>;
 
 function activeChannels(
-  subscribers: Subscribers,
+  subscribers: ChannelSubscribers,
   subcommand: string,
   [pattern, ...rest]: readonly string[],
 ): Reply {
@@ -87,7 +87,7 @@ function activeChannels(
   );
 }
 
-function subscriberCounts(subscribers: Subscribers, channels: readonly string[]): Reply {
+function subscriberCounts(subscribers: ChannelSubscribers, channels: readonly string[]): Reply {
   return array(
     channels.flatMap((channel) => [bulk(channel), integer(subscribers.get(channel)?.length ?? 0)]),
   );

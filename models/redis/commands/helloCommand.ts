@@ -1,7 +1,7 @@
 /** HELLO, for servers and Sentinels: chooses the protocol, and can log in and name the client at once. */
 import { needsNoAuth } from '../../acl/access.ts';
 import { errorReply, type Reply } from '../../commands.ts';
-import type { Endpoint } from '../../connection/endpoint.ts';
+import type { CommandEndpoint } from '../../connection/endpoint.ts';
 import { authenticate, refuseListValue } from '../../connection/session.ts';
 import { array, bulk, integer } from '../../replies.ts';
 
@@ -11,7 +11,7 @@ const NOAUTH = errorReply(
   'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
 );
 
-export function hello({ traits, accounts, role, caller }: Endpoint, args: readonly string[]): Reply {
+export function hello({ traits, accounts, role, caller }: CommandEndpoint, args: readonly string[]): Reply {
   const [version = String(caller.protocol)] = args;
   if (!/^(0|-?[1-9]\d*)$/.test(version)) return NOT_A_VERSION;
   if (version !== '2' && version !== '3') return NOPROTO;

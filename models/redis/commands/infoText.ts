@@ -3,11 +3,11 @@
 import type { NodeInfo, ReplicaSideInfo } from '../../commands.ts';
 import { DEFAULT_TRAITS, modeFieldName, versionFields } from '../../serverTraits.ts';
 
-type Line = readonly [string, string | number];
+type InfoLine = readonly [string, string | number];
 
 const flag = (value: boolean): number => (value ? 1 : 0);
 
-const SECTIONS: readonly (readonly [string, (info: NodeInfo) => readonly Line[]])[] = [
+const SECTIONS: readonly (readonly [string, (info: NodeInfo) => readonly InfoLine[]])[] = [
   ['Server', serverLines],
   ['Persistence', persistenceLines],
   ['Stats', statsLines],
@@ -32,7 +32,7 @@ export function renderInfo(info: NodeInfo, sections: readonly string[]): string 
 }
 
 /** The Server section (R-INFO-3). */
-function serverLines(info: NodeInfo): readonly Line[] {
+function serverLines(info: NodeInfo): readonly InfoLine[] {
   const { traits = DEFAULT_TRAITS } = info;
   return [
     ...versionFields(traits),
@@ -43,7 +43,7 @@ function serverLines(info: NodeInfo): readonly Line[] {
   ];
 }
 
-function persistenceLines(info: NodeInfo): readonly Line[] {
+function persistenceLines(info: NodeInfo): readonly InfoLine[] {
   return [
     ['loading', flag(info.loading)],
     ['rdb_changes_since_last_save', info.rdb_changes_since_last_save],
@@ -55,7 +55,7 @@ function persistenceLines(info: NodeInfo): readonly Line[] {
   ];
 }
 
-function statsLines(info: NodeInfo): readonly Line[] {
+function statsLines(info: NodeInfo): readonly InfoLine[] {
   return [
     ['sync_full', info.sync_full],
     ['sync_partial_ok', info.sync_partial_ok],
@@ -64,8 +64,8 @@ function statsLines(info: NodeInfo): readonly Line[] {
 }
 
 /** The Replication section, in Redis's order (R-INFO-1, R-INFO-2). */
-export function replicationLines(info: NodeInfo): readonly Line[] {
-  const lines: Line[] = [['role', info.role]];
+export function replicationLines(info: NodeInfo): readonly InfoLine[] {
+  const lines: InfoLine[] = [['role', info.role]];
   if (info.replica !== null) lines.push(...replicaSideLines(info.replica));
   lines.push(['connected_slaves', info.connected_slaves]);
   if (info.min_slaves_good_slaves !== null)
@@ -89,8 +89,8 @@ export function replicationLines(info: NodeInfo): readonly Line[] {
   return lines;
 }
 
-function replicaSideLines(replica: ReplicaSideInfo): readonly Line[] {
-  const lines: Line[] = [
+function replicaSideLines(replica: ReplicaSideInfo): readonly InfoLine[] {
+  const lines: InfoLine[] = [
     ['master_host', replica.master_host],
     ['master_port', replica.master_port],
     ['master_link_status', replica.master_link_status],
@@ -109,6 +109,6 @@ function replicaSideLines(replica: ReplicaSideInfo): readonly Line[] {
   return lines;
 }
 
-function keyspaceLines(info: NodeInfo): readonly Line[] {
+function keyspaceLines(info: NodeInfo): readonly InfoLine[] {
   return info.keys === 0 ? [] : [['db0', `keys=${info.keys},expires=0,avg_ttl=0`]];
 }

@@ -3,7 +3,7 @@ import type { RedisConfig } from './config.ts';
 import { INT_MAX, LONG_MAX, UINT_MAX } from './directiveValues.ts';
 
 /** The type of a directive's value: boolean, integer, memory size, string, enum, or a syntax of its own. */
-export type ValueType =
+export type DirectiveType =
   | { readonly type: 'boolean' }
   /** `clamp`: a value outside this range is accepted, and replaced by the nearest bound. */
   | {
@@ -29,7 +29,7 @@ export type ValueType =
 export interface Directive {
   readonly name: string;
   readonly aliases: readonly string[];
-  readonly value: ValueType;
+  readonly value: DirectiveType;
   /** The field of the configuration. Null if the value is kept as text, without effect. */
   readonly field: keyof RedisConfig | null;
   /** What CONFIG GET shows while the directive is not set; only used without a field. */
@@ -42,13 +42,13 @@ export interface Directive {
   readonly trait?: 'rdbChannel' | 'dualChannel';
 }
 
-export const BOOLEAN: ValueType = { type: 'boolean' };
-export const STRING: ValueType = { type: 'string' };
-const SPECIAL: ValueType = { type: 'special' };
-const COUNT: ValueType = { type: 'integer', min: 0, max: INT_MAX };
-const POSITIVE: ValueType = { type: 'integer', min: 1, max: INT_MAX };
-const PORT: ValueType = { type: 'integer', min: 0, max: 65_535 };
-const SHUTDOWN_FLAGS: ValueType = { type: 'flags', words: ['default', 'save', 'nosave', 'now', 'force'] };
+export const BOOLEAN: DirectiveType = { type: 'boolean' };
+export const STRING: DirectiveType = { type: 'string' };
+const SPECIAL: DirectiveType = { type: 'special' };
+const COUNT: DirectiveType = { type: 'integer', min: 0, max: INT_MAX };
+const POSITIVE: DirectiveType = { type: 'integer', min: 1, max: INT_MAX };
+const PORT: DirectiveType = { type: 'integer', min: 0, max: 65_535 };
+const SHUTDOWN_FLAGS: DirectiveType = { type: 'flags', words: ['default', 'save', 'nosave', 'now', 'force'] };
 
 const EVICTION_POLICIES = [
   'volatile-lru',
@@ -64,7 +64,7 @@ const EVICTION_POLICIES = [
 function modelled<Name extends string, Field extends keyof RedisConfig>(
   name: Name,
   field: Field,
-  value: ValueType,
+  value: DirectiveType,
   aliases: readonly string[] = [],
 ): Directive & { readonly name: Name; readonly field: Field } {
   return { name, aliases, value, field, initial: '', change: 'free', hidden: false };

@@ -1,39 +1,44 @@
 /** The other directives of Redis 7.0: read with their type and range, remembered for CONFIG GET, without effect here. */
-import { BOOLEAN, type Directive, MODELLED, STRING, type ValueType } from './directiveTable.ts';
+import { BOOLEAN, type Directive, type DirectiveType, MODELLED, STRING } from './directiveTable.ts';
 import { INT_MAX, LONG_MAX, UINT_MAX } from './directiveValues.ts';
 
-function plain(name: string, value: ValueType, initial: string, aliases: readonly string[] = []): Directive {
+function plain(
+  name: string,
+  value: DirectiveType,
+  initial: string,
+  aliases: readonly string[] = [],
+): Directive {
   return { name, aliases, value, field: null, initial, change: 'free', hidden: false };
 }
 
-function immutable(name: string, value: ValueType, initial: string): Directive {
+function immutable(name: string, value: DirectiveType, initial: string): Directive {
   return { ...plain(name, value, initial), change: 'immutable' };
 }
 
-function guarded(name: string, value: ValueType, initial: string): Directive {
+function guarded(name: string, value: DirectiveType, initial: string): Directive {
   return { ...plain(name, value, initial), change: 'protected' };
 }
 
-function hidden(name: string, value: ValueType, initial: string): Directive {
+function hidden(name: string, value: DirectiveType, initial: string): Directive {
   return { ...plain(name, value, initial), hidden: true };
 }
 
-function integer(min: number, max: number = INT_MAX): ValueType {
+function integer(min: number, max: number = INT_MAX): DirectiveType {
   return { type: 'integer', min, max };
 }
 
-function memory(min = 0): ValueType {
+function memory(min = 0): DirectiveType {
   return { type: 'memory', min, max: LONG_MAX };
 }
 
-function oneOf(...words: string[]): ValueType {
+function oneOf(...words: string[]): DirectiveType {
   return { type: 'enum', words };
 }
 
-const FILE_NAME: ValueType = { type: 'file name', noun: 'filename' };
+const FILE_NAME: DirectiveType = { type: 'file name', noun: 'filename' };
 const PORT = integer(0, 65_535);
 const PROTECTED = oneOf('no', 'yes', 'local');
-const SHUTDOWN_FLAGS: ValueType = { type: 'flags', words: ['default', 'save', 'nosave', 'now', 'force'] };
+const SHUTDOWN_FLAGS: DirectiveType = { type: 'flags', words: ['default', 'save', 'nosave', 'now', 'force'] };
 
 const GENERAL: readonly Directive[] = [
   immutable('daemonize', BOOLEAN, 'no'),

@@ -22,19 +22,19 @@ function liveKeys(data: Database): Set<string> {
   return new Set([...data.storedKeys().filter((key) => data.peek(key) !== null), ...populated]);
 }
 
-interface Entry {
+interface KeyEntry {
   readonly key: string;
   readonly value: Value;
   readonly expiryMs: bigint | null;
 }
 
 /** A key with its expiry and a copy of its value, because a snapshot may share the original. */
-function entryOf(data: Database, key: string): Entry | null {
+function entryOf(data: Database, key: string): KeyEntry | null {
   const value = data.find(key);
   return value === null ? null : { key, value: copyOf(value), expiryMs: data.expiryMs(key) };
 }
 
-function putEntry(data: Database, key: string, { value, expiryMs }: Entry, event: string | null): void {
+function putEntry(data: Database, key: string, { value, expiryMs }: KeyEntry, event: string | null): void {
   data.delete(key, null);
   data.put(key, value);
   data.expire(key, expiryMs);

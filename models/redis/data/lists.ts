@@ -8,12 +8,12 @@ import { fail, failArity, NO_SUCH_KEY } from './errors.ts';
 import { indexRange, integerArg, nonNegativeArg } from './numbers.ts';
 
 const ENDS = ['left', 'right'] as const;
-type End = (typeof ENDS)[number];
+type ListEnd = (typeof ENDS)[number];
 
 const listAt = (data: Database, key: string): readonly string[] => data.get(key, 'list') ?? [];
 
 /** Returns the new length. */
-function pushItems(data: Database, key: string, end: End, items: readonly string[]): number {
+function pushItems(data: Database, key: string, end: ListEnd, items: readonly string[]): number {
   const list = data.edit(key, 'list');
   for (const item of items) {
     if (end === 'left') list.unshift(item);
@@ -24,7 +24,7 @@ function pushItems(data: Database, key: string, end: End, items: readonly string
 }
 
 /** Pops up to `count` items from a list, which must exist. */
-function popItems(data: Database, key: string, end: End, count: number): string[] {
+function popItems(data: Database, key: string, end: ListEnd, count: number): string[] {
   const list = data.edit(key, 'list');
   const items = Array.from({ length: Math.min(count, list.length) }, () =>
     end === 'left' ? list.shift()! : list.pop()!,
@@ -33,14 +33,14 @@ function popItems(data: Database, key: string, end: End, count: number): string[
   return items;
 }
 
-const popCommand = (end: End) => (end === 'left' ? 'LPOP' : 'RPOP');
+const popCommand = (end: ListEnd) => (end === 'left' ? 'LPOP' : 'RPOP');
 
-function push(end: End, onlyIfExists: boolean): DataCommand {
+function push(end: ListEnd, onlyIfExists: boolean): DataCommand {
   return (data, [key = '', ...items]) =>
     integer(onlyIfExists && data.get(key, 'list') === null ? 0 : pushItems(data, key, end, items));
 }
 
-function pop(end: End): DataCommand {
+function pop(end: ListEnd): DataCommand {
   return (data, [key = '', amount, ...rest]) => {
     if (rest.length > 0) failArity(`${end[0]}pop`);
     const count = amount === undefined ? null : nonNegativeArg(amount);
@@ -50,7 +50,7 @@ function pop(end: End): DataCommand {
   };
 }
 
-function blockingPop(end: End): DataCommand {
+function blockingPop(end: ListEnd): DataCommand {
   return (data, args) => {
     const [keys, timeoutMs] = [args.slice(0, -1), timeoutSecondsArg(args.at(-1)!)];
     const key = keys.find((each) => data.get(each, 'list') !== null);
@@ -62,7 +62,7 @@ function blockingPop(end: End): DataCommand {
 }
 
 /** Null if all lists are empty. */
-function popFromFirst(data: Database, keys: readonly string[], end: End, count: number): Reply | null {
+function popFromFirst(data: Database, keys: readonly string[], end: ListEnd, count: number): Reply | null {
   const key = keys.find((each) => data.get(each, 'list') !== null);
   if (key === undefined) return null;
   const items = popItems(data, key, end, count);
@@ -70,7 +70,7 @@ function popFromFirst(data: Database, keys: readonly string[], end: End, count: 
   return array([bulk(key), texts(items)]);
 }
 
-function move(data: Database, source: string, target: string, from: End, to: End): Reply {
+function move(data: Database, source: string, target: string, from: ListEnd, to: ListEnd): Reply {
   const item = listAt(data, source).at(from === 'left' ? 0 : -1);
   if (item === undefined) return bulk(null);
   data.get(target, 'list');
@@ -84,7 +84,7 @@ function move(data: Database, source: string, target: string, from: End, to: End
 }
 
 /** @param words the non-blocking form of the command, such as LMOVE for BLMOVE, without the timeout */
-function blockingMove(data: Database, words: readonly string[], from: End, to: End, timeout: string) {
+function blockingMove(data: Database, words: readonly string[], from: ListEnd, to: ListEnd, timeout: string) {
   const [name, source = '', target = '', ...ends] = words;
   const timeoutMs = timeoutSecondsArg(timeout);
   if (data.get(source, 'list') === null) {

@@ -52,9 +52,9 @@ const spop: DataCommand = (data, [key = '', amount, ...rest]) => {
   return amount === undefined ? bulk(drawn[0] ?? null) : setReply(drawn);
 };
 
-type Operation = 'inter' | 'union' | 'diff';
+export type SetOperation = 'inter' | 'union' | 'diff';
 
-function combine(data: Database, operation: Operation, keys: readonly string[]): UnsortedSet {
+function combine(data: Database, operation: SetOperation, keys: readonly string[]): UnsortedSet {
   const [first, ...others] = keys.map((key) => membersAt(data, key));
   const members =
     operation === 'union'
@@ -65,11 +65,11 @@ function combine(data: Database, operation: Operation, keys: readonly string[]):
   return asSet({ type: 'set', members: new Set(members) });
 }
 
-function combination(operation: Operation): DataCommand {
+function combination(operation: SetOperation): DataCommand {
   return (data, keys) => setReply(membersOf(data, combine(data, operation, keys)));
 }
 
-function storedCombination(operation: Operation): DataCommand {
+function storedCombination(operation: SetOperation): DataCommand {
   return (data, [target, ...keys]) => {
     const result = combine(data, operation, keys);
     data.store(target!, result, `s${operation}store`);

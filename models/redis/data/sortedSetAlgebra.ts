@@ -4,13 +4,13 @@ import { choiceArg } from './arguments.ts';
 import type { Database, DataCommand, DataCommands } from './database.ts';
 import { fail } from './errors.ts';
 import { doubleArg, integerArg, nonNegativeArg } from './numbers.ts';
+import type { SetOperation } from './sets.ts';
 import { membersReply, type ScoredMember, sliceOf, sortedSetOf } from './sortedSet.ts';
 
-type Operation = 'union' | 'inter' | 'diff';
 /** The ending of the command's name. */
-type Result = '' | 'store' | 'card';
+type CommandSuffix = '' | 'store' | 'card';
 
-interface Source {
+interface WeightedSet {
   readonly scores: ReadonlyMap<string, number>;
   weight: number;
 }
@@ -35,11 +35,18 @@ function scoresAt(data: Database, key: string): ReadonlyMap<string, number> {
   return value.type === 'zset' ? value.scores : fail(WRONG_TYPE);
 }
 
-function parse(data: Database, operation: Operation, result: Result, [amount, ...args]: readonly string[]) {
+function parse(
+  data: Database,
+  operation: SetOperation,
+  result: CommandSuffix,
+  [amount, ...args]: readonly string[],
+) {
   const keyCount = integerArg(amount);
   if (keyCount < 1) fail(`ERR at least 1 input key is needed for 'z${operation}${result}' command`);
   if (keyCount > args.length) fail(SYNTAX);
-  const sources = args.slice(0, keyCount).map((key): Source => ({ scores: scoresAt(data, key), weight: 1 }));
+  const sources = args
+    .slice(0, keyCount)
+    .map((key): WeightedSet => ({ scores: scoresAt(data, key), weight: 1 }));
   const options = { sources, aggregate: 'sum' as Aggregate, withScores: false, limit: 0 };
   const isWeighted = operation !== 'diff' && result !== 'card';
   for (let at = keyCount; at < args.length; at++) {
@@ -57,8 +64,8 @@ function parse(data: Database, operation: Operation, result: Result, [amount, ..
 }
 
 function combine(
-  operation: Operation,
-  sources: readonly Source[],
+  operation: SetOperation,
+  sources: readonly WeightedSet[],
   aggregate: Aggregate,
 ): Iterable<ScoredMember> {
   if (operation === 'diff') {
@@ -79,7 +86,7 @@ function combine(
   return [...totals].filter(([member]) => sources.every(({ scores }) => scores.has(member)));
 }
 
-function command(operation: Operation, result: Result): DataCommand {
+function command(operation: SetOperation, result: CommandSuffix): DataCommand {
   return (data, args) => {
     const { sources, aggregate, withScores, limit } = parse(
       data,

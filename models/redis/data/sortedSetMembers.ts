@@ -80,11 +80,11 @@ function rank(isReversed: boolean): DataCommand {
 }
 
 const ENDS = ['min', 'max'] as const;
-type End = (typeof ENDS)[number];
+type SortedSetEnd = (typeof ENDS)[number];
 
-const popCommand = (end: End) => `ZPOP${end.toUpperCase()}`;
+const popCommand = (end: SortedSetEnd) => `ZPOP${end.toUpperCase()}`;
 
-function popMembers(data: Database, key: string, end: End, count: number): ScoredMember[] {
+function popMembers(data: Database, key: string, end: SortedSetEnd, count: number): ScoredMember[] {
   if (data.get(key, 'zset') === null || count === 0) return [];
   const set = data.edit(key, 'zset');
   const { length } = set.members;
@@ -96,7 +96,7 @@ function popMembers(data: Database, key: string, end: End, count: number): Score
   return popped;
 }
 
-function pop(end: End): DataCommand {
+function pop(end: SortedSetEnd): DataCommand {
   return (data, [key = '', amount, ...rest]) => {
     if (rest.length > 0) fail(SYNTAX);
     if (amount !== undefined)
@@ -105,7 +105,7 @@ function pop(end: End): DataCommand {
   };
 }
 
-function blockingPop(end: End): DataCommand {
+function blockingPop(end: SortedSetEnd): DataCommand {
   return (data, args) => {
     const [keys, timeoutMs] = [args.slice(0, -1), timeoutSecondsArg(args.at(-1)!)];
     const key = keys.find((each) => data.get(each, 'zset') !== null);
@@ -117,7 +117,12 @@ function blockingPop(end: End): DataCommand {
 }
 
 /** Null if all sorted sets are empty. */
-function popFromFirst(data: Database, keys: readonly string[], end: End, count: number): Reply | null {
+function popFromFirst(
+  data: Database,
+  keys: readonly string[],
+  end: SortedSetEnd,
+  count: number,
+): Reply | null {
   const key = keys.find((each) => data.get(each, 'zset') !== null);
   if (key === undefined) return null;
   const popped = popMembers(data, key, end, count);

@@ -10,7 +10,7 @@ import { membersReply, removeSlice, sliceOf, sortedSetAt, sortedSetOf } from './
 type RangeKind = 'rank' | 'score' | 'lex';
 
 /** Gives the half-open range of indexes in a sorted set. */
-type Range = (set: SortedSet) => readonly [from: number, to: number];
+type IndexRangeOf = (set: SortedSet) => readonly [from: number, to: number];
 
 /** Gives the index at which a range begins or ends. */
 type Bound = (set: SortedSet) => number;
@@ -38,7 +38,7 @@ function lexBound(text: string, isUpper: boolean): Bound {
 }
 
 /** A reversed range names its higher end first, and counts ranks from there. */
-function rangeOf(kind: RangeKind, start: string, end: string, isReversed = false): Range {
+function rangeOf(kind: RangeKind, start: string, end: string, isReversed = false): IndexRangeOf {
   if (kind === 'rank') {
     const [first, last] = [integerArg(start), integerArg(end)];
     return ({ members: { length } }) => {
@@ -52,13 +52,13 @@ function rangeOf(kind: RangeKind, start: string, end: string, isReversed = false
 }
 
 /** The options that the command's name implies, as in ZREVRANGEBYSCORE. */
-interface Form {
+interface RangeForm {
   readonly kind?: RangeKind;
   readonly isReversed?: boolean;
   readonly stores?: boolean;
 }
 
-function rangeOptions(words: readonly string[], { kind, isReversed, stores }: Form) {
+function rangeOptions(words: readonly string[], { kind, isReversed, stores }: RangeForm) {
   let [withScores, offset, limit] = [false, 0, -1];
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!.toLowerCase();
@@ -79,7 +79,7 @@ function rangeOptions(words: readonly string[], { kind, isReversed, stores }: Fo
   return { kind, isReversed, withScores, offset: kind === 'rank' ? 0 : offset, limit };
 }
 
-function select(data: Database, [key, start, end, ...words]: readonly string[], form: Form) {
+function select(data: Database, [key, start, end, ...words]: readonly string[], form: RangeForm) {
   const { kind, isReversed, withScores, offset, limit } = rangeOptions(words, form);
   const range = rangeOf(kind, start!, end!, isReversed);
   const set = sortedSetAt(data, key!);
@@ -91,7 +91,7 @@ function select(data: Database, [key, start, end, ...words]: readonly string[], 
   return { entries: isReversed ? entries.reverse() : entries, withScores };
 }
 
-function range(form: Form): DataCommand {
+function range(form: RangeForm): DataCommand {
   return (data, args) => {
     const { entries, withScores } = select(data, args, form);
     return membersReply(data, entries, withScores);

@@ -12,11 +12,11 @@ import { idReply } from './streamIds.ts';
 
 const DEFAULT_FULL_COUNT = 10;
 
-type Fields = Readonly<Record<string, Reply>>;
+type StreamInfoFields = Readonly<Record<string, Reply>>;
 
 const SINCE_7_0 = /^(max-deleted-entry-id|entries-added|recorded-first-entry-id|entries-read|lag)$/;
 
-const mapReply = ({ state }: Database, fields: Fields): Reply => ({
+const mapReply = ({ state }: Database, fields: StreamInfoFields): Reply => ({
   kind: 'nestedMap',
   items: Object.entries(fields)
     .filter(([name]) => !(isOlderThan(state.traits, '7.0') && SINCE_7_0.test(name)))
@@ -26,7 +26,7 @@ const mapReply = ({ state }: Database, fields: Fields): Reply => ({
 function byName<Item>(
   data: Database,
   items: ReadonlyMap<string, Item>,
-  fieldsOf: (item: Item, name: string) => Fields,
+  fieldsOf: (item: Item, name: string) => StreamInfoFields,
 ): Reply {
   const names = [...items.keys()].sort();
   return array(
@@ -47,7 +47,7 @@ function radixNodes(keys: readonly string[], isInCompressedNode = false): number
   return [...branches.values()].reduce((nodes, branch) => nodes + radixNodes(branch, isSingle), own);
 }
 
-function streamFields(stream: Stream): Fields {
+function streamFields(stream: Stream): StreamInfoFields {
   return {
     length: integer(stream.entries.length),
     'radix-tree-keys': integer(stream.nodes.length),
@@ -61,7 +61,7 @@ function streamFields(stream: Stream): Fields {
   };
 }
 
-function progressFields(stream: Stream, group: ConsumerGroup): Fields {
+function progressFields(stream: Stream, group: ConsumerGroup): StreamInfoFields {
   const lag = lagOf(stream, group);
   return {
     'last-delivered-id': idReply(group.lastId),
@@ -71,8 +71,8 @@ function progressFields(stream: Stream, group: ConsumerGroup): Fields {
 }
 
 /** @param count the most items of each list */
-function fullFields(data: Database, stream: Stream, count: number): Fields {
-  const pendingFields = (pending: readonly PendingEntry[], withConsumer: boolean): Fields => ({
+function fullFields(data: Database, stream: Stream, count: number): StreamInfoFields {
+  const pendingFields = (pending: readonly PendingEntry[], withConsumer: boolean): StreamInfoFields => ({
     'pel-count': integer(pending.length),
     pending: array(
       pending

@@ -26,7 +26,7 @@ const BLOCKED_COUNT = 1000;
 /** What `>` stands for. */
 const UNDELIVERED = MAX_ID;
 
-interface Reading {
+interface StreamReadOptions {
   /** 0: all. */
   count: number;
   timeoutMs: number | null;
@@ -35,7 +35,7 @@ interface Reading {
 }
 
 function parse(data: Database, args: readonly string[], isGroup: boolean) {
-  const reading: Reading = { count: 0, timeoutMs: null, reader: null, needsAck: true };
+  const reading: StreamReadOptions = { count: 0, timeoutMs: null, reader: null, needsAck: true };
   const requireGroup = (option: string) =>
     isGroup || fail(`ERR The ${option} option is only supported by XREADGROUP. You called XREAD instead.`);
   let at = 0;
@@ -66,7 +66,7 @@ function parse(data: Database, args: readonly string[], isGroup: boolean) {
 }
 
 /** The id after which to read. */
-function positionArg(data: Database, key: string, text: string, { reader }: Reading): StreamId {
+function positionArg(data: Database, key: string, text: string, { reader }: StreamReadOptions): StreamId {
   if (reader === null) {
     const lastId = data.get(key, 'stream')?.lastId ?? 0n;
     if (text === '>') {
@@ -110,7 +110,7 @@ function readStream(
   data: Database,
   key: string,
   after: StreamId,
-  { reader, count, needsAck }: Reading,
+  { reader, count, needsAck }: StreamReadOptions,
 ): Reply | null {
   const stream = data.get(key, 'stream');
   if (stream === null) return null;

@@ -14,15 +14,20 @@ const COMMANDS_BETWEEN_CALLBACKS = 1024;
 const OPENING_US = 100;
 const NEVER = Number.POSITIVE_INFINITY;
 
-type Server = Pick<RedisState, 'config' | 'machine'>;
+type LoadingServer = Pick<RedisState, 'config' | 'machine'>;
 
-interface Part {
+interface LoadedSize {
   readonly bytes: number;
   readonly keys: number;
 }
 
 /** The timing of loading an RDB, or an AOF with `tail` commands behind its RDB part. */
-export function timeLoad(state: Server, rdb: Part, tail: Part | null, flushUs = 0): LoadTiming {
+export function timeLoad(
+  state: LoadingServer,
+  rdb: LoadedSize,
+  tail: LoadedSize | null,
+  flushUs = 0,
+): LoadTiming {
   const rdbUs = flushUs + partUs(state, rdb);
   const tailUs = tail === null ? 0 : partUs(state, tail);
   const interval = state.config.loadingProcessEventsIntervalBytes;
@@ -36,7 +41,7 @@ export function timeLoad(state: Server, rdb: Part, tail: Part | null, flushUs = 
 }
 
 /** The time to free the old data in a full resync, unless a thread does it. */
-export function flushDurationUs({ config, machine }: Server, populatedKeys: number): number {
+export function flushDurationUs({ config, machine }: LoadingServer, populatedKeys: number): number {
   if (config.replicaLazyFlush || config.replDisklessLoad === 'swapdb') return 0;
   return Math.round(populatedKeys * (machine.flushUsPerKey ?? 0));
 }
@@ -54,7 +59,7 @@ function tailPeriodUs(tailUs: number, commands: number): number {
   return commands === 0 ? 1 : Math.max(1, Math.floor((tailUs * COMMANDS_BETWEEN_CALLBACKS) / commands));
 }
 
-function partUs({ machine, config }: Server, { bytes, keys }: Part): number {
+function partUs({ machine, config }: LoadingServer, { bytes, keys }: LoadedSize): number {
   if (keys === 0) return 0;
   const cachedBytes = Math.min(bytes, machine.cachedLoadBytes);
   return (

@@ -21,7 +21,7 @@ export interface SecondConnectionOffer {
   readonly roomBytes: number;
 }
 
-interface Server {
+interface ConfiguredServer {
   readonly traits: ServerTraits;
   readonly config: RedisConfig;
 }
@@ -35,13 +35,16 @@ const BASIC_CAPABILITIES: Capabilities = {
 };
 
 /** The kind of second connection that a server supports and has enabled, or null (R-DUAL-1). */
-function enabledKind({ traits, config }: Server): SecondConnection | null {
+function enabledKind({ traits, config }: ConfiguredServer): SecondConnection | null {
   if (traits.rdbChannel && config.replRdbChannel) return 'rdb-channel-repl';
   return traits.dualChannel && config.dualChannelReplicationEnabled ? 'dual-channel' : null;
 }
 
 /** R-DUAL-1: null unless both sides have the same kind enabled, and the master syncs without disk. */
-export function secondConnectionOf(replica: Server, master: Server): SecondConnection | null {
+export function secondConnectionOf(
+  replica: ConfiguredServer,
+  master: ConfiguredServer,
+): SecondConnection | null {
   return acceptedOffer(master, capabilitiesOf(replica))?.kind ?? null;
 }
 
@@ -55,7 +58,7 @@ function streamBufferBytes(config: RedisConfig): number {
 }
 
 /** The replica's REPLCONF capa. */
-export function capabilitiesOf(replica: Server): Capabilities {
+export function capabilitiesOf(replica: ConfiguredServer): Capabilities {
   const kind = enabledKind(replica);
   if (kind === null) return BASIC_CAPABILITIES;
   return {
@@ -66,7 +69,7 @@ export function capabilitiesOf(replica: Server): Capabilities {
 }
 
 /** The second connection that the master accepts from a replica's REPLCONF capa, or null (R-DUAL-1). */
-export function acceptedOffer(master: Server, request: Capabilities): SecondConnectionOffer | null {
+export function acceptedOffer(master: ConfiguredServer, request: Capabilities): SecondConnectionOffer | null {
   const kind = enabledKind(master);
   if (kind === null || !master.config.replDisklessSync || !request.capabilities.includes(kind)) return null;
   return { kind, roomBytes: (request.streamBufferBytes ?? 0) + SOCKET_BUFFER_BYTES };

@@ -2,13 +2,13 @@
 import type { ServerTraits } from '../../serverTraits.ts';
 
 /** The first version of each product that has a feature. Empty if none has it. */
-export interface Since {
+export interface FirstVersion {
   readonly redis: string;
   readonly valkey: string;
 }
 
 /** Commands, subcommands and ACL categories by the version that introduced them. */
-export const NEWER_COMMANDS: readonly (Since & { readonly words: string })[] = [
+export const NEWER_COMMANDS: readonly (FirstVersion & { readonly words: string })[] = [
   {
     redis: '7.2',
     valkey: '7.2',
@@ -69,17 +69,17 @@ export function isAtLeast({ release }: ServerTraits, version: string): boolean {
   return rankOf(release) >= rankOf(version);
 }
 
-export function hasSince(traits: ServerTraits, since: Since): boolean {
+export function hasSince(traits: ServerTraits, since: FirstVersion): boolean {
   return since[traits.product] !== '' && isAtLeast(traits, since[traits.product]);
 }
 
-let sinceByName: ReadonlyMap<string, Since> | undefined;
+let sinceByName: ReadonlyMap<string, FirstVersion> | undefined;
 
 /**
  * Undefined for a command of Redis 7.0, and for one that no version has.
  * @param name `hexpire`, or `client|no-touch`
  */
-export function newerCommandSince(name: string): Since | undefined {
+export function newerCommandSince(name: string): FirstVersion | undefined {
   sinceByName ??= new Map(
     NEWER_COMMANDS.flatMap((row) => row.words.split(/\s+/).map((word) => [word, row] as const)),
   );

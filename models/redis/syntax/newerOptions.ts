@@ -2,12 +2,12 @@
 import type { Reply } from '../../commands.ts';
 import { notSimulated } from '../../connection/notSimulated.ts';
 import type { ServerTraits } from '../../serverTraits.ts';
-import { hasSince, type Since } from './newerCommands.ts';
+import { type FirstVersion, hasSince } from './newerCommands.ts';
 
 /** Returns the option's name if the arguments, which are in upper case, have it. */
 type FindOption = (args: readonly string[]) => string | undefined;
 
-interface NewerOption extends Since {
+interface NewerOption extends FirstVersion {
   /** Commands, or commands with a subcommand. */
   readonly commands: readonly string[];
   readonly find: FindOption;

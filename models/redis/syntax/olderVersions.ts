@@ -45,7 +45,7 @@ export function predatesCommand(traits: ServerTraits, name: string): boolean {
 type HasOption = (args: readonly string[]) => boolean;
 
 /** `arity`: the server refuses the number of words, before it queues or runs the command. */
-type Refusal = Reply | 'arity';
+type VersionRefusal = Reply | 'arity';
 
 const moreThan =
   (count: number): HasOption =>
@@ -91,7 +91,7 @@ const BAD_SCRIPT = errorReply(
 );
 
 // biome-ignore format: a table
-const OPTIONS: readonly (readonly [series: string, commands: string, has: HasOption, refusal: Refusal])[] = [
+const OPTIONS: readonly (readonly [series: string, commands: string, has: HasOption, refusal: VersionRefusal])[] = [
   ['3.0', 'exists', moreThan(1), 'arity'],
   ['3.0', 'zadd', flag(/./), SYNTAX],
   ['3.2', 'spop', moreThan(1), 'arity'],
@@ -140,7 +140,7 @@ export function refusalOfLaterOption(
   traits: ServerTraits,
   name: string,
   words: readonly string[],
-): Refusal | null {
+): VersionRefusal | null {
   if (!isOlderThan(traits, '7.0')) return null;
   const rows = OPTIONS.filter(
     ([series, commands]) => commands.split(' ').includes(name) && isOlderThan(traits, series),

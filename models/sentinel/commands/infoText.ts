@@ -15,7 +15,7 @@ import { O_DOWN, S_DOWN } from '../flags.ts';
 import type { Instance, SentinelState } from '../state.ts';
 import { currentHz } from '../ticks.ts';
 
-type Section = (state: SentinelState, host: Host) => string;
+type InfoSectionWriter = (state: SentinelState, host: Host) => string;
 
 function uptimeSec({ bootedAtUs }: SentinelState, { nowUs }: Host): number {
   return Math.floor((nowUs - bootedAtUs) / 1_000_000);
@@ -69,7 +69,7 @@ function sentinel(state: SentinelState, host: Host): string {
 }
 
 /** In Redis's order. */
-const SECTIONS: readonly (readonly [title: string, section: Section])[] = [
+const SECTIONS: readonly (readonly [title: string, section: InfoSectionWriter])[] = [
   ['Server', server],
   ['Clients', ({ clients }) => clientsSection(clients.size, 10_000, 0)],
   ['Stats', stats],

@@ -17,17 +17,17 @@ import { type Instance, linkOf, type SentinelState } from '../state.ts';
 import { flagWords } from '../views.ts';
 
 /** Alternating names and values. Built for each reply, because the durations keep changing. */
-type Fields = (string | number)[];
+type FlatFields = (string | number)[];
 
-function addDown(fields: Fields, instance: Instance, nowUs: number): void {
+function addDown(fields: FlatFields, instance: Instance, nowUs: number): void {
   if ((instance.flags & S_DOWN) !== 0) fields.push('s-down-time', wholeMs(nowUs - instance.sDownSinceUs));
   if ((instance.flags & O_DOWN) !== 0) fields.push('o-down-time', wholeMs(nowUs - instance.oDownSinceUs));
 }
 
-function commonFields(state: SentinelState, instance: Instance, nowUs: number): Fields {
+function commonFields(state: SentinelState, instance: Instance, nowUs: number): FlatFields {
   const link = linkOf(state, instance);
   const { name, address, runId } = instance;
-  const fields: Fields = ['name', name, 'ip', announced(state, address), 'port', address.port];
+  const fields: FlatFields = ['name', name, 'ip', announced(state, address), 'port', address.port];
   fields.push('runid', runId);
   fields.push('flags', flagWords(state, instance).join(','));
   fields.push('link-pending-commands', link.pendingCommands, 'link-refcount', link.refcount);
@@ -42,13 +42,13 @@ function commonFields(state: SentinelState, instance: Instance, nowUs: number): 
   return fields;
 }
 
-function addInfo(fields: Fields, instance: Instance, nowUs: number): void {
+function addInfo(fields: FlatFields, instance: Instance, nowUs: number): void {
   fields.push('info-refresh', instance.infoRefreshUs === 0 ? 0 : wholeMs(nowUs - instance.infoRefreshUs));
   fields.push('role-reported', instance.roleReported === MASTER ? 'master' : 'slave');
   fields.push('role-reported-time', wholeMs(nowUs - instance.roleReportedUs));
 }
 
-function addMaster(fields: Fields, master: Instance): void {
+function addMaster(fields: FlatFields, master: Instance): void {
   const { notificationScript, clientReconfigScript } = master;
   fields.push('config-epoch', master.configEpoch, 'num-slaves', master.replicaIds.length);
   fields.push('num-other-sentinels', master.sentinelIds.length, 'quorum', master.quorum);
@@ -57,7 +57,7 @@ function addMaster(fields: Fields, master: Instance): void {
   if (clientReconfigScript !== '') fields.push('client-reconfig-script', clientReconfigScript);
 }
 
-function addReplica(fields: Fields, replica: Instance): void {
+function addReplica(fields: FlatFields, replica: Instance): void {
   fields.push('master-link-down-time', replica.masterLinkDownMs);
   fields.push('master-link-status', replica.slaveMasterLinkUp ? 'ok' : 'err');
   fields.push('master-host', replica.slaveMasterHost === '' ? '?' : replica.slaveMasterHost);
@@ -66,7 +66,7 @@ function addReplica(fields: Fields, replica: Instance): void {
   fields.push('replica-announced', replica.replicaAnnounced ? 1 : 0);
 }
 
-function addSentinel(fields: Fields, entry: Instance, nowUs: number): void {
+function addSentinel(fields: FlatFields, entry: Instance, nowUs: number): void {
   fields.push('last-hello-message', wholeMs(nowUs - entry.lastHelloUs));
   fields.push('voted-leader', entry.leader === '' ? '?' : entry.leader);
   fields.push('voted-leader-epoch', entry.leaderEpoch);

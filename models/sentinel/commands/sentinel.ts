@@ -14,7 +14,7 @@ import { set } from './set.ts';
 
 const ANY = Number.POSITIVE_INFINITY;
 
-interface Subcommand {
+interface SentinelSubcommand {
   /** Bounds of the number of words after the subcommand. */
   readonly least: number;
   readonly most: number;
@@ -30,7 +30,7 @@ const HELP = [
   '    Prints this help.',
 ];
 
-const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+const SUBCOMMANDS: Readonly<Record<string, SentinelSubcommand>> = {
   ckquorum: { query: true, least: 1, most: 1, run: ckquorum },
   config: { least: 1, most: ANY, run: config },
   debug: { least: 0, most: ANY, run: debug },
@@ -58,7 +58,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 /**
  * The subcommands in lower and upper case, so that the frequent queries of clients need no case conversion.
  */
-const BY_NAME: ReadonlyMap<string, Subcommand> = new Map(
+const BY_NAME: ReadonlyMap<string, SentinelSubcommand> = new Map(
   Object.entries(SUBCOMMANDS).flatMap(([name, subcommand]) => [
     [name, subcommand],
     [name.toUpperCase(), subcommand],
@@ -68,7 +68,7 @@ const BY_NAME: ReadonlyMap<string, Subcommand> = new Map(
 export const hasSubcommand = (state: SentinelState, name: string): boolean =>
   BY_NAME.has(oldName(state, name));
 
-function arityFits(subcommand: Subcommand, words: number): boolean {
+function arityFits(subcommand: SentinelSubcommand, words: number): boolean {
   return words >= subcommand.least && words <= subcommand.most;
 }
 

@@ -15,7 +15,7 @@ const SCRIPTS_DENIED =
   'ERR Reconfiguration of scripts path is denied for security reasons. Check the deny-scripts-reconfig configuration directive in your Sentinel configuration';
 
 /** One option with its values, as given. */
-interface Setting {
+interface SetOption {
   readonly option: string;
   readonly value: string;
   /** The word after `value`; only rename-command has one. */
@@ -23,7 +23,7 @@ interface Setting {
 }
 
 /** Applies a setting; gives the error, or null. */
-type Apply = (state: SentinelState, host: Host, master: Instance, setting: Setting) => Reply | null;
+type Apply = (state: SentinelState, host: Host, master: Instance, setting: SetOption) => Reply | null;
 
 function invalid(value: string, option: string): Reply {
   return errorReply(`ERR Invalid argument '${value}' for SENTINEL SET '${option}'`);
@@ -63,7 +63,12 @@ function credential(assign: (master: Instance, text: string) => void): Apply {
 }
 
 /** A new mapping replaces an older one; a name mapped to itself is unmapped. */
-function renameCommand(_state: SentinelState, _host: Host, master: Instance, setting: Setting): Reply | null {
+function renameCommand(
+  _state: SentinelState,
+  _host: Host,
+  master: Instance,
+  setting: SetOption,
+): Reply | null {
   const { option, value, second } = setting;
   if (value === '' || second === '') return invalid(value === '' ? value : second, option);
   const name = value.toUpperCase();
@@ -109,7 +114,7 @@ const OPTIONS: Readonly<Record<string, Apply>> = {
 };
 
 /** The `+set` payload after the instance; a password is not shown. */
-function shown(option: string, setting: Setting, hasSecond: boolean): string {
+function shown(option: string, setting: SetOption, hasSecond: boolean): string {
   const value = option === 'auth-pass' ? '******' : setting.value;
   return hasSecond ? `${setting.option} ${value} ${setting.second}` : `${setting.option} ${value}`;
 }

@@ -10,7 +10,7 @@ import { HELLO_PERIOD_MS, INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 import { RECONFIGURATION_TIMEOUT_MS } from './failoverTiming.ts';
 
 /** How far the leader has got with one replica. After its timeout a replica is never sent REPLICAOF a third time. */
-interface Progress {
+interface ReconfigurationProgress {
   readonly phase: 'sent' | 'sent-again' | 'syncing' | 'done';
   readonly sinceMs: number;
 }
@@ -18,7 +18,7 @@ interface Progress {
 function checkReconfiguration(scope: PropertyScope): void {
   const sentinels = observeSentinels(scope);
   // Keyed by node record: +switch-master creates new records, so each failover starts without progress.
-  const progress = new Map<NodeRecord | undefined, Progress>();
+  const progress = new Map<NodeRecord | undefined, ReconfigurationProgress>();
   sentinels.on(
     ['+slave-reconf-sent', '-slave-reconf-sent-timeout', '+slave-reconf-inprog', '+slave-reconf-done'],
     ({ event, subject, atMs }, { master }) => {

@@ -9,7 +9,7 @@ import { writeDenial } from '../../../models/redis/refuse.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
 import { LIMITING_SETTINGS } from '../../../src/experiment/arbitraries/settingValues.ts';
 import type { Precondition } from '../../definition/precondition.ts';
-import type { RepairedPhase, Server, Voter } from './repairedPhase.ts';
+import type { LiveServer, RepairedPhase, Voter } from './repairedPhase.ts';
 
 type PhasePrecondition = Precondition<[phase: RepairedPhase]>;
 
@@ -47,7 +47,7 @@ export const connectedMajority: PhasePrecondition = {
  * True if the voter could promote this replica (S-SELECT-1). Allows 1 s, since INFO rounds the time without a
  * link.
  */
-function isEligible({ name, state }: Server, voter: Voter, { history, nowMs }: RepairedPhase): boolean {
+function isEligible({ name, state }: LiveServer, voter: Voter, { history, nowMs }: RepairedPhase): boolean {
   const lostForMs = state.link.phase === 'connected' ? 0 : nowMs - (history.linkLostMs.get(name) ?? nowMs);
   return (
     state.config.replicaof !== null &&
@@ -82,7 +82,7 @@ export const roomForWrites: PhasePrecondition = {
 
 function hasConfiguredSettings({ cluster, group, servers, voters }: RepairedPhase): boolean {
   const { redis, sentinels } = cluster.scenario.deployment;
-  const isServerUnchanged = ({ name, state }: Server): boolean => {
+  const isServerUnchanged = ({ name, state }: LiveServer): boolean => {
     const { config } = redis.find((node) => node.name === name)!;
     return [...LIMITING_SETTINGS].every(
       (setting) => String(getDirectives(state.config, setting)) === String(getDirectives(config, setting)),

@@ -20,7 +20,7 @@ import { changingEntriesOf } from '../../definition/runPreconditions.ts';
 import { instancesOf } from '../../world/clusterQueries.ts';
 import { type GroupHistory, observeHistory } from './groupHistory.ts';
 
-export interface Server {
+export interface LiveServer {
   readonly name: string;
   readonly process: Process;
   readonly state: RedisState;
@@ -50,7 +50,7 @@ export interface RepairedPhase {
   readonly fromMs: number;
   readonly nowMs: number;
   readonly voters: readonly Voter[];
-  readonly servers: readonly Server[];
+  readonly servers: readonly LiveServer[];
   /** The clients of the set that ask one of its Sentinels for the master, and time out if a server does not reply. */
   readonly clients: readonly ClientPlan[];
   readonly members: readonly Process[];

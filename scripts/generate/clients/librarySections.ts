@@ -1,7 +1,7 @@
 /** The sections of docs/reference/clients.md that show the recommended options of each library and framework. */
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isSameOptions, libraryLabel, planOfUsed } from '../../../src/domain/clients/libraryChoice.ts';
-import type { Options } from '../../../src/domain/clients/libraryProfile.ts';
+import type { LibraryOptionValues } from '../../../src/domain/clients/libraryProfile.ts';
 import {
   adviceFor,
   evidenceFor,
@@ -20,10 +20,10 @@ const MAX_LISTED_VERSIONS = 4;
 const advisedFor = (library: LibraryPlan) => recommendedFirst(adviceFor(library))[0] ?? {};
 
 /** Returns the dotted paths of all options that are set. */
-function optionPathsOf(options: Options, prefix = ''): string[] {
+function optionPathsOf(options: LibraryOptionValues, prefix = ''): string[] {
   return Object.entries(options).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? optionPathsOf(value as Options, `${prefix}${name}.`)
+      ? optionPathsOf(value as LibraryOptionValues, `${prefix}${name}.`)
       : [`${prefix}${name}`],
   );
 }
@@ -49,7 +49,7 @@ function modelledText(library: string): string {
 }
 
 /** Names the older versions whose advice is not that of the current release. */
-function olderAdviceText(library: string, current: Options): string {
+function olderAdviceText(library: string, current: LibraryOptionValues): string {
   const older = findLibrary(library)!.versions.filter(
     (version) => !isSameOptions(advisedFor(planOfUsed({ library, version })), current),
   );

@@ -9,7 +9,7 @@ import { EXPORTED_METRICS } from './exporter/queries.ts';
 import type { AlertFault } from './faults.ts';
 import { simulateMonitoredRun } from './monitoredRun.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
-import { type Labels, NAME_LABEL } from './promql/labels.ts';
+import { NAME_LABEL, type SeriesLabels } from './promql/labels.ts';
 import { appendSample, SeriesStore } from './promql/seriesStore.ts';
 import { Scraper } from './scraper.ts';
 
@@ -61,7 +61,7 @@ function concatenateRuns(
 const escapeLabelValue = (text: string) =>
   maskKnownPasswords(text).replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
 
-function seriesText({ [NAME_LABEL]: name = '', ...labels }: Labels): string {
+function seriesText({ [NAME_LABEL]: name = '', ...labels }: SeriesLabels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');
   return `${name}{${pairs.map(([label, text]) => `${label}="${escapeLabelValue(text)}"`).join(',')}}`;
 }

@@ -49,7 +49,7 @@ export interface AlertFault {
   readonly mayEndEarly?: true;
 }
 
-interface FaultTargets {
+interface AlertTargets {
   readonly deployment: Deployment;
   readonly group: MasterGroup;
   readonly master: string;
@@ -67,11 +67,11 @@ interface FaultTargets {
 type FaultPlan = Pick<AlertFault, 'text' | 'timeline'>;
 
 /** Returns the Sentinels to crash so that those left are not a majority. */
-function sentinelsToCrash({ group: { sentinels } }: FaultTargets): readonly string[] {
+function sentinelsToCrash({ group: { sentinels } }: AlertTargets): readonly string[] {
   return sentinels.slice(Math.floor(sentinels.length / 2));
 }
 
-function sentinelCrashText(targets: FaultTargets): string {
+function sentinelCrashText(targets: AlertTargets): string {
   const [count, total] = [sentinelsToCrash(targets).length, targets.group.sentinels.length];
   if (total === 1) return 'the only Sentinel crashes';
   return `${count} of ${total} Sentinels ${count === 1 ? 'crashes' : 'crash'}`;
@@ -81,7 +81,7 @@ const MEMORY_FILL_RATIO = 0.95;
 const SLOW_SEC = 3;
 
 /** Fault builders by name. A builder returns null if the fault does not apply to the deployment. */
-const FAULTS: Readonly<Record<string, (targets: FaultTargets) => FaultPlan | null>> = {
+const FAULTS: Readonly<Record<string, (targets: AlertTargets) => FaultPlan | null>> = {
   crash: ({ master }) => ({ text: 'master crashes', timeline: beginAt(crash([master]), 0) }),
   hang: ({ master, forUs }) => ({ text: 'master is paused', timeline: during(pause([master]), 0, forUs) }),
   unreachable: ({ masterHost, forUs }) => ({
@@ -126,7 +126,7 @@ const FAULTS: Readonly<Record<string, (targets: FaultTargets) => FaultPlan | nul
       : { text: 'all replicas crash', timeline: beginAt(crash(replicas), 0) },
 };
 
-function killedPodsText(nodes: readonly string[], { deployment }: FaultTargets): string {
+function killedPodsText(nodes: readonly string[], { deployment }: AlertTargets): string {
   const pods = new Set(nodes.map((node) => podOfNode(deployment, node)?.pod));
   return `${pluralize(pods.size, 'pod')} with a Sentinel ${pods.size === 1 ? 'is' : 'are'} gone`;
 }
@@ -184,7 +184,7 @@ const RESTART_DOWNTIME_US = 5 * SECOND_US;
 const RESTART_INTERVAL_US = 30 * SECOND_US;
 
 /** Restarts the nodes one at a time. The master goes last, after a planned failover. */
-function rollingRestart({ group, master, replicas }: FaultTargets): TimelineEntry[] {
+function rollingRestart({ group, master, replicas }: AlertTargets): TimelineEntry[] {
   const order = [...group.sentinels, ...replicas, null, master];
   return order.flatMap((name, index) =>
     name === null
@@ -197,7 +197,7 @@ function failoverAt({ name, sentinels }: MasterGroup, atUs: number): TimelineEnt
   return beginAt(plannedFailover([sentinels[0]!], name), atUs);
 }
 
-function targetsOf(deployment: Deployment, group: MasterGroup, forUs: number): FaultTargets {
+function targetsOf(deployment: Deployment, group: MasterGroup, forUs: number): AlertTargets {
   const { master, servers, sentinels } = group;
   const config = deployment.redis.find((node) => node.name === master)?.config;
   const replicas = servers.filter((server) => server !== master);
@@ -214,7 +214,7 @@ type GroupFault = Omit<AlertFault, 'group' | 'kind'>;
 
 const DRAIN_US = 60 * SECOND_US;
 
-function routineOperations(targets: FaultTargets): GroupFault[] {
+function routineOperations(targets: AlertTargets): GroupFault[] {
   const { deployment, master } = targets;
   if (deployment.kubernetes === undefined)
     return [{ name: 'restart', text: 'a rolling restart', timeline: rollingRestart(targets) }];
@@ -227,7 +227,7 @@ function routineOperations(targets: FaultTargets): GroupFault[] {
   ];
 }
 
-function faultsOfGroup(targets: FaultTargets): GroupFault[] {
+function faultsOfGroup(targets: AlertTargets): GroupFault[] {
   const hasPods = targets.deployment.kubernetes !== undefined;
   const faults = Object.entries(hasPods ? POD_FAULTS : FAULTS).flatMap(([name, buildPlan]) => {
     const plan = buildPlan(targets);

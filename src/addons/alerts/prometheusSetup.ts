@@ -4,7 +4,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_EXPORTER, type ExporterSettings } from './exporter/settings.ts';
 import type { Relabeling } from './prometheus/relabel.ts';
-import type { Labels } from './promql/labels.ts';
+import type { SeriesLabels } from './promql/labels.ts';
 
 export interface ScrapeTarget {
   /**
@@ -16,7 +16,7 @@ export interface ScrapeTarget {
   readonly exporter: ExporterSettings;
   /** Set if the node is given in the `target` parameter. The exporter then keeps nothing between scrapes. */
   readonly isStateless?: true;
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly everyMs: number;
   /** Scrape timeout. */
   readonly timeoutMs: number;

@@ -8,7 +8,7 @@ import { missingForMetric } from './exporter/settings.ts';
 import type { MonitoredRun } from './monitoredRun.ts';
 import { applyRelabelings } from './prometheus/relabel.ts';
 import type { ScrapeTarget } from './prometheusSetup.ts';
-import { type Labels, NAME_LABEL } from './promql/labels.ts';
+import { NAME_LABEL, type SeriesLabels } from './promql/labels.ts';
 import { appendSample, type Series, type SeriesStore } from './promql/seriesStore.ts';
 import type { TargetScrape } from './targetScrape.ts';
 
@@ -70,7 +70,7 @@ export class Scraper {
     if (hasRoleLabel && (scrape.outcome === 'answered' || target.isStateless)) {
       state.role = /^role:(\w+)/m.exec(scrape.info)?.[1] ?? '';
     }
-    const append = (name: string, value: number, sampleLabels: Labels = {}) => {
+    const append = (name: string, value: number, sampleLabels: SeriesLabels = {}) => {
       if (!state.metrics.has(name)) return;
       const labels = hasRoleLabel ? { ...sampleLabels, instance_role: state.role } : sampleLabels;
       const series = this.#seriesOf(state, name, labels);
@@ -108,7 +108,7 @@ export class Scraper {
   }
 
   /** Returns the series for a sample. Null if relabeling drops it. */
-  #seriesOf({ target, series: cache }: TargetState, name: string, sampleLabels: Labels): Series | null {
+  #seriesOf({ target, series: cache }: TargetState, name: string, sampleLabels: SeriesLabels): Series | null {
     let key = name;
     for (const label in sampleLabels) key += `\u0000${sampleLabels[label]}`;
     let series = cache.get(key);

@@ -9,13 +9,13 @@ const MAX_UNRECORDED_SHARE = 0.1;
 const RELATIVE_SHIFT_TOLERANCE = 0.05;
 
 /** Unit of a measure. `ms`: a time or duration; `count`: a number of occurrences; `lost`: lost writes. */
-export type Unit = 'ms' | 'count' | 'lost';
+export type MeasureUnit = 'ms' | 'count' | 'lost';
 
 /**
  * By unit: how far the simulated values may always be shifted to fit the recorded ones. Large values may be
  * shifted further (`RELATIVE_SHIFT_TOLERANCE`). 0 allows no shift at all.
  */
-const MIN_SHIFT_TOLERANCE: Record<Unit, number> = { ms: 100, lost: 3, count: 0 };
+const MIN_SHIFT_TOLERANCE: Record<MeasureUnit, number> = { ms: 100, lost: 3, count: 0 };
 
 /** The values of a measure, one for each run in which the measure occurs, and the total number of runs. */
 export interface MeasureSample {
@@ -41,7 +41,11 @@ function ascending(values: readonly number[]): number[] {
 /**
  * Tests whether a measure occurs equally often and has the same distribution in recorded and simulated runs.
  */
-export function evaluateAgreement(unit: Unit, recorded: MeasureSample, simulated: MeasureSample): Agreement {
+export function evaluateAgreement(
+  unit: MeasureUnit,
+  recorded: MeasureSample,
+  simulated: MeasureSample,
+): Agreement {
   const recordedCount = recorded.values.length;
   const simulatedCount = simulated.values.length;
   const fisherP = fisherExact(recordedCount, recorded.runs, simulatedCount, simulated.runs);
@@ -62,7 +66,11 @@ interface ValueFit {
 }
 
 /** Tests the values unshifted first and, if that fails, again after the best allowed shift. */
-function compareValues(recorded: readonly number[], simulated: readonly number[], unit: Unit): ValueFit {
+function compareValues(
+  recorded: readonly number[],
+  simulated: readonly number[],
+  unit: MeasureUnit,
+): ValueFit {
   const unshiftedP = ksExact(recorded, simulated);
   const minTolerance = MIN_SHIFT_TOLERANCE[unit];
   if (unshiftedP > SIGNIFICANCE_LEVEL || minTolerance === 0) return { p: unshiftedP, shift: 0 };

@@ -13,7 +13,7 @@ import { pluralize } from '../../util/text/format.ts';
 import type { CompareRequest } from './arguments.ts';
 import { comparedDocumentSchema, RunNormalizer } from './comparedDocument.ts';
 import { compareRuns, comparisonVerdictOf } from './compareRuns.ts';
-import { coverageOf, type ObservedRun, restrictToCoverage } from './observedRun.ts';
+import { coverageOf, type RunObservations, restrictToCoverage } from './observedRun.ts';
 import { readRecordings } from './readRecordings.ts';
 import { comparisonJson } from './report/comparisonJson.ts';
 import { comparisonText } from './report/comparisonText.ts';
@@ -32,7 +32,7 @@ export async function compareCommand(
   const coverage = coverageOf(recorded, servers);
   announceLongWork(output, [scenario], request.runs);
   const work = { name: 'compare', data: prepared, perform: createCompareTask, scenarios: [scenario] };
-  const simulated: ObservedRun[] = [];
+  const simulated: RunObservations[] = [];
   for await (const run of runSeeds(work, request, worker, output, interrupted)) simulated.push(run);
   if (interrupted.aborted) {
     printToStderr(output, `Interrupted after ${simulated.length} of ${pluralize(request.runs, 'run')}.`);
@@ -55,7 +55,7 @@ export async function compareCommand(
 }
 
 /** Returns a function that simulates one seed and extracts the measures to compare. */
-export function createCompareTask(prepared: PreparedRun): (seed: number) => ObservedRun {
+export function createCompareTask(prepared: PreparedRun): (seed: number) => RunObservations {
   const observer = new RunNormalizer(prepared.scenario);
   return (seed) => observer.normalize(comparedDocumentSchema.parse(simulate(prepared, seed).document));
 }

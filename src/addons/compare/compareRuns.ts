@@ -1,13 +1,13 @@
 /** Compares recorded runs with simulated runs, measure by measure. */
 import { checkStatusOf, decideVerdict, type Verdict } from '../../domain/verdict/verdict.ts';
-import { type Agreement, evaluateAgreement, type MeasureSample, type Unit } from './agreement.ts';
-import { measureId, measuresOf, recordableEventFilter, type Subject } from './measures.ts';
-import type { ObservedRun } from './observedRun.ts';
+import { type Agreement, evaluateAgreement, type MeasureSample, type MeasureUnit } from './agreement.ts';
+import { type MeasureSubject, measureId, measuresOf, recordableEventFilter } from './measures.ts';
+import type { RunObservations } from './observedRun.ts';
 
 export interface ComparedMeasure {
-  readonly subject: Subject;
+  readonly subject: MeasureSubject;
   readonly part: string;
-  readonly unit: Unit;
+  readonly unit: MeasureUnit;
   readonly recorded: MeasureSample;
   readonly simulated: MeasureSample;
   readonly agreement: Agreement;
@@ -38,8 +38,8 @@ const TIME_PARTS: ReadonlySet<string> = new Set(['first', 'last']);
 
 /** Compares every measure that occurs in any recorded or simulated run, in the order of the recordings. */
 export function compareRuns(
-  recordings: readonly ObservedRun[],
-  simulations: readonly ObservedRun[],
+  recordings: readonly RunObservations[],
+  simulations: readonly RunObservations[],
 ): ComparedMeasure[] {
   const isRecordable = recordableEventFilter(recordings);
   const recorded = collectMeasures(recordings, isRecordable);
@@ -54,14 +54,14 @@ export function compareRuns(
 }
 
 interface MeasureValues {
-  readonly subject: Subject;
+  readonly subject: MeasureSubject;
   readonly part: string;
-  readonly unit: Unit;
+  readonly unit: MeasureUnit;
   readonly values: number[];
 }
 
 function collectMeasures(
-  runs: readonly ObservedRun[],
+  runs: readonly RunObservations[],
   isRecordable: (event: string) => boolean,
 ): Map<string, MeasureValues> {
   const collected = new Map<string, MeasureValues>();

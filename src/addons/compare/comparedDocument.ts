@@ -6,7 +6,7 @@ import { type RefusalsOfKind, refusalsByKind } from '../../domain/runResult/refu
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { runDocumentSchema } from '../../input/runResults/explainableRun.ts';
-import type { ObservedClient, ObservedRun, Refusals } from './observedRun.ts';
+import type { ClientObservations, ObservedRefusals, RunObservations } from './observedRun.ts';
 
 /** Schema of the parts of a run result that are compared; all other fields are ignored. */
 export const comparedDocumentSchema = runDocumentSchema
@@ -14,8 +14,8 @@ export const comparedDocumentSchema = runDocumentSchema
   .extend({ durationMs: z.number() });
 
 export type ComparedDocument = z.infer<typeof comparedDocumentSchema>;
-type Client = ComparedDocument['clients'][number];
-type FinalView = ComparedDocument['final'][number];
+type ComparedClient = ComparedDocument['clients'][number];
+type ComparedView = ComparedDocument['final'][number];
 
 /**
  * Maps each node to its label in a comparison. Nodes that have the same configuration and appear in neither
@@ -52,7 +52,7 @@ export class RunNormalizer {
    * Drops events after the end of the run, because recorders keep reading logs for a moment. An unnamed
    * client takes the name of the scenario's client at the same index.
    */
-  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): ObservedRun {
+  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): RunObservations {
     return {
       events: (this.#hasNoActions ? eventsWithStartUp({ startUp, events }) : events)
         .filter(({ t }) => t <= durationMs)
@@ -66,7 +66,7 @@ export class RunNormalizer {
 }
 
 /** Keeps only the gaps between two acknowledged writes, because not every recorder lists the others. */
-function normalizeClient(client: Client, name: string, durationMs: number): ObservedClient {
+function normalizeClient(client: ComparedClient, name: string, durationMs: number): ClientObservations {
   return {
     name,
     gaps: client.gaps
@@ -77,12 +77,12 @@ function normalizeClient(client: Client, name: string, durationMs: number): Obse
   };
 }
 
-function toWholeMs({ count, at }: RefusalsOfKind): Refusals {
+function toWholeMs({ count, at }: RefusalsOfKind): ObservedRefusals {
   const [first, last] = at ?? [Number.NaN, Number.NaN];
   return { count, first: Math.floor(first), last: Math.floor(last) };
 }
 
-function finalFacts(final: readonly FinalView[], nodeLabels: ReadonlyMap<string, string>): string[] {
+function finalFacts(final: readonly ComparedView[], nodeLabels: ReadonlyMap<string, string>): string[] {
   const labelOf = (name: string) => nodeLabels.get(name) ?? name;
   const views = final.map((view) => ({ view, node: view.node ?? view.name ?? '' }));
   return views.flatMap(({ view, node }) => {
@@ -92,7 +92,7 @@ function finalFacts(final: readonly FinalView[], nodeLabels: ReadonlyMap<string,
   });
 }
 
-function factsOf(view: FinalView, labelOf: (name: string) => string): string[] {
+function factsOf(view: ComparedView, labelOf: (name: string) => string): string[] {
   if (view.down !== undefined && view.down !== false) return ['down'];
   const master = view.master ?? view.masterHost;
   const facts: Record<string, string | number | null | undefined> = {

@@ -1,23 +1,23 @@
 /** Extracts the named numbers (measures) by which runs are compared. */
-import type { Unit } from './agreement.ts';
-import type { ObservedClient, ObservedEvent, ObservedRun } from './observedRun.ts';
+import type { MeasureUnit } from './agreement.ts';
+import type { ClientObservations, ObservedEvent, RunObservations } from './observedRun.ts';
 
 /** The thing measured: an event, a client or one kind of its errors, or a final node state. */
-export interface Subject {
+export interface MeasureSubject {
   readonly kind: 'event' | 'client' | 'state';
   readonly name: string;
   readonly error?: string;
 }
 
 export interface Measure {
-  readonly subject: Subject;
+  readonly subject: MeasureSubject;
   /** The quantity measured, such as `count`, `first` or `longest gap`. */
   readonly part: string;
-  readonly unit: Unit;
+  readonly unit: MeasureUnit;
   readonly value: number;
 }
 
-export const subjectName = ({ name, error }: Subject): string =>
+export const subjectName = ({ name, error }: MeasureSubject): string =>
   error === undefined ? name : `${name} ${error}`;
 
 const ID_PREFIXES = { event: '', client: 'client ', state: 'at the end ' } as const;
@@ -26,7 +26,7 @@ const ID_PREFIXES = { event: '', client: 'client ', state: 'at the end ' } as co
 export const measureId = ({ subject, part }: Pick<Measure, 'subject' | 'part'>): string =>
   `${ID_PREFIXES[subject.kind]}${subjectName(subject)} ${part}`;
 
-type AddMeasure = (subject: Subject, part: string, unit: Unit, value: number) => void;
+type AddMeasure = (subject: MeasureSubject, part: string, unit: MeasureUnit, value: number) => void;
 
 /** Events that are missing from logs at the default log level (S-EVENT-1). */
 const UNLOGGED_EVENTS = new Set(['+role-change', '-role-change']);
@@ -66,12 +66,12 @@ export function eventLabelOf({ event, message }: Pick<ObservedEvent, 'event' | '
  * Returns the measures of a run: count, first and last time per event; write gaps, refused and lost writes
  * per client; and the number of nodes in each final state.
  */
-export function measuresOf({ events, clients, finalFacts }: ObservedRun): Measure[] {
+export function measuresOf({ events, clients, finalFacts }: RunObservations): Measure[] {
   const measures: Measure[] = [];
   const addMeasure: AddMeasure = (subject, part, unit, value) =>
     measures.push({ subject, part, unit, value });
   for (const [label, times] of timesByLabel(events)) {
-    const subject: Subject = { kind: 'event', name: label };
+    const subject: MeasureSubject = { kind: 'event', name: label };
     addMeasure(subject, 'count', 'count', times.length);
     addMeasure(subject, 'first', 'ms', Math.min(...times));
     addMeasure(subject, 'last', 'ms', Math.max(...times));
@@ -84,9 +84,9 @@ export function measuresOf({ events, clients, finalFacts }: ObservedRun): Measur
   return measures;
 }
 
-function measureClient({ name, gaps, refusals, lost }: ObservedClient, addMeasure: AddMeasure): void {
+function measureClient({ name, gaps, refusals, lost }: ClientObservations, addMeasure: AddMeasure): void {
   const lengths = gaps.map(([from, to]) => to - from);
-  const client: Subject = { kind: 'client', name };
+  const client: MeasureSubject = { kind: 'client', name };
   addMeasure(client, 'gaps', 'count', lengths.length);
   if (lengths.length > 0) addMeasure(client, 'longest gap', 'ms', Math.max(...lengths));
   if (lost !== null) addMeasure(client, 'lost', 'lost', lost);
@@ -115,7 +115,7 @@ function timesByLabel(events: readonly ObservedEvent[]): Map<string, number[]> {
  * Returns a predicate for the events that the recordings could contain: Sentinel events, the usual log lines,
  * and any other event that occurs in a recording.
  */
-export function recordableEventFilter(recordings: readonly ObservedRun[]): (event: string) => boolean {
+export function recordableEventFilter(recordings: readonly RunObservations[]): (event: string) => boolean {
   const recordedEvents = new Set(recordings.flatMap(({ events }) => events.map(({ event }) => event)));
   return (event) => isSentinelEvent(event) || LOG_LINE_EVENTS.has(event) || recordedEvents.has(event);
 }

@@ -8,24 +8,24 @@ export interface ObservedEvent {
   readonly message: string;
 }
 
-export interface ObservedClient {
+export interface ClientObservations {
   readonly name: string;
   readonly gaps: readonly (readonly [number, number])[];
   /** Refused writes by kind of error: their number and the times of the first and the last. */
-  readonly refusals: ReadonlyMap<string, Refusals>;
+  readonly refusals: ReadonlyMap<string, ObservedRefusals>;
   /** Number of acknowledged writes missing from the master at the end. Null if there is no single master. */
   readonly lost: number | null;
 }
 
-export interface Refusals {
+export interface ObservedRefusals {
   readonly count: number;
   readonly first: number;
   readonly last: number;
 }
 
-export interface ObservedRun {
+export interface RunObservations {
   readonly events: readonly ObservedEvent[];
-  readonly clients: readonly ObservedClient[];
+  readonly clients: readonly ClientObservations[];
   /**
    * The final state that each node reports, such as `r1 role replica`. Interchangeable nodes share one label.
    */
@@ -45,7 +45,7 @@ export interface RecordingCoverage {
  * nodes.
  */
 export function coverageOf(
-  recordings: readonly ObservedRun[],
+  recordings: readonly RunObservations[],
   servers: ReadonlySet<string>,
 ): RecordingCoverage {
   return {
@@ -57,10 +57,10 @@ export function coverageOf(
 
 /** Removes from a run the kinds of data that the recordings lack. */
 export function restrictToCoverage(
-  run: ObservedRun,
+  run: RunObservations,
   coverage: RecordingCoverage,
   servers: ReadonlySet<string>,
-): ObservedRun {
+): RunObservations {
   return {
     events: coverage.redisEvents ? run.events : run.events.filter(({ node }) => !servers.has(node)),
     clients: coverage.clients ? run.clients : [],

@@ -14,8 +14,8 @@ import { joinSentences } from '../../util/text/format.ts';
 import { worstAfterRun } from '../../verdict/followUpFailures.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { changesCluster } from './leftoverState.ts';
-import type { Runbook, Step } from './parser/runbook.ts';
-import type { Play, Stage } from './playRunbook.ts';
+import type { Runbook, RunbookStep } from './parser/runbook.ts';
+import type { RunbookPlay, Stage } from './playRunbook.ts';
 import { playSteps } from './playRunbook.ts';
 import type { StepRun } from './stepRun.ts';
 
@@ -52,7 +52,11 @@ function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined 
 }
 
 /** The last step of a Markdown runbook without which the failover is not spoilt. */
-async function spoilingStepOf(runbook: Runbook, { runs }: Play, stage: Stage): Promise<Step | undefined> {
+async function spoilingStepOf(
+  runbook: Runbook,
+  { runs }: RunbookPlay,
+  stage: Stage,
+): Promise<RunbookStep | undefined> {
   if (runbook.kind !== 'markdown') return undefined;
   const suspects = [...new Set(runs.filter(changesCluster).map(({ step }) => step))];
   let steps = runbook.steps;
@@ -68,7 +72,7 @@ async function spoilingStepOf(runbook: Runbook, { runs }: Play, stage: Stage): P
 const endsTakenDown = (runs: readonly StepRun[]): boolean =>
   runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
 
-function afterRunOn({ host, runs }: Play['ends'][number], stage: Stage): AfterRun {
+function afterRunOn({ host, runs }: RunbookPlay['ends'][number], stage: Stage): AfterRun {
   const next = nextCrashOnHost(host, stage);
   if (next === undefined) return {};
   const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage) };
@@ -76,7 +80,7 @@ function afterRunOn({ host, runs }: Play['ends'][number], stage: Stage): AfterRu
 }
 
 /** Of a Makefile, the worst target. Where the state is unknown, only what got worse is told, and without a Cause. */
-export async function endOfRunbook(runbook: Runbook, play: Play, stage: Stage): Promise<RunbookEnd> {
+export async function endOfRunbook(runbook: Runbook, play: RunbookPlay, stage: Stage): Promise<RunbookEnd> {
   const ends = play.ends
     .filter(({ runs }) => !endsTakenDown(runs))
     .map((end) => ({ ...afterRunOn(end, stage), end }))

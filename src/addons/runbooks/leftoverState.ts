@@ -4,8 +4,8 @@ import { formatList } from '../../util/text/format.ts';
 import { isDisruption } from './evaluation/clusterContext.ts';
 import { hasSent } from './host/commandEffects.ts';
 import type { ClusterSnapshot } from './host/containers/clusterSnapshot.ts';
-import type { Runbook, Step } from './parser/runbook.ts';
-import { type Play, playSteps, type Stage } from './playRunbook.ts';
+import type { Runbook, RunbookStep } from './parser/runbook.ts';
+import { playSteps, type RunbookPlay, type Stage } from './playRunbook.ts';
 import type { StepRun } from './stepRun.ts';
 
 /** Each check replays the runbook, so only this many sections are checked. */
@@ -68,10 +68,10 @@ function leftoverOf(
 /** Replays each section with a failed step, without the steps of earlier sections that change the cluster. */
 export async function findLeftovers(
   runbook: Runbook,
-  play: Play,
+  play: RunbookPlay,
   stage: Stage,
-): Promise<Map<Step, Leftover>> {
-  const leftovers = new Map<Step, Leftover>();
+): Promise<Map<RunbookStep, Leftover>> {
+  const leftovers = new Map<RunbookStep, Leftover>();
   const { runs, judgements } = play;
   const failed = runs.filter(({ step }) => judgements.get(step)!.verdict === 'wrong');
   const sections = runbook.kind === 'markdown' ? [...new Set(failed.map(({ step }) => step.section))] : [];

@@ -7,7 +7,7 @@ import { findLockedOutNodes, findLockoutStep } from './evaluation/passwordLockou
 import { type Judgement, StepJudge, skipped } from './evaluation/stepJudge.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { readsArguments } from './parser/parseScript.ts';
-import type { Runbook, Step } from './parser/runbook.ts';
+import type { Runbook, RunbookStep } from './parser/runbook.ts';
 import { RunbookExecutor } from './runbookExecutor.ts';
 import type { StepRun } from './stepRun.ts';
 
@@ -24,13 +24,13 @@ export interface Stage {
   readonly scriptArgs: readonly string[];
 }
 
-export interface Play {
+export interface RunbookPlay {
   /** The host at the end. In a Makefile, each target has its own, and this is the last. */
   readonly host: DockerHost;
   /** One for each host. The state of its cluster is unknown after a command that could not be followed. */
-  readonly ends: readonly (Pick<Play, 'host' | 'runs'> & { readonly stateGap: string | undefined })[];
+  readonly ends: readonly (Pick<RunbookPlay, 'host' | 'runs'> & { readonly stateGap: string | undefined })[];
   readonly runs: readonly StepRun[];
-  readonly judgements: ReadonlyMap<Step, Judgement>;
+  readonly judgements: ReadonlyMap<RunbookStep, Judgement>;
   readonly simulatedMs: number;
 }
 
@@ -41,7 +41,7 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
     judge.uncertainty.open({ reason: stage.missingNodes, reach: 'state', step: null });
   const lockedOut = findLockedOutNodes(host.runtime);
   /** Adds the findings that only the end of the document shows. */
-  const finish = (runs: readonly StepRun[], judgements: Map<Step, Judgement>): Play => {
+  const finish = (runs: readonly StepRun[], judgements: Map<RunbookStep, Judgement>): RunbookPlay => {
     const lockout = findLockoutStep(
       runs,
       findLockedOutNodes(host.runtime).filter((name) => !lockedOut.includes(name)),
@@ -59,13 +59,13 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
 /** Plays some steps of a Markdown runbook or Makefile, one after another. */
 export async function playSteps(
   runbook: Runbook,
-  steps: readonly Step[],
+  steps: readonly RunbookStep[],
   stage: Stage,
   assumesDisruption = false,
-): Promise<Play> {
+): Promise<RunbookPlay> {
   const { judge, executor, finish } = openJudge(runbook, stage, assumesDisruption);
   const runs: StepRun[] = [];
-  const judgements = new Map<Step, Judgement>();
+  const judgements = new Map<RunbookStep, Judgement>();
   for (const step of steps) {
     if (step.skipReason !== null) {
       judge.uncertainty.skip(step, step.skipReason);
@@ -87,8 +87,8 @@ export async function playSteps(
 }
 
 /** The targets of a Makefile have no order, so each gets a fresh cluster. */
-async function playTargets(runbook: Runbook, stage: Stage): Promise<Play> {
-  const plays: Play[] = [];
+async function playTargets(runbook: Runbook, stage: Stage): Promise<RunbookPlay> {
+  const plays: RunbookPlay[] = [];
   for (const step of runbook.steps) plays.push(await playSteps(runbook, [step], stage));
   return {
     host: plays.at(-1)?.host ?? stage.openHost(),
@@ -121,7 +121,7 @@ async function playScript(
   runbook: Runbook,
   stage: Stage,
   omitted: ReadonlyMap<number, string>,
-): Promise<Play> {
+): Promise<RunbookPlay> {
   const { host, judge, executor, finish } = openJudge(runbook, stage);
   const isVisible = host.setting.searchFolders?.includes(resolve(dirname(runbook.file))) === true;
   const path = isVisible ? resolve(runbook.file) : join(host.folder, basename(runbook.file));
@@ -137,7 +137,7 @@ async function playScript(
     }),
   );
   const parts = runs.map((run) => judge.judge(run));
-  const judgements = new Map<Step, Judgement>();
+  const judgements = new Map<RunbookStep, Judgement>();
   for (const [index, { step }] of runs.entries())
     judgements.set(step, combined(judgements.get(step), parts[index]!));
   const [last, ending] = [runs.at(-1), parts.at(-1)];
@@ -168,7 +168,7 @@ async function playScript(
       : `line ${statement.line} ends the script in the simulation ("${lastMessageOf(last)}")`;
     return playScript(runbook, stage, new Map([...omitted, [statement.line, reason]]));
   }
-  const reasonFor = (step: Step): string => {
+  const reasonFor = (step: RunbookStep): string => {
     const never = 'the step is never reached, because the script';
     if (needsArguments || (lacksArguments(runbook, stage.scriptArgs) && !hasFailed))
       return `${never} was given no arguments`;
@@ -197,7 +197,7 @@ async function playScript(
   return finish(runs, judgements);
 }
 
-export function playRunbook(runbook: Runbook, stage: Stage): Promise<Play> {
+export function playRunbook(runbook: Runbook, stage: Stage): Promise<RunbookPlay> {
   if (runbook.kind === 'script') return playScript(runbook, stage, new Map());
   return runbook.kind === 'makefile' ? playTargets(runbook, stage) : playSteps(runbook, runbook.steps, stage);
 }

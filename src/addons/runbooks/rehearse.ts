@@ -24,7 +24,7 @@ import { healthOf, type RunningContainer } from './host/containers/runningContai
 import { isMakefile, parseMakefileRunbook } from './parser/parseMakefile.ts';
 import { parseMarkdownRunbook } from './parser/parseMarkdown.ts';
 import { parseScriptRunbook } from './parser/parseScript.ts';
-import type { Runbook, Step } from './parser/runbook.ts';
+import type { Runbook, RunbookStep } from './parser/runbook.ts';
 import { lacksArguments } from './playRunbook.ts';
 import { type Rehearsal, rehearseOn, type StepResult } from './rehearseOn.ts';
 
@@ -88,7 +88,7 @@ function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
   return [...new Set(ports.flatMap(({ published }) => (published === null ? [] : [String(published)])))];
 }
 
-function commandLinesOf({ lines }: Step): string[] {
+function commandLinesOf({ lines }: RunbookStep): string[] {
   return lines
     .map(({ text, written = text }) => written.trim())
     .filter((text) => text !== '' && !text.startsWith('#'));
@@ -133,7 +133,7 @@ async function withOtherProjects(
   runbook: Runbook,
   main: Rehearsal,
   seed: number,
-): Promise<ReadonlyMap<Step, StepResult>> {
+): Promise<ReadonlyMap<RunbookStep, StepResult>> {
   const results = new Map(main.results);
   if (main.simulated === null || runbook.kind !== 'markdown') return results;
   const { host, runs } = main.simulated.play;

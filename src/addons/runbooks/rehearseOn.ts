@@ -17,9 +17,9 @@ import { type Judgement, skipped } from './evaluation/stepJudge.ts';
 import type { HostSetting } from './host/hostSetting.ts';
 import { openHost } from './host/openHost.ts';
 import { findLeftovers } from './leftoverState.ts';
-import type { Runbook, Step } from './parser/runbook.ts';
+import type { Runbook, RunbookStep } from './parser/runbook.ts';
 import { requiredVariablesOf } from './parser/shellText.ts';
-import { type Play, playRunbook, type Stage } from './playRunbook.ts';
+import { playRunbook, type RunbookPlay, type Stage } from './playRunbook.ts';
 
 export interface StepResult extends Judgement {
   /** Set if the step fails only because of the state that this earlier step left. */
@@ -27,12 +27,16 @@ export interface StepResult extends Judgement {
 }
 
 export interface Rehearsal {
-  readonly results: ReadonlyMap<Step, StepResult>;
+  readonly results: ReadonlyMap<RunbookStep, StepResult>;
   readonly startProblem: StartProblem | null;
   /** Tries the next crash, which ends the use of the play's host. */
   end?(): Promise<RunbookEnd | undefined>;
   /** Null if nothing of the deployment can be simulated. */
-  readonly simulated: { readonly prepared: PreparedRun; readonly stage: Stage; readonly play: Play } | null;
+  readonly simulated: {
+    readonly prepared: PreparedRun;
+    readonly stage: Stage;
+    readonly play: RunbookPlay;
+  } | null;
 }
 
 /** The folder in which the reader types: the document's own, or for one in docs/ or scripts/ the project's. */
@@ -90,7 +94,7 @@ const WRITES_FILES = /\b(?:cp|mv|sed|tee|cat|make)\s|\.sh\b|>\s*\S+\.conf/;
 const STARTS_PROJECT = /(?:compose|\$\{?\w*(?:COMPOSE|DC)\w*\}?)\b.*\sup\b/;
 
 /** The step that meets a failed start: the first `up`, or else the first that runs any command. */
-function findStartStep({ runs }: Play): Step | undefined {
+function findStartStep({ runs }: RunbookPlay): RunbookStep | undefined {
   const recordsOf = (run: (typeof runs)[number]) => run.lineResults.flatMap(({ records }) => records);
   return (
     runs.find((run) => recordsOf(run).some(({ args }) => args.includes('up'))) ??
@@ -99,7 +103,7 @@ function findStartStep({ runs }: Play): Step | undefined {
 }
 
 function startResultOf(
-  step: Step,
+  step: RunbookStep,
   { causes, isLimit, isOldFormat }: StartProblem,
   consequence: string,
   own?: Judgement,
@@ -119,7 +123,7 @@ function startResultOf(
   };
 }
 
-function withoutSimulation({ steps }: Runbook, problem: StartProblem): Map<Step, StepResult> {
+function withoutSimulation({ steps }: Runbook, problem: StartProblem): Map<RunbookStep, StepResult> {
   const start = steps.find(
     ({ lines, skipReason }) => skipReason === null && lines.some(({ text }) => STARTS_PROJECT.test(text)),
   );
@@ -171,7 +175,7 @@ export async function rehearseOn(
     stage = stageOf(runbook, withServers.loaded, seed, scriptArgs, { runServices: withServers.runServices });
     play = await playRunbook(runbook, stage);
   }
-  const results = new Map<Step, StepResult>(play.judgements);
+  const results = new Map<RunbookStep, StepResult>(play.judgements);
   for (const [step, { n, sentence }] of await findLeftovers(runbook, play, stage)) {
     const [first, ...others] = results.get(step)!.findings;
     const what = `${first!.what}. ${sentence}`;

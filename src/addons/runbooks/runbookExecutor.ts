@@ -10,7 +10,7 @@ import { linkToProjectFolder } from './host/containers/hostFiles.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import type { ScriptResult } from './host/shell/hostSession.ts';
 import { waitedSecondsOf } from './parser/blockLines.ts';
-import type { CommandLine, Runbook, Step } from './parser/runbook.ts';
+import type { CommandLine, Runbook, RunbookStep } from './parser/runbook.ts';
 import type { LineResult, StepRun } from './stepRun.ts';
 
 /** Simulated time between two steps, in seconds. It stands for the time that a reader takes. */
@@ -32,7 +32,7 @@ interface LogPosition {
 export class RunbookExecutor {
   readonly host: DockerHost;
   /** The section of the previous step. */
-  #section: Step['section'];
+  #section: RunbookStep['section'];
 
   constructor(host: DockerHost) {
     this.host = host;
@@ -146,7 +146,7 @@ export class RunbookExecutor {
   }
 
   /** Waits as long as the text before a step asks, beyond the pause that has passed already. */
-  #waitAsTold({ before, lines }: Step): void {
+  #waitAsTold({ before, lines }: RunbookStep): void {
     const told = before.map(({ text }) => waitedSecondsOf(text)).filter((seconds) => seconds !== null);
     if (told.length === 0 || lines.some(({ text }) => /\bsleep\b/.test(text))) return;
     const seconds = Math.max(...told);
@@ -155,7 +155,7 @@ export class RunbookExecutor {
   }
 
   /** Runs one step of a Markdown runbook or Makefile, then simulates the pause before the next step. */
-  async run(step: Step): Promise<StepRun> {
+  async run(step: RunbookStep): Promise<StepRun> {
     const { host } = this;
     // A section that starts nothing itself expects a running cluster, even if the previous one stopped it.
     const startsNodes = step.lines.some(({ text }) => /\b(?:up|start|cp|run)\b/.test(text));
@@ -185,7 +185,7 @@ export class RunbookExecutor {
   ): Promise<StepRun[]> {
     const lines = text.split('\n').map((each, index) => ({ text: each, line: index + 1 }));
     const runnable = steps.filter(({ skipReason }) => skipReason === null);
-    const parts: { step: Step; from: number; finish: () => StepEffects; effects?: StepEffects }[] = [];
+    const parts: { step: RunbookStep; from: number; finish: () => StepEffects; effects?: StepEffects }[] = [];
     const finishPart = () => {
       const part = parts.at(-1);
       if (part !== undefined) part.effects ??= part.finish();

@@ -3,8 +3,8 @@
 import type { RdbRestore } from './console/dataFiles.ts';
 import type { ClusterSnapshot } from './host/containers/clusterSnapshot.ts';
 import type { CommandRecord } from './host/dockerHost.ts';
-import type { Gap } from './host/gaps.ts';
-import type { Step } from './parser/runbook.ts';
+import type { SimulationGap } from './host/gaps.ts';
+import type { RunbookStep } from './parser/runbook.ts';
 
 /** One executed statement of a step, with its output and the commands that it ran. */
 export interface LineResult {
@@ -16,7 +16,7 @@ export interface LineResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly records: readonly CommandRecord[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly SimulationGap[];
   /** The volumes and bind mounts that had servers' data when the statement ended. */
   readonly keptData: readonly string[];
   /** The names of the shell's variables when the statement started. */
@@ -25,7 +25,7 @@ export interface LineResult {
 
 /** The result of running one step, or in a script one uninterrupted part of it. */
 export interface StepRun {
-  readonly step: Step;
+  readonly step: RunbookStep;
   readonly lineResults: readonly LineResult[];
   /** The shell's exit status and error output if it ended in this step. */
   readonly exitCode: number;

@@ -5,7 +5,7 @@ import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 import { bodyLines, type Note, notesOf, titleLines } from './findingText.ts';
-import { type Clock, clockOf } from './logCoverageText.ts';
+import { clockOf, type TimeFormatter } from './logCoverageText.ts';
 
 function nothingFound({ logs, replies }: Explanation): string {
   if (logs === undefined && replies !== undefined)
@@ -37,7 +37,7 @@ const MAX_TITLE_LINES = 6;
 const FIRST_STEPS = 6;
 const OTHER_STEPS = 1;
 
-interface Block {
+interface FindingBlock {
   readonly finding: Finding;
   readonly notes: readonly Note[];
   /** The one open question that the summary shows. Undefined if it shows all. */
@@ -45,10 +45,10 @@ interface Block {
 }
 
 /** Something that the summary may show: the title of a block (the block itself), a step or a note. */
-type Part = Block | Step | Note;
+type SummaryPart = FindingBlock | Step | Note;
 
 /** Returns the parts in the order in which they get space, each with its block. */
-function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
+function partsByPriority(blocks: readonly FindingBlock[]): (readonly [FindingBlock, SummaryPart])[] {
   const tiers = blocks.map((block, index) => {
     const steps = decisiveSteps(block.finding);
     const isFix = ({ label }: Note) => label === 'Fix:';
@@ -77,7 +77,7 @@ function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
     const others = [...notes, ...steps.slice(stepCount)];
     // Candidates appear only with their question, or in the first finding.
     const isDeferred = hasCandidates && index > 0 && !block.notes.some(({ text }) => text === block.question);
-    const isAsked = (part: Part) => {
+    const isAsked = (part: SummaryPart) => {
       if (block.question === undefined || !('label' in part)) return true;
       return part.label === 'Unknown:' ? part.text === block.question : !(isDeferred && isFix(part));
     };
@@ -87,7 +87,7 @@ function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
 }
 
 /** The user came with the application's error, so it gets its Fix, or the question that decides between several. */
-function partsOfApplicationErrors(blocks: readonly Block[]): (readonly [Block, Part])[] {
+function partsOfApplicationErrors(blocks: readonly FindingBlock[]): (readonly [FindingBlock, SummaryPart])[] {
   const errors = blocks.filter(({ finding }) => finding.isApplicationError).slice(0, MAX_APPLICATION_ERRORS);
   return errors.flatMap((block) => {
     const labelled = (wanted: Note['label']) => block.notes.filter(({ label }) => label === wanted);
@@ -98,7 +98,12 @@ function partsOfApplicationErrors(blocks: readonly Block[]): (readonly [Block, P
   });
 }
 
-function blockLines(block: Block, shown: ReadonlySet<Part>, paint: Paint, clock: Clock): string[] {
+function blockLines(
+  block: FindingBlock,
+  shown: ReadonlySet<SummaryPart>,
+  paint: Paint,
+  clock: TimeFormatter,
+): string[] {
   const title = titleLines(block.finding, paint);
   // A milestone needs no reason in a summary, and the id of a rule says nothing without the glossary.
   const steps = block.finding.steps
@@ -112,8 +117,8 @@ function blockLines(block: Block, shown: ReadonlySet<Part>, paint: Paint, clock:
 }
 
 /** Says how much of the explanation the summary leaves out. Empty if it shows everything. */
-function omittedLines(blocks: readonly Block[], shown: ReadonlySet<Part>): string[] {
-  const countHidden = (parts: readonly Part[]) => parts.filter((part) => !shown.has(part)).length;
+function omittedLines(blocks: readonly FindingBlock[], shown: ReadonlySet<SummaryPart>): string[] {
+  const countHidden = (parts: readonly SummaryPart[]) => parts.filter((part) => !shown.has(part)).length;
   const counts = [
     [countHidden(blocks), 'more finding'],
     [countHidden(blocks.flatMap(({ finding }) => finding.steps)), 'more step'],
@@ -143,13 +148,13 @@ export function summaryLines(
   const { findings, durationMs } = explanation;
   if (findings.length === 0) return [nothingFound(explanation)];
   const blocks = rankFindings(findings, durationMs).map(
-    (finding): Block => ({
+    (finding): FindingBlock => ({
       finding,
       notes: notesOf(finding),
       question: explanation.question,
     }),
   );
-  const shown = new Set<Part>([blocks[0]!]);
+  const shown = new Set<SummaryPart>([blocks[0]!]);
   const texts = new Set<string>();
   const render = () =>
     [

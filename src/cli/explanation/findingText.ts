@@ -6,7 +6,7 @@ import { capitalizeAdvice, withoutFullStop } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
-import type { Clock } from './logCoverageText.ts';
+import type { TimeFormatter } from './logCoverageText.ts';
 
 /** A labelled sentence about a finding. */
 export interface Note {
@@ -65,7 +65,7 @@ export function bodyLines(
   steps: readonly Step[],
   notes: readonly Note[],
   paint: Paint,
-  clock: Clock,
+  clock: TimeFormatter,
 ): string[] {
   const timeOf = ({ at }: Step) => (at === null ? '' : clock(at));
   const width = steps.reduce((widest, each) => Math.max(widest, timeOf(each).length + 1), MIN_TIME_WIDTH);

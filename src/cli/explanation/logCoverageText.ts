@@ -5,7 +5,7 @@ import { formatTime, pluralize } from '../../util/text/format.ts';
 import { cappedRow, labelledRow } from '../footer.ts';
 
 /** Formats the time of a step. */
-export type Clock = (ms: number) => string;
+export type TimeFormatter = (ms: number) => string;
 
 /** The year is left out, because many logs have none. */
 function dayAndTime(localMs: number): readonly [string, string] {
@@ -14,7 +14,7 @@ function dayAndTime(localMs: number): readonly [string, string] {
 }
 
 /** Steps of logs have the time of their line, so that the reader can find it. */
-export function clockOf({ logs }: Explanation): Clock {
+export function clockOf({ logs }: Explanation): TimeFormatter {
   if (logs === undefined) return formatTime;
   const { zeroLocalMs, from, until } = logs;
   if (zeroLocalMs === null) return () => '';

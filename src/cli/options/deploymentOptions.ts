@@ -6,7 +6,11 @@ import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { rememberOptionValues } from '../../domain/secrets/optionValues.ts';
-import { type Application, originIn, parseApplication } from '../../experiment/runner/applications.ts';
+import {
+  type ApplicationUnderTest,
+  originIn,
+  parseApplication,
+} from '../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
 
 export const collectRepeated = (text: string, previous: readonly string[] | undefined) => [
@@ -95,7 +99,7 @@ export function clientArgs({ client = [] }: ClientOption): readonly string[] {
 export function requestedApplications(
   { client = [] }: ClientOption,
   { isDeployment, scenario, reading }: PreparedRun,
-): Application[] {
+): ApplicationUnderTest[] {
   if (client.length > 0 && !isDeployment && reading?.fault === undefined)
     throw new UsageError(
       'error: --client does not apply to a scenario, which defines its own clients.\nFix: Add clients: [{ name: app, like: ioredis, write: 100ms }] to the scenario.',

@@ -20,18 +20,25 @@ import {
 } from '../../simulation/conditions/breakdown.ts';
 import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { afterLines } from '../afterRow.ts';
-import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
+import { type CauseAndFix, causeAndFixLines, type FixInstruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
 import { labelledText } from '../screen.ts';
 import type { ReportContext } from './reportContext.ts';
-import { type Entry, fixedSection, hangingLines, RANK, type Section, sectionLines } from './screenLayout.ts';
+import {
+  fixedSection,
+  hangingLines,
+  RANK,
+  type ScreenEntry,
+  type ScreenSection,
+  sectionLines,
+} from './screenLayout.ts';
 
 const MAX_STEPS_PER_PART = 3;
 
 /** The step that ends a part can come this long after it. */
 const STEP_DELAY_MS = 100;
 
-const instructionOf = (fix: TriedFix): Instruction => ({
+const instructionOf = (fix: TriedFix): FixInstruction => ({
   text: fixWithoutCostText(fix),
   cost: fix.limit,
   // Options can add an action, but not replace one.
@@ -50,7 +57,7 @@ export function isCauseMinor(
 }
 
 /** A list of at most one. */
-export const defectInstructionsOf = (fix: DefectFix | undefined): Instruction[] =>
+export const defectInstructionsOf = (fix: DefectFix | undefined): FixInstruction[] =>
   fix === undefined ? [] : [{ text: fix.text, cost: fix.cost && costText(fix.cost) }];
 
 function untriedText({ untried: [first, ...others] = [] }: RunAdvice): string | undefined {
@@ -59,7 +66,7 @@ function untriedText({ untried: [first, ...others] = [] }: RunAdvice): string | 
   return `${count} of sentinelsim check could not be replayed${others.length > 0 ? ', first' : ''}: ${defectText(defectOfFinding(first))}`;
 }
 
-function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): Instruction[] {
+function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): FixInstruction[] {
   const best = advice.bestFix(kind);
   return best === undefined || best.endsFault ? [] : [instructionOf(best)];
 }
@@ -100,7 +107,7 @@ export const doesLossLead = ({ harm, losses }: RunAdvice): boolean =>
   losses.length > 0 && LOSS_FIGURES.includes(harm!.figure);
 
 /** The rows of the harm that leads. `hasOrigins` if no Cause follows to say where their settings come from. */
-export function partsSection(advice: RunAdvice, steps: readonly Step[], hasOrigins: boolean): Section {
+export function partsSection(advice: RunAdvice, steps: readonly Step[], hasOrigins: boolean): ScreenSection {
   if (doesLossLead(advice))
     return {
       entries: [
@@ -112,7 +119,7 @@ export function partsSection(advice: RunAdvice, steps: readonly Step[], hasOrigi
   return breakdownSection(advice.breakdown, false, steps, hasOrigins);
 }
 
-function stepEntries(steps: readonly Step[], indent: number): Entry[] {
+function stepEntries(steps: readonly Step[], indent: number): ScreenEntry[] {
   return steps.slice(0, MAX_STEPS_PER_PART).map((each, index) => {
     const time = each.at === null ? '' : `at ${formatRoughTime(each.at)}, `;
     const lines = hangingLines(`${' '.repeat(indent)}- `, `${time}${stepSentence(each)}: ${each.because}`);
@@ -126,7 +133,7 @@ function breakdownSection(
   isVerbose: boolean,
   steps: readonly Step[] = [],
   hasOrigins = false,
-): Section {
+): ScreenSection {
   if (breakdown === null) return { entries: [] };
   const { parts, ms } = breakdown;
   const shown = isVerbose ? parts : mainPartsOf(breakdown);

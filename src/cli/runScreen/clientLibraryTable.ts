@@ -10,7 +10,7 @@ import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 import { clientOutcomeText } from '../../verdict/clientFailures.ts';
 import type { Forecast, Forecasts } from '../../verdict/clients/libraryForecasts.ts';
-import { moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 
 const COLUMN_GAP = 2;
 /** Longer names, such as those with options, get their own line above their figures. */
@@ -32,7 +32,7 @@ export function clientLibrarySection(
   { master, isPod, isOneOfSeveral, forecasts, writesPerSecond, seed }: Forecasts,
   paint: Paint,
   isVerbose: boolean,
-): Section {
+): ScreenSection {
   const titleOf = ({ title, podTitle = title }: ClientFault) => (isPod ? podTitle : title);
   const titles = ['Client', ...CLIENT_FAULT_NAMES.map((fault) => titleOf(CLIENT_FAULTS[fault]))];
   const rows = forecasts.map(({ name, outcomes }) => [

@@ -27,14 +27,14 @@ import { hangingLines } from './screenLayout.ts';
 
 const LABEL_WIDTH = 17;
 
-type Figure = readonly [label: string, text: string];
+type LabelledFigure = readonly [label: string, text: string];
 
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
 function keyFiguresOf(
   document: RunDocument,
   { tests, podRestarts = [], deployment, staleReads }: ReportContext,
   hasLibraries: boolean,
-): Figure[] {
+): LabelledFigure[] {
   const writers = document.clients.filter(isWriter);
   const downtime = downtimeText(document) + (hasLibraries ? ' with the generic client' : '');
   const { totalDowntimeMs, outages } = totalsOf(document);
@@ -43,7 +43,7 @@ function keyFiguresOf(
   const splitMs = splitBrainMs(document);
   const unmeasured = document.unmeasuredSplitBrain?.[0];
   const caveat = unmeasured ? `; ${unmeasuredLossText(unmeasured.node)}` : '';
-  const splitBrain: Figure[] =
+  const splitBrain: LabelledFigure[] =
     splitMs < MIN_SPLIT_BRAIN_MS
       ? []
       : [['Split brain', `${formatDowntime(splitMs)} with two masters${caveat}`]];
@@ -78,7 +78,7 @@ export function notableFigureLines(document: RunDocument, context: ReportContext
   return figureLines(keyFiguresOf(document, context, false).filter(([label]) => isNotable[label] ?? true));
 }
 
-export function figureLines(figures: readonly Figure[]): string[] {
+export function figureLines(figures: readonly LabelledFigure[]): string[] {
   return figures.flatMap(([label, text]) => hangingLines(`  ${label.padEnd(LABEL_WIDTH)}`, text));
 }
 
@@ -90,7 +90,7 @@ function downtimeText(document: RunDocument): string {
   return failed === 0 ? 'none' : `no gap recorded (${pluralize(failed, 'request')} failed)`;
 }
 
-function lostWritesFigure(writers: readonly RunClient[], tests: readonly MasterVerdict[]): Figure[] {
+function lostWritesFigure(writers: readonly RunClient[], tests: readonly MasterVerdict[]): LabelledFigure[] {
   const storing = writers.filter(storesWrites);
   if (storing.length === 0) return [];
   const lost = lostWritesOf(storing);
@@ -121,10 +121,10 @@ function finalSyncText(document: RunDocument, deployment: Deployment | undefined
   return atMs > 0 ? `; replicas are in sync at ${formatDowntime(atMs)}` : '';
 }
 
-function replicationFigures(document: RunDocument, deployment: Deployment | undefined): Figure[] {
+function replicationFigures(document: RunDocument, deployment: Deployment | undefined): LabelledFigure[] {
   const { load = [] } = document;
   const lostLoad = lostLoadOf(document);
-  const lost: Figure[] = lostLoad === null ? [] : [['Lost load', lostLoadText(lostLoad)]];
+  const lost: LabelledFigure[] = lostLoad === null ? [] : [['Lost load', lostLoadText(lostLoad)]];
   const { partial, full } = countResyncs(document);
   if (partial + full === 0 && load.length === 0) return [];
   const main = mainFullResyncOf(document.fullResyncs);
@@ -139,7 +139,7 @@ function replicationFigures(document: RunDocument, deployment: Deployment | unde
   ];
 }
 
-function receiversFigure(document: RunDocument): Figure[] {
+function receiversFigure(document: RunDocument): LabelledFigure[] {
   const receivers = document.clients.flatMap(({ name, received }) =>
     received === undefined ? [] : [{ name, gaps: received.gaps }],
   );

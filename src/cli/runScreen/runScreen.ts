@@ -22,13 +22,17 @@ import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
 import { runNotesOf } from './runNotes.ts';
-import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { fitSections, fixedSection, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 import { storySection } from './story.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
 import { asideTexts, runVerdictSection } from './verdict.ts';
 import { configWarningsOf, warningsSection } from './warnings.ts';
 
-function failedChecksSection(document: RunDocument, { tests, steps }: ReportContext, paint: Paint): Section {
+function failedChecksSection(
+  document: RunDocument,
+  { tests, steps }: ReportContext,
+  paint: Paint,
+): ScreenSection {
   if (steps !== undefined) return { entries: [] };
   const entries = unmetChecksOf(runChecksOf(document, tests)).map(({ text, observed, ...check }) => ({
     lines: unmetCheckLines(check, observed === '' ? text : `${text} (got: ${observed})`, paint),

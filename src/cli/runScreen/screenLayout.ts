@@ -15,25 +15,25 @@ export const RANK = {
 } as const;
 
 /** Lines that are shown or left out together. */
-export interface Entry {
+export interface ScreenEntry {
   readonly lines: readonly string[];
   readonly rank: number;
 }
 
-export interface Section {
+export interface ScreenSection {
   readonly heading?: readonly string[];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly ScreenEntry[];
   /** Returns the line that counts the entries that were left out. */
   readonly moreLine?: (count: number, isAnyShown: boolean) => string;
 }
 
 /** A section that is always shown in full. */
-export function fixedSection(lines: readonly string[]): Section {
+export function fixedSection(lines: readonly string[]): ScreenSection {
   return { entries: lines.length === 0 ? [] : [{ lines, rank: RANK.always }] };
 }
 
 /** Returns a `moreLine` such as `2 more warnings (--verbose)`. */
-export function moreLineFor(noun: string, indent = 2): NonNullable<Section['moreLine']> {
+export function moreLineFor(noun: string, indent = 2): NonNullable<ScreenSection['moreLine']> {
   return (count, isAnyShown) =>
     `${' '.repeat(indent)}… ${count} ${isAnyShown ? 'more ' : ''}${noun}${count === 1 ? '' : 's'} (--verbose)`;
 }
@@ -45,8 +45,8 @@ export function hangingLines(prefix: string, text: string): string[] {
 }
 
 export function sectionLines(
-  { heading = [], entries, moreLine }: Section,
-  isShown: (entry: Entry) => boolean = () => true,
+  { heading = [], entries, moreLine }: ScreenSection,
+  isShown: (entry: ScreenEntry) => boolean = () => true,
 ): string[] {
   if (entries.length === 0) return [];
   const shown = entries.filter(isShown);
@@ -55,7 +55,7 @@ export function sectionLines(
   return [...(shown.length === 0 ? [] : heading), ...shown.flatMap(({ lines }) => lines), ...more];
 }
 
-function pageLines(sections: readonly Section[], isShown: (entry: Entry) => boolean): string[] {
+function pageLines(sections: readonly ScreenSection[], isShown: (entry: ScreenEntry) => boolean): string[] {
   return sections
     .map((section) => sectionLines(section, isShown))
     .filter((lines) => lines.length > 0)
@@ -63,16 +63,16 @@ function pageLines(sections: readonly Section[], isShown: (entry: Entry) => bool
 }
 
 /** Joins the sections with blank lines. Entries are added by rank for as long as they fit in `maxLines`. */
-export function fitSections(sections: readonly Section[], maxLines: number): string {
+export function fitSections(sections: readonly ScreenSection[], maxLines: number): string {
   const whole = pageLines(sections, ({ rank }) => rank < RANK.verbose);
   if (whole.length <= maxLines) return whole.join('\n');
   const ranked = sections
     .flatMap((section) => section.entries.map((entry) => ({ entry, section })))
     .sort((a, b) => a.entry.rank - b.entry.rank);
-  const shown = new Set<Entry>();
-  const isShown = (entry: Entry) => shown.has(entry);
+  const shown = new Set<ScreenEntry>();
+  const isShown = (entry: ScreenEntry) => shown.has(entry);
   // Once an entry does not fit, a shorter and less important one of its section must not take its place.
-  const firstHiddenRank = new Map<Section, number>();
+  const firstHiddenRank = new Map<ScreenSection, number>();
   for (const { entry, section } of ranked) {
     if (entry.rank > (firstHiddenRank.get(section) ?? RANK.low)) continue;
     shown.add(entry);

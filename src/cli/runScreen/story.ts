@@ -36,7 +36,7 @@ import { firstOfEach, groupBy } from '../../util/sorted.ts';
 import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { commandText, restartPredicate } from './actionTexts.ts';
 import { podEvents, type StoryEvent } from './podStory.ts';
-import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { hangingLines, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 
 /** Events that follow a restart within this time belong to the restart. */
 const START_UP_MS = 1000;
@@ -56,7 +56,7 @@ export function storySection(
   namedMs: readonly number[],
   isBrief: boolean,
   loss?: LossPart,
-): Section {
+): ScreenSection {
   const all = [
     ...context.document.actions.flatMap((action) => actionEvents(context, action)),
     ...earlyPromotionEvents(context),

@@ -35,10 +35,10 @@ import { headlineOf, knownFailureTexts } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
-import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { hangingLines, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 import { cautionsOf, withCautions } from './warnings.ts';
 
-interface Headline {
+interface VerdictHeadline {
   readonly verdict: Verdict | null;
   readonly sentences: readonly Sentence[];
   readonly details: readonly string[];
@@ -48,10 +48,10 @@ interface Headline {
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentences, details, omitsFurtherFailures = false }: Headline,
+  { verdict, sentences, details, omitsFurtherFailures = false }: VerdictHeadline,
   { knownFailures = [], cautions = [] }: VerdictContext,
   paint: Paint,
-): Section {
+): ScreenSection {
   const named = verdict === 'WARN' ? knownFailures : [];
   const unstated = cautions
     .filter(({ text }) => text !== named[0]?.text)
@@ -243,7 +243,7 @@ export function runVerdictSection(
   context: ReportContext,
   paint: Paint,
   isVerbose: boolean,
-): Section {
+): ScreenSection {
   const { tests, noFailover, deployment, steps } = context;
   const checks = steps ? [] : runChecksOf(document, tests);
   const verdict = steps ? null : overallVerdictOf(checks, context);

@@ -10,7 +10,7 @@ import { isAboutReading } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice, withoutFullStop } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import type { ReportContext } from './reportContext.ts';
-import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { hangingLines, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
 
 /** A node or link that never works is named before any fix. */
@@ -98,7 +98,7 @@ export function configWarningsOf(
 }
 
 /** A bulleted list, most important first. */
-export function warningsSection(heading: string, texts: readonly string[], paint: Paint): Section {
+export function warningsSection(heading: string, texts: readonly string[], paint: Paint): ScreenSection {
   return {
     heading: [paint.bold(heading)],
     entries: texts.map((text, index) => ({

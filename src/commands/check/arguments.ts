@@ -50,7 +50,7 @@ To suppress a rule, list it in the Compose file, or put a comment on or above th
 Exit status: 0 passed; 1 a finding reached --fail-on; 2 invalid input; 70 internal error.
 A not-checked finding changes it only if --fail-on is given.`;
 
-interface CheckOptions extends Partial<Omit<CheckRequest, 'command'>> {
+interface CheckFlags extends Partial<Omit<CheckRequest, 'command'>> {
   readonly json?: true;
 }
 
@@ -81,7 +81,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     )
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, { json, ...options }: CheckOptions, command: Command) => {
+    .action((target: string | undefined, { json, ...options }: CheckFlags, command: Command) => {
       const format = json ? 'json' : options.format;
       if (options.fix && format !== 'text')
         throw new UsageError('error: --fix cannot be combined with --format or --json');

@@ -42,7 +42,7 @@ import { gatherEvidence, REFUTING_ROWS } from '../../verdict/evidence.ts';
 import type { ExplainRequest } from './arguments.ts';
 import { readExplainInput } from './explainInput.ts';
 import type { ExplainOutcome, IncidentReader } from './incidentReader.ts';
-import { type JudgedThreshold, judgeThresholds } from './judgeThresholds.ts';
+import { type IncidentThreshold, judgeThresholds } from './judgeThresholds.ts';
 import { explanationJson } from './report/explanationJson.ts';
 import { printExplanation } from './report/printExplanation.ts';
 import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './report/ruleGlossary.ts';
@@ -147,7 +147,7 @@ function explainSimulation(
 function simulationText(
   result: RunResult,
   diagnosis: RunDiagnosis,
-  thresholds: readonly JudgedThreshold[],
+  thresholds: readonly IncidentThreshold[],
   { json, verbose, client }: ExplainRequest,
   output: Output,
 ): string {

@@ -15,13 +15,13 @@ import { isInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { descriptorOf, isStream } from '../../util/parsing/streamPaths.ts';
 import type { ExplainRequest } from './arguments.ts';
-import type { Incident, IncidentReader } from './incidentReader.ts';
+import type { IncidentReader, ReadIncident } from './incidentReader.ts';
 import { LOG_OPTION_NAMES } from './logOptions.ts';
 
 export type ExplainInput =
   | { readonly kind: 'simulation'; readonly prepared: PreparedRun }
   | { readonly kind: 'run-result'; readonly path: string }
-  | Incident;
+  | ReadIncident;
 
 /** A run result only warns of `--fault`, as of all options that load a deployment. */
 function assertCanBeSimulated({ kind }: ExplainInput, { fault, require, client }: ExplainRequest): void {

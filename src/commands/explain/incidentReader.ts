@@ -1,7 +1,7 @@
 /** What `explain` needs for the evidence of a real cluster. The table of commands supplies it from an add-on. */
 import type { CommandHost } from '../../cli/command.ts';
 import type { readStream } from '../../cli/readStream.ts';
-import type { Snapshot } from '../../domain/liveState/snapshot.ts';
+import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
 import type { ExplainRequest } from './arguments.ts';
 
 export interface ExplainOutcome {
@@ -16,7 +16,7 @@ export interface ExplainOutcome {
 export type PipedText = ReturnType<typeof readStream>;
 
 /** Logs, replies or a snapshot that have been read. */
-export interface Incident {
+export interface ReadIncident {
   readonly kind: 'incident';
   explain(request: ExplainRequest, output: CommandHost['output']): ExplainOutcome;
 }
@@ -25,8 +25,8 @@ export interface IncidentReader {
   isIncidentFile(path: string): boolean;
   incidentFilesIn(folder: string, depth?: number): string[];
   /** The targets may be any mix of evidence and deployments. `streams` has those that are pipes. */
-  readTargets(targets: readonly string[], streams: readonly PipedText[]): Incident;
+  readTargets(targets: readonly string[], streams: readonly PipedText[]): ReadIncident;
   /** `deployment` is the folder whose findings may explain the files. */
-  readFiles(paths: readonly string[], deployment?: string): Incident;
-  fromSnapshot(snapshot: Snapshot): Incident;
+  readFiles(paths: readonly string[], deployment?: string): ReadIncident;
+  fromSnapshot(snapshot: LiveSnapshot): ReadIncident;
 }

@@ -13,7 +13,7 @@ import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate, withActualDuration } from '../../simulation/run/simulate.ts';
 import { lintContextOf } from '../../verdict/check/loadLintContext.ts';
 
-export interface JudgedThreshold {
+export interface IncidentThreshold {
   readonly text: string;
   readonly status: CheckStatus;
   readonly observed: string;
@@ -39,7 +39,7 @@ export function judgeThresholds(
   { prepared, namedRuns }: RunWithThresholds,
   texts: readonly string[],
   seed: number,
-): JudgedThreshold[] {
+): IncidentThreshold[] {
   const wanted = texts.map((text) => text.trim());
   return [prepared, ...namedRuns].flatMap((run) => {
     const { expect } = run.scenario;

@@ -18,7 +18,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
-import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
+import { type ApplicationUnderTest, selectApplications } from '../../experiment/runner/applications.ts';
 import { waitSummaries } from '../../explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../explain/evidence.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
@@ -39,7 +39,7 @@ export function analyseRun(
   request: RunRequest,
   prepared: PreparedRun,
   result: RunResult,
-  requested: readonly Application[],
+  requested: readonly ApplicationUnderTest[],
   { forecasts, ...evidence }: FurtherEvidence,
   reload: Reload,
 ): ReportContext {
@@ -104,14 +104,17 @@ function scriptWarning({ scenario }: PreparedRun, { document }: RunResult): stri
   return `${capitalize(first)}.${others.length === 0 ? '' : ` --json lists ${others.length} more under unmodelled.`}`;
 }
 
-function libraryLimits({ scenario }: PreparedRun, own: readonly Application[]): Set<string> {
+function libraryLimits({ scenario }: PreparedRun, own: readonly ApplicationUnderTest[]): Set<string> {
   return new Set(
     [...scenario.clients, ...own].flatMap(({ library }) => (library && formOf(library).limit) ?? []),
   );
 }
 
 /** The modelled libraries, except those that `own` has with default options. */
-function otherLibraries(own: readonly Application[], deployment: Deployment): Application[] {
+function otherLibraries(
+  own: readonly ApplicationUnderTest[],
+  deployment: Deployment,
+): ApplicationUnderTest[] {
   const plain = own.filter(({ library }) => hasDefaultOptions(library));
   return selectApplications([], { ...deployment, libraries: [] }).filter(
     ({ library }) => !plain.some((each) => each.library.like === library.like),
@@ -121,7 +124,7 @@ function otherLibraries(own: readonly Application[], deployment: Deployment): Ap
 function footerOf(
   request: RunRequest,
   prepared: PreparedRun,
-  libraries: readonly Application[],
+  libraries: readonly ApplicationUnderTest[],
   podRuns: PodRuns,
 ): Footer {
   const { scenario, isDeployment } = prepared;

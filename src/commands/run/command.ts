@@ -76,7 +76,7 @@ import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
 import { prepareRun } from './prepareRun.ts';
 import { reportParagraphs } from './report/runReport.ts';
-import { notableSeeds, type RunSummary, runsSummaryText, worstRunOf } from './report/runsSummary.ts';
+import { notableSeeds, runsSummaryText, type SeedSummary, worstRunOf } from './report/runsSummary.ts';
 import { createRunTask, judgedRunJson } from './runTask.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
@@ -103,7 +103,7 @@ export async function runCommand(
   assertWritableFile(request.out, '--out');
   const file = request.out === undefined ? null : openFileWriter(request.out, '--out');
   announceLongWork(output, [prepared.scenario], request.runs);
-  let outcome: RunOutcome;
+  let outcome: RunCommandOutcome;
   try {
     outcome =
       request.runs === 1
@@ -124,7 +124,7 @@ export async function runCommand(
   return outcome.status;
 }
 
-interface RunOutcome {
+interface RunCommandOutcome {
   readonly status: number;
   /**
    * The seeds that the output mentions, each with its description. The description is empty for a single run.
@@ -272,7 +272,7 @@ function printLoadNotes({ json, verbose }: RunRequest, notes: readonly Diagnosti
 
 interface Batch extends Required<VerdictContext>, AfterRun {
   readonly first: RunResult;
-  readonly runs: readonly RunSummary[];
+  readonly runs: readonly SeedSummary[];
   readonly verdict: Verdict | null;
 }
 
@@ -329,7 +329,7 @@ async function runMany(
   output: Output,
   file: FileWriter | null,
   interrupted: AbortSignal,
-): Promise<RunOutcome> {
+): Promise<RunCommandOutcome> {
   const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
   if (!request.quiet) printOmissions(prepared, first, output);
   let { forecasts: _, ...context } = furtherEvidenceOf({ prepared, namedRuns }, first, [], request);
@@ -342,7 +342,7 @@ async function runMany(
   };
   if (data.wantsJson) checkMasking(prepared, request.seed);
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
-  const runs: RunSummary[] = [];
+  const runs: SeedSummary[] = [];
   const startedAt = performance.now();
   let simulatedMs = 0;
   if (request.json) await printChunk(output, '{"schema":"sentinelsim/runs/1","runs":[');

@@ -1,7 +1,7 @@
 /** The notes of a run report that need more than its run result. */
 
 import { type RunNote, warning } from '../../cli/runScreen/runNote.ts';
-import type { Replay } from '../../diagnosis/replay.ts';
+import type { ReplayedRun } from '../../diagnosis/replay.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { ignoredSwitchesOf } from '../../explain/clientWaitFinding.ts';
@@ -10,7 +10,11 @@ import { stepSentence } from '../../explain/explanation.ts';
 import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
 import { formatRoughTime, pluralize } from '../../util/text/format.ts';
 
-export function replayNotesOf(prepared: PreparedRun, document: RunDocument, replay: () => Replay): RunNote[] {
+export function replayNotesOf(
+  prepared: PreparedRun,
+  document: RunDocument,
+  replay: () => ReplayedRun,
+): RunNote[] {
   const { seed } = document;
   const hasSubscriber = prepared.scenario.clients.some(({ subscribe }) => subscribe);
   const switches = hasSubscriber ? ignoredSwitchesOf(evidenceOfRun(prepared, seed)) : [];

@@ -7,7 +7,7 @@ import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { gatherEvidence, PER_RUN_ROWS } from '../../verdict/evidence.ts';
 import { overallVerdictOf, type VerdictContext, withFailures } from '../../verdict/runVerdict.ts';
-import { type RunSummary, summarizeRun } from './report/runsSummary.ts';
+import { type SeedSummary, summarizeRun } from './report/runsSummary.ts';
 
 export function judgedRunJson(
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
@@ -36,7 +36,7 @@ interface RunTaskOptions {
 
 interface RunTaskResult {
   readonly failures: readonly KnownFailure[];
-  readonly summary: RunSummary;
+  readonly summary: SeedSummary;
   readonly simulatedMs: number;
   /** The run result as JSON. Null if not requested. */
   readonly text: string | null;

@@ -17,7 +17,7 @@ import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
-import type { Application } from '../../experiment/runner/applications.ts';
+import type { ApplicationUnderTest } from '../../experiment/runner/applications.ts';
 import type { OperationResults } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../load/prepare.ts';
@@ -49,7 +49,7 @@ export async function surviveCommand(request: SurviveRequest, host: CommandHost)
 
 interface SurviveResult {
   /** The libraries of `--client`. */
-  readonly requested: readonly Application[];
+  readonly requested: readonly ApplicationUnderTest[];
   readonly scenario: Scenario;
   readonly survivals: readonly Survival[];
   readonly knownFailures: readonly KnownFailure[];

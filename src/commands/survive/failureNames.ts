@@ -5,7 +5,7 @@
 
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../util/sorted.ts';
-import type { Component, Failure, FailureMode, NamedFailures, Topology } from './failures.ts';
+import type { Component, ComponentFailure, FailureMode, NamedFailures, Topology } from './failures.ts';
 import { namePodFailures } from './podFailureNames.ts';
 
 interface RoleName {
@@ -32,7 +32,7 @@ function roleOf({ kind, ends, name }: Component, { deployment }: Topology): Role
     : { one: 'a Sentinel', two: 'two Sentinels' };
 }
 
-function roleNameOf({ parts }: Failure, topology: Topology): string {
+function roleNameOf({ parts }: ComponentFailure, topology: Topology): string {
   const master = firstMaster(topology.deployment);
   const weight = ({ kind, ends }: Component) =>
     kind === 'link' ? 2 : ends.some((nodes) => nodes.includes(master)) ? 0 : 1;
@@ -43,11 +43,11 @@ function roleNameOf({ parts }: Failure, topology: Topology): string {
 }
 
 /** The identifiers of everything that fails: node names, and each link as its joined ends. */
-function affectedIds({ parts }: Failure): readonly string[] {
+function affectedIds({ parts }: ComponentFailure): readonly string[] {
   return parts.flatMap(({ kind, ends }) => (kind === 'link' ? [ends.flat().join('|')] : ends.flat()));
 }
 
-const isMachineFailure = ({ parts }: Failure) =>
+const isMachineFailure = ({ parts }: ComponentFailure) =>
   parts.every(({ kind }) => kind === 'machine' || kind === 'site');
 
 /**
@@ -55,7 +55,7 @@ const isMachineFailure = ({ parts }: Failure) =>
  * failure of whole machines is still listed, because users look for it, unless it is a pair and `other` is a
  * single failure.
  */
-function isCoveredBy(failure: Failure, other: Failure): boolean {
+function isCoveredBy(failure: ComponentFailure, other: ComponentFailure): boolean {
   if (isMachineFailure(failure) && (failure.parts.length === 1 || other.parts.length > 1)) return false;
   const [ids, otherIds] = [affectedIds(failure), affectedIds(other)];
   return (
@@ -71,7 +71,7 @@ const MODE_TEXTS: Readonly<Partial<Record<FailureMode, Readonly<Record<'process'
 };
 
 /** Appends the failure mode to a name, because a crash and a pause of the same node can end differently. */
-function withMode(name: string, { parts }: Failure, form: FailureMode): string {
+function withMode(name: string, { parts }: ComponentFailure, form: FailureMode): string {
   // A link has only one failure mode.
   const modes = parts.flatMap(({ kind }) =>
     kind === 'link' ? [] : MODE_TEXTS[form]![kind === 'process' ? kind : 'host'],
@@ -79,21 +79,21 @@ function withMode(name: string, { parts }: Failure, form: FailureMode): string {
   return modes.length === 0 ? name : `${name} (${[...new Set(modes)].join(' and ')})`;
 }
 
-const hasLink = ({ parts }: Failure) => parts.some(({ kind }) => kind === 'link');
+const hasLink = ({ parts }: ComponentFailure) => parts.some(({ kind }) => kind === 'link');
 
 /**
  * Names the `failures` of one table row.
  * @param all every simulated failure
  */
 export function nameFailures(
-  failures: readonly Failure[],
-  all: readonly Failure[],
+  failures: readonly ComponentFailure[],
+  all: readonly ComponentFailure[],
   topology: Topology,
 ): NamedFailures[] {
   if (topology.deployment.kubernetes !== undefined) return namePodFailures(failures, all, topology);
-  const byRole = new Map<string, Failure[]>();
+  const byRole = new Map<string, ComponentFailure[]>();
   const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
-  const weight = (failure: Failure) =>
+  const weight = (failure: ComponentFailure) =>
     4 * failure.parts.length + 2 * Number(hasLink(failure)) + Number(!isMachineFailure(failure));
   const simplestFirst = [...minimal].sort((a, b) => weight(a) - weight(b));
   for (const failure of simplestFirst) {
@@ -102,7 +102,8 @@ export function nameFailures(
   }
   return [...byRole].flatMap(([role, members]) => {
     const sameRole = all.filter((failure) => roleNameOf(failure, topology) === role);
-    const hasMode = (form?: FailureMode) => (failure: Failure) => form === undefined || failure.form === form;
+    const hasMode = (form?: FailureMode) => (failure: ComponentFailure) =>
+      form === undefined || failure.form === form;
     const coversRole = (form?: FailureMode) =>
       sameRole.filter(hasMode(form)).every((failure) => failures.includes(failure)) &&
       members.some(hasMode(form));
@@ -119,7 +120,7 @@ export function nameFailures(
   });
 }
 
-function nameByComponent(members: readonly Failure[], role: string): NamedFailures[] {
+function nameByComponent(members: readonly ComponentFailure[], role: string): NamedFailures[] {
   const byName = groupBy(members, ({ parts }) => parts.map(({ name }) => name).join(' + '));
   return [...byName].map(([name, failures]) => ({
     name: failures.length > 1 ? name : withMode(name, failures[0]!, failures[0]!.form),

@@ -16,7 +16,7 @@ import {
 } from '../../experiment/runner/sampleRuns.ts';
 import { memoize } from '../../util/memoize.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { type Failure, failureInjectionOf, type Topology } from './failures.ts';
+import { type ComponentFailure, failureInjectionOf, type Topology } from './failures.ts';
 import { type FailureTask, serializeScenario, survivalScenarioOf } from './failureTask.ts';
 import type { FailureResult } from './survivalRows.ts';
 import { behaviorOf } from './survivalRows.ts';
@@ -43,7 +43,10 @@ const MAX_RUNS_PER_TASK = 5;
 /** Maps a fault injection, as JSON, to its outcomes by seed index. */
 type OutcomeCache = Map<string, (SampledOutcome | undefined)[]>;
 
-function groupMirrorImages(failures: readonly Failure[], { deployment, network }: Scenario): Failure[][] {
+function groupMirrorImages(
+  failures: readonly ComponentFailure[],
+  { deployment, network }: Scenario,
+): ComponentFailure[][] {
   const keyOf = createMirrorKey(
     deployment,
     network.overrides.flatMap(({ between }) => between.flat()),
@@ -68,7 +71,7 @@ function createSizeRule(
   deployment: Deployment,
   { stopsAtFatalRun }: SampleGoal,
   isAdaptive: boolean,
-): (outcomes: readonly SampledOutcome[], failure: Failure) => SampleSize {
+): (outcomes: readonly SampledOutcome[], failure: ComponentFailure) => SampleSize {
   const kindOf = (outcome: SampledOutcome) => behaviorOf(summarizeOutcomes([outcome], true, deployment));
   return (outcomes, { parts }) => {
     const isFatal = outcomes.every((outcome) => !isRunSurvived(outcome, deployment));
@@ -93,7 +96,11 @@ export class FailureRunner {
     this.#options = options;
   }
 
-  async run(topology: Topology, failures: readonly Failure[], goal: SampleGoal): Promise<FailureResult[]> {
+  async run(
+    topology: Topology,
+    failures: readonly ComponentFailure[],
+    goal: SampleGoal,
+  ): Promise<FailureResult[]> {
     const { deployment } = topology;
     const { library, isAdaptive = false } = this.#options;
     const scenario = survivalScenarioOf(topology, this.#base, library);
@@ -115,12 +122,15 @@ export class FailureRunner {
   }
 
   /** Simulates the runs that are not cached yet. Empty if the analysis is interrupted. */
-  async #outcomesOf(scenario: Scenario, runs: readonly PlannedRun<Failure>[]): Promise<SampledOutcome[]> {
+  async #outcomesOf(
+    scenario: Scenario,
+    runs: readonly PlannedRun<ComponentFailure>[],
+  ): Promise<SampledOutcome[]> {
     const { workers, seed, stop, progress } = this.#options;
     const cluster = serializeScenario(scenario);
     const cache: OutcomeCache = this.#caches.get(cluster) ?? new Map();
     this.#caches.set(cluster, cache);
-    const entryOf = memoize((failure: Failure) => {
+    const entryOf = memoize((failure: ComponentFailure) => {
       const injection = failureInjectionOf(failure, scenario.deployment);
       const key = JSON.stringify(injection);
       if (!cache.has(key)) cache.set(key, []);

@@ -8,7 +8,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { rollingUpdate } from '../../experiment/faults/catalogue.ts';
-import { assignMachines, type Machine, machinesOf } from '../../experiment/faults/machines.ts';
+import { assignMachines, type MachineNodes, machinesOf } from '../../experiment/faults/machines.ts';
 import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
 import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
 import type { StudyFaultKind } from '../../experiment/faults/yearlyRates.ts';
@@ -28,10 +28,10 @@ export interface Component {
   /** The component's own name (`redis-2`), as opposed to its role ("a replica"). */
   readonly name: string;
   /** The affected nodes: one group, or the two ends of a link. */
-  readonly ends: readonly Machine[];
+  readonly ends: readonly MachineNodes[];
 }
 
-export interface Failure {
+export interface ComponentFailure {
   /** One component, or two that fail at the same instant. */
   readonly parts: readonly Component[];
   readonly form: FailureMode;
@@ -42,7 +42,7 @@ export interface NamedFailures {
   readonly name: string;
   /** The name without the mode of failure or the names of nodes, such as `a replica`. */
   readonly role: string;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly ComponentFailure[];
 }
 
 export interface Topology {
@@ -51,7 +51,7 @@ export interface Topology {
   /** The user's names for the host groups, keyed by their sorted node names. */
   readonly hostGroupNames: ReadonlyMap<string, string>;
   /** Host groups that contain other host groups, such as racks or data centers. */
-  readonly sites: readonly Machine[];
+  readonly sites: readonly MachineNodes[];
 }
 
 const nodeSetKey = (nodes: readonly string[]) => [...nodes].sort().join(' ');
@@ -100,13 +100,13 @@ function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
   );
 }
 
-export function machineName({ hostGroupNames, deployment }: Topology, nodes: Machine): string {
+export function machineName({ hostGroupNames, deployment }: Topology, nodes: MachineNodes): string {
   const pod = podOfNode(deployment, nodes[0]!)?.pod.name;
   if (pod !== undefined) return `${pod}’s node`;
   return hostGroupNames.get(nodeSetKey(nodes)) ?? `${nodes[0]}’s host`;
 }
 
-function siteName(topology: Topology, nodes: Machine): string {
+function siteName(topology: Topology, nodes: MachineNodes): string {
   const site = placementOf(topology.deployment).sites.find(
     (each) => nodeSetKey(each.nodes) === nodeSetKey(nodes),
   );
@@ -114,7 +114,7 @@ function siteName(topology: Topology, nodes: Machine): string {
 }
 
 function podComponentsOf(deployment: Deployment): Component[] {
-  const placed = ([node]: Machine) => podOfNode(deployment, node!)!;
+  const placed = ([node]: MachineNodes) => podOfNode(deployment, node!)!;
   const pods = nodesByPod(deployment);
   return [
     ...pods.map(
@@ -132,7 +132,7 @@ function componentsOf(topology: Topology): Component[] {
   const { deployment, sites } = topology;
   const { redis, sentinels } = deployment;
   const machines = machinesOf(deployment);
-  const nameOf = (nodes: Machine) => machineName(topology, nodes);
+  const nameOf = (nodes: MachineNodes) => machineName(topology, nodes);
   return [
     ...[...redis, ...sentinels].map(({ name }): Component => ({ kind: 'process', name, ends: [[name]] })),
     ...podComponentsOf(deployment),
@@ -170,7 +170,7 @@ const COMBINED_MODES: readonly FailureMode[] = ['crash', 'silence'];
 const FAILURE_MODES: readonly FailureMode[] = [...COMBINED_MODES, 'deletion', 'drain', 'rollout'];
 
 /** All single failures, followed by all double failures. */
-export function enumerateFailures(topology: Topology): Failure[] {
+export function enumerateFailures(topology: Topology): ComponentFailure[] {
   const parts = componentsOf(topology);
   const pairs = pairsOf(parts).filter(([one, other]) => !isImpliedBy(one, other) && !isImpliedBy(other, one));
   const hasPods = topology.deployment.kubernetes !== undefined;
@@ -192,11 +192,14 @@ export const FAILURE_DURATION_MS = 86_400_000;
  * The fault to inject: all components fail at once and come back at once. Nodes are listed in deployment
  * order, so that the fault's cache key does not depend on which machine they are on.
  */
-export function failureInjectionOf({ parts, form }: Failure, deployment: Deployment): FaultInjection {
+export function failureInjectionOf(
+  { parts, form }: ComponentFailure,
+  deployment: Deployment,
+): FaultInjection {
   const { redis, sentinels } = deployment;
   const names = [...redis, ...sentinels].map(({ name }) => name);
-  const inDeploymentOrder = (nodes: Machine) => names.filter((name) => nodes.includes(name));
-  const indexOfFirst = ([first = '']: Machine) => names.indexOf(first);
+  const inDeploymentOrder = (nodes: MachineNodes) => names.filter((name) => nodes.includes(name));
+  const indexOfFirst = ([first = '']: MachineNodes) => names.indexOf(first);
   const injections = parts.flatMap(({ kind, ends }) => {
     const target = ends.map(inDeploymentOrder).sort((one, other) => indexOfFirst(one) - indexOfFirst(other));
     if (kind === 'workload') return { ...rollingUpdate(target[0]!.slice(0, 1)), forMs: 0 };

@@ -3,7 +3,7 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
-import type { Application } from '../../experiment/runner/applications.ts';
+import type { ApplicationUnderTest } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { gatherEvidence, LEADING_ROWS } from '../../verdict/evidence.ts';
@@ -19,7 +19,7 @@ interface JudgedSurvival {
 /** The result is incomplete once `options.stop` is aborted. */
 export async function judgeSurvival(
   prepared: PreparedRun,
-  namedLibraries: readonly Application[],
+  namedLibraries: readonly ApplicationUnderTest[],
   options: SurviveOptions,
 ): Promise<JudgedSurvival> {
   const { seed, stop } = options;

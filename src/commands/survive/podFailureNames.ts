@@ -2,7 +2,14 @@
 
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../util/sorted.ts';
-import type { Component, ComponentKind, Failure, FailureMode, NamedFailures, Topology } from './failures.ts';
+import type {
+  Component,
+  ComponentFailure,
+  ComponentKind,
+  FailureMode,
+  NamedFailures,
+  Topology,
+} from './failures.ts';
 
 const MODE_TEXTS: Readonly<Record<ComponentKind, Partial<Record<FailureMode, string>>>> = {
   process: { crash: 'crashed', silence: 'paused' },
@@ -30,7 +37,7 @@ function roleOf({ kind, ends, name }: Component, { deployment }: Topology): read
 }
 
 /** Such as `the master’s pod deleted`, or `the master’s node lost + a Sentinel’s container crashed`. */
-function nameOf({ parts, form }: Failure, topology: Topology): string {
+function nameOf({ parts, form }: ComponentFailure, topology: Topology): string {
   const master = firstMaster(topology.deployment);
   const weight = ({ kind, ends }: Component) => (kind === 'link' ? 2 : Number(!ends.flat().includes(master)));
   const names = parts
@@ -51,15 +58,15 @@ function nameOf({ parts, form }: Failure, topology: Topology): string {
  * @param all every simulated failure
  */
 export function namePodFailures(
-  failures: readonly Failure[],
-  all: readonly Failure[],
+  failures: readonly ComponentFailure[],
+  all: readonly ComponentFailure[],
   topology: Topology,
 ): NamedFailures[] {
   const master = firstMaster(topology.deployment);
   const singles = failures.filter(({ parts }) => parts.length === 1);
-  const isCovered = ({ parts, form }: Failure) =>
+  const isCovered = ({ parts, form }: ComponentFailure) =>
     parts.length > 1 && singles.some((single) => single.form === form && parts.includes(single.parts[0]!));
-  const weight = ({ parts }: Failure) =>
+  const weight = ({ parts }: ComponentFailure) =>
     4 * parts.length +
     2 * Number(parts.some(({ kind }) => kind === 'link')) +
     Number(!parts.some(({ ends }) => ends.flat().includes(master)));

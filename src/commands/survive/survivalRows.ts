@@ -2,18 +2,18 @@
 
 import { maxOf, minOf } from '../../util/extremes.ts';
 import { nameFailures } from './failureNames.ts';
-import type { Failure, NamedFailures, Topology } from './failures.ts';
+import type { ComponentFailure, NamedFailures, Topology } from './failures.ts';
 import {
   isSurvived,
   longDowntimeMs,
-  type Range,
+  type MinMax,
   rolledBackField,
   type SurvivalSummary,
 } from './survivalSummary.ts';
 
 /** A failure with the summary of its runs. */
 export interface FailureResult {
-  readonly failure: Failure;
+  readonly failure: ComponentFailure;
   readonly summary: SurvivalSummary;
   readonly isMasterLost: boolean;
 }
@@ -38,7 +38,7 @@ export interface SurvivalRow {
    * alone.
    */
   readonly summary: SurvivalSummary;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly ComponentFailure[];
 }
 
 /** A survived failure gets a separate row if it loses at least this many writes (five seconds' worth). */
@@ -59,7 +59,7 @@ export function behaviorOf(summary: SurvivalSummary): string {
 const behaviorKey = ({ summary, isMasterLost }: FailureResult): string =>
   [behaviorOf(summary), isMasterLost].join('/');
 
-function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
+function mergeRanges(ranges: readonly (MinMax | null)[]): MinMax | null {
   const present = ranges.filter((range) => range !== null);
   if (present.length === 0) return null;
   return [minOf(present.map(([from]) => from)), maxOf(present.map(([, to]) => to))];

@@ -10,7 +10,7 @@ import { FAILURE_DURATION_MS } from './failures.ts';
 export const WRITE_INTERVAL_MS = 100;
 
 /** Minimum and maximum. */
-export type Range = readonly [number, number];
+export type MinMax = readonly [number, number];
 
 export interface SurvivalSummary {
   readonly runs: number;
@@ -32,16 +32,16 @@ export interface SurvivalSummary {
    */
   readonly splitBrainRuns: number;
   /** Time from the failure until Sentinels report the new master. Null if there was no failover. */
-  readonly failoverMs: Range | null;
+  readonly failoverMs: MinMax | null;
   /**
    * Write downtime of the runs in which writes resumed during the failure. Null if there are no such runs.
    */
-  readonly withoutWritesMs: Range | null;
+  readonly withoutWritesMs: MinMax | null;
   /** Number of acknowledged writes that were lost. */
-  readonly lostWrites: Range;
+  readonly lostWrites: MinMax;
 }
 
-export function rangeOf(values: readonly number[]): Range | null {
+export function rangeOf(values: readonly number[]): MinMax | null {
   return values.length === 0 ? null : [minOf(values), maxOf(values)];
 }
 

@@ -27,8 +27,8 @@ import { capitalizeWord, joinSentences } from '../../util/text/format.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
 import {
+  type ComponentFailure,
   enumerateFailures,
-  type Failure,
   failureInjectionOf,
   type Topology,
   topologiesOf,
@@ -113,7 +113,7 @@ async function findBestChange(
 ): Promise<SuggestedChange | null> {
   const evaluate = async (
     candidateTopology: Topology,
-    failures: readonly Failure[],
+    failures: readonly ComponentFailure[],
     runsPerFailure: number,
   ) =>
     scoresOf(
@@ -159,7 +159,7 @@ async function findBestChange(
   return null;
 }
 
-const isWithoutLinks = ({ parts }: Failure) => parts.every(({ kind }) => kind !== 'link');
+const isWithoutLinks = ({ parts }: ComponentFailure) => parts.every(({ kind }) => kind !== 'link');
 
 /**
  * Runs per failure when evaluating a candidate change. Few are needed, because improvements show early. If
@@ -175,7 +175,7 @@ interface FailureCause {
 }
 
 /** The Cause of the first run of the failure that is not survived. */
-function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOptions): FailureCause {
+function causeOfFailure(failure: ComponentFailure, base: Scenario, options: SurviveOptions): FailureCause {
   const injections = [failureInjectionOf(failure, base.deployment)];
   for (let seed = options.seed; seed < options.seed + options.runs; seed++) {
     if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
@@ -222,7 +222,7 @@ export interface SingleFailureStage extends Scores {
   finish(): Promise<Survival>;
 }
 
-const isSingle = ({ parts }: Failure) => parts.length === 1;
+const isSingle = ({ parts }: ComponentFailure) => parts.length === 1;
 
 /** Analyzes each master separately. The results are partial if `stop` is aborted. */
 export async function surviveSingleFailures(

@@ -7,7 +7,7 @@ import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import type { Component, Failure, FailureMode } from './failures.ts';
+import type { Component, ComponentFailure, FailureMode } from './failures.ts';
 
 export interface Survivors {
   readonly isMasterLost: boolean;
@@ -24,7 +24,7 @@ function comesBack({ kind, ends }: Component, form: FailureMode, deployment: Dep
   return form === 'crash' || placed.pod.containers.some(({ livenessProbe }) => livenessProbe !== undefined);
 }
 
-export function analyzeSurvivors({ parts, form }: Failure, deployment: Deployment): Survivors {
+export function analyzeSurvivors({ parts, form }: ComponentFailure, deployment: Deployment): Survivors {
   const [group] = masterGroupsOf(deployment);
   const master = firstMaster(deployment);
   const hit = parts.filter(({ kind }) => kind !== 'link');

@@ -48,7 +48,7 @@ import { deploymentReport } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
 import { explainWithProgress } from './report/progress.ts';
 import { quietReport } from './report/quietReport.ts';
-import { type Report, reportLines, speedText } from './report/reportLayout.ts';
+import { reportLines, speedText, type TestReport } from './report/reportLayout.ts';
 import { searchReport } from './report/testReport.ts';
 import {
   baselineNoteLines,
@@ -178,7 +178,7 @@ export async function runTest(
   return { ...(await explainWithProgress(base, judged, request, host, options)), warnings };
 }
 
-interface ReportOptions {
+interface TestReportOptions {
   readonly missing?: MissingBaseline | undefined;
   /** The length of the report's start, if that is on the screen already. */
   readonly printedLines?: number | undefined;
@@ -189,7 +189,7 @@ export async function reportTest(
   test: FinishedTest,
   request: TestRequest,
   { labFolder, output, interrupted }: CommandHost,
-  options: ReportOptions = {},
+  options: TestReportOptions = {},
 ): Promise<number> {
   const { plan, summary, verdict, isAdviceInterrupted } = test;
   if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
@@ -214,7 +214,7 @@ function printTest(
   test: FinishedTest,
   request: TestRequest,
   output: Output,
-  { missing, printedLines }: ReportOptions,
+  { missing, printedLines }: TestReportOptions,
 ): void {
   if (request.json) {
     const baseline = missing && missingBaselineJson(missing);
@@ -233,7 +233,7 @@ function reportOf(
   request: TestRequest,
   output: Output,
   missing?: MissingBaseline,
-): Report {
+): TestReport {
   const { plan, summary, knownFailures, advice } = test;
   const paint = createPaint(output.colour && !request.md);
   if (request.quiet) return quietReport(test, paint);

@@ -20,7 +20,7 @@ import { clientPartsOf, partsOfFindings } from '../remedies/idealParts.ts';
 import type { Remedy } from '../remedies/remedies.ts';
 import type { Revision } from '../remedies/revision.ts';
 import { revisionOfRun } from '../remedies/revisionOfRun.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
 import { NO_DEFECTS } from './defect.ts';
 import type { Suspect } from './fileSuspects.ts';
@@ -49,13 +49,13 @@ const MAX_IDEAL_PARTS = 2;
 const LESSER_HARMS: readonly FigureName[] = ['failoverMs', 'falseFailovers', 'fullResyncs', 'readDowntimeMs'];
 
 /** True if the harm is more than the settings lead one to expect. */
-function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm {
+function mayHaveDefect(harm: Harm | undefined, run: ReplayedRun): harm is Harm {
   // In a rollout, a change would apply only to the old version.
   if (!harm?.needsFix || run.prepared.scenario.next !== undefined) return false;
   return !LESSER_HARMS.includes(harm.figure) && isSerious(aimOf(harm), run);
 }
 
-function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][] {
+function clientSetsOf({ prepared }: ReplayedRun, suspects: FileSuspects): Suspect[][] {
   const suspectOf = (remedy: Remedy): Suspect => ({
     remedy,
     defect: { ...suspects.ofRemedy(remedy).defect, choice: 'client' },
@@ -64,7 +64,7 @@ function clientSetsOf({ prepared }: Replay, suspects: FileSuspects): Suspect[][]
 }
 
 /** True if the timeline leaves no partition and no node down, so that the cluster should have recovered. */
-function hasOnlyPassingFaults({ document, prepared, nextCrash }: Replay): boolean {
+function hasOnlyPassingFaults({ document, prepared, nextCrash }: ReplayedRun): boolean {
   const { deployment } = prepared.scenario;
   if (nextCrash()?.hasPartition) return false;
   return !document.final.some((view) => 'down' in view && isLeftDown(view.node, document, deployment));
@@ -75,7 +75,7 @@ function hasOnlyPassingFaults({ document, prepared, nextCrash }: Replay): boolea
  * already proven, only the ideal parts that can confirm it.
  */
 function* idealSetsOf(
-  run: Replay,
+  run: ReplayedRun,
   harm: Harm,
   suspects: FileSuspects,
   proven: Defect | undefined,
@@ -101,7 +101,7 @@ function* idealSetsOf(
 
 /** The sets of suspects to replay, the likeliest first. */
 function* suspectSetsOf(
-  run: Replay,
+  run: ReplayedRun,
   harm: Harm,
   suspects: FileSuspects,
   proven: ProvenDefect | undefined,
@@ -127,7 +127,7 @@ function* suspectSetsOf(
 
 /** The first set that cures the run, without the suspects that it does not need. */
 function firstCureOf(
-  run: Replay,
+  run: ReplayedRun,
   trials: CureTrials,
   suspects: FileSuspects,
   sets: Iterable<Suspect[]>,
@@ -179,7 +179,7 @@ function firstCureOf(
 }
 
 function replayedDefectsOf(
-  run: Replay,
+  run: ReplayedRun,
   harm: Harm,
   suspects: FileSuspects,
   proven: ProvenDefect | undefined,
@@ -193,7 +193,7 @@ function replayedDefectsOf(
 }
 
 export function findDefects(
-  run: Replay,
+  run: ReplayedRun,
   harm: Harm | undefined,
   { revision = revisionOfRun(run.prepared), emptiedMasters = [] }: DefectSources = {},
 ): FoundDefects {

@@ -25,7 +25,7 @@ import type { Harm } from '../harms.ts';
 import { mainConditionOf } from '../harms.ts';
 import { blockerOfRun } from '../noFailover.ts';
 import type { Revision } from '../remedies/revision.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
 import { defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { FileSuspects } from './fileSuspects.ts';
@@ -66,7 +66,7 @@ function defectOfServer(finding: LintFinding, name: string | undefined, isPod: b
 }
 
 /** The masters that have restarted with older data. */
-function restartedMastersOf({ prepared: { scenario }, document }: Replay): string[] {
+function restartedMastersOf({ prepared: { scenario }, document }: ReplayedRun): string[] {
   const hasLostData =
     missingKeysText(document, keysAtTimeZeroOf(scenario)) !== null ||
     document.clients.some(({ lost }) => lost?.reasons['restarted-with-older-data']);
@@ -84,7 +84,7 @@ function restartedMastersOf({ prepared: { scenario }, document }: Replay): strin
 }
 
 function dataLossDefects(
-  run: Replay,
+  run: ReplayedRun,
   suspects: FileSuspects,
   emptiedMasters: readonly string[],
 ): ProvenDefect[] {
@@ -99,7 +99,7 @@ function dataLossDefects(
 }
 
 /** A client's login that the files refuse. After a command or a rollout, the files may no longer tell. */
-function clientLoginDefects(run: Replay): ProvenDefect[] {
+function clientLoginDefects(run: ReplayedRun): ProvenDefect[] {
   const { clients, deployment, timeline, next } = run.prepared.scenario;
   const condition = mainConditionOf(run);
   const waiting = run.breakdown()?.client;
@@ -122,7 +122,7 @@ function clientLoginDefects(run: Replay): ProvenDefect[] {
 }
 
 /** The lack of any Sentinel, if a failover would have ended the outage. */
-function noSentinelDefects(run: Replay, suspects: FileSuspects): ProvenDefect[] {
+function noSentinelDefects(run: ReplayedRun, suspects: FileSuspects): ProvenDefect[] {
   if (run.prepared.scenario.deployment.sentinels.length > 0) return [];
   if (!FAILOVER_CONDITIONS.some(({ name }) => name === mainConditionOf(run))) return [];
   const finding = suspects.findings().find(({ rule }) => rule.id === NO_SENTINEL_RULE);
@@ -133,7 +133,7 @@ function noSentinelDefects(run: Replay, suspects: FileSuspects): ProvenDefect[] 
  * Reports a resync loop at the output buffer limit as proven. Otherwise the search for a fix might advise
  * another replica, which only hides the loop.
  */
-function resyncLoopDefects({ document, prepared }: Replay, suspects: FileSuspects): ProvenDefect[] {
+function resyncLoopDefects({ document, prepared }: ReplayedRun, suspects: FileSuspects): ProvenDefect[] {
   const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
   const fix = last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
   if (fix === undefined) return [];
@@ -159,7 +159,7 @@ export function startDefectOf(revision: Revision): FoundDefects {
  * run, such as a restart of their pod.
  */
 export function* provenDefectsOf(
-  run: Replay,
+  run: ReplayedRun,
   harm: Harm | undefined,
   suspects: FileSuspects,
   emptiedMasters: readonly string[],

@@ -7,7 +7,7 @@ import { withDeployedLogin } from '../../simulation/run/trialClients.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, formatRoughTime } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Defect } from './defect.ts';
 
 export interface TimelineSuspect {
@@ -86,7 +86,7 @@ function* avoidableActionSetsOf(timeline: readonly TimelineEntry[]): Generator<T
  * The avoidable actions as suspects. Ideal parts change only the files, so they miss a setting that the
  * timeline changes.
  */
-function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
+function* actionSuspectsOf({ prepared }: ReplayedRun): Generator<TimelineSuspect> {
   const { scenario } = prepared;
   for (const entries of avoidableActionSetsOf(scenario.timeline)) {
     const { name, fix } = avoidableActionOf(entries[0]!)!;
@@ -109,4 +109,4 @@ function* actionSuspectsOf({ prepared }: Replay): Generator<TimelineSuspect> {
   }
 }
 
-export const timelineSuspectsOf = (run: Replay): TimelineSuspect[] => [...actionSuspectsOf(run)];
+export const timelineSuspectsOf = (run: ReplayedRun): TimelineSuspect[] => [...actionSuspectsOf(run)];

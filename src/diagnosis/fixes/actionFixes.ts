@@ -11,7 +11,7 @@ import { escapeLine } from '../../util/text/escapes.ts';
 import { formatRoughTime } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
 import { harmedGroupOf } from '../harms.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Fix } from './fix.ts';
 import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
 
@@ -21,7 +21,7 @@ import { command, followedBy, isMember, lastMasterAt, roundUp } from './timeline
  */
 const MIN_RESET_PAUSE_MS = 10_000;
 
-function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
+function* resetFixes({ document, prepared }: ReplayedRun): Generator<Fix> {
   const names = prepared.scenario.deployment.sentinels.map(({ name }) => name);
   const removal = document.actions.findLast(
     (each) => each.do === 'remove-node' && names.some((name) => each.args.includes(name)),
@@ -45,7 +45,7 @@ function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
 const PLANNED_PAUSE_MS = 15_000;
 
 /** Stops the writes that the old master would accept during a plain SENTINEL FAILOVER. */
-function* plannedFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
+function* plannedFailoverFixes({ document, prepared }: ReplayedRun): Generator<Fix> {
   const { deployment, timeline } = prepared.scenario;
   const failover = promotionsOf(document).find(isForced);
   const index = timeline.findIndex(
@@ -80,7 +80,7 @@ const CHANGES_ROLE = /^(?:FAILOVER(?! ABORT)|REPLICAOF|SLAVEOF)\b/i;
 /**
  * Replaces a FAILOVER or REPLICAOF, which bypasses the Sentinels, with CLIENT PAUSE and SENTINEL FAILOVER.
  */
-function* throughSentinelFixes(run: Replay): Generator<Fix> {
+function* throughSentinelFixes(run: ReplayedRun): Generator<Fix> {
   const { timeline } = run.prepared.scenario;
   const [entry, ...others] = timeline.filter(
     ({ verb }) => verb.do === 'command' && CHANGES_ROLE.test(verb.words.join(' ')),
@@ -120,7 +120,7 @@ function isOnlyStartedAgain({ atUs, verb }: TimelineEntry, next: TimelineEntry |
 }
 
 /** Replaces a simultaneous restart of several servers with a rolling restart. */
-function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
+function* inTurnFixes({ prepared, document }: ReplayedRun): Generator<Fix> {
   const { timeline } = prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
     const { atUs, verb } = entry;
@@ -138,7 +138,7 @@ function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
   }
 }
 
-export function actionFixes(run: Replay): Fix[] {
+export function actionFixes(run: ReplayedRun): Fix[] {
   return [resetFixes, plannedFailoverFixes, throughSentinelFixes, inTurnFixes]
     .flatMap((fixesOf) => [...fixesOf(run)])
     .map((fix) => ({ ...fix, correctsAction: true }));
@@ -151,7 +151,7 @@ const IS_INTENDED = /^(?:DEBUG|SHUTDOWN|CLIENT (?:PAUSE|KILL)|SENTINEL (?:FAILOV
 const MAX_OMITTED_COMMANDS = 4;
 
 /** Fixes that each leave out one command on all nodes that receive it, the latest command first. */
-export function* omissionFixes({ prepared }: Replay): Generator<Fix> {
+export function* omissionFixes({ prepared }: ReplayedRun): Generator<Fix> {
   const commands = prepared.scenario.timeline.flatMap(({ atUs, verb }, index) =>
     verb.do === 'command' ? { index, atUs, name: commandName(verb.words) } : [],
   );

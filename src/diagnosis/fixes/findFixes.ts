@@ -25,7 +25,7 @@ import { aimOf, type ChangedRun, CureTrials } from '../cure.ts';
 import { separateFailoverPartOf } from '../failoverPart.ts';
 import { nextCrashPartOf } from '../harmReasons.ts';
 import { type Harm, hasLoss } from '../harms.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import { hasWorstEnd } from '../runEnd.ts';
 import { actionFixes, omissionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
@@ -36,17 +36,17 @@ import { outageFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 /** A `lasting` change prevents the next incident. An `immediate` action is for this one. */
 export type FixKind = 'lasting' | 'immediate';
 
-interface Trial {
+interface FixTrial {
   readonly fix: Fix;
   readonly change: ChangedRun;
-  readonly run: Replay;
+  readonly run: ReplayedRun;
 }
 
 /** The search ends after this many simulated events, but not before `MIN_TRIED` fixes were tried. */
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
 
-function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
+function* candidatesOf(run: ReplayedRun, harm: FigureName): Generator<Fix> {
   if (harm === 'failoverMs') yield* partFixes(run, [separateFailoverPartOf(run)!]);
   const nextPart = NEXT_CRASH_FIGURES.includes(harm) ? nextCrashPartOf(run) : undefined;
   if (nextPart !== undefined) yield* partFixes(run, [nextPart]);
@@ -65,7 +65,7 @@ function* candidatesOf(run: Replay, harm: FigureName): Generator<Fix> {
 const kindOf = ({ actsAtMs }: Fix): FixKind => (actsAtMs === undefined ? 'lasting' : 'immediate');
 
 /** The values of a setting are tried from the mildest, and a stricter one must be clearly better. */
-function compareFigures(a: Trial, b: Trial): number {
+function compareFigures(a: FixTrial, b: FixTrial): number {
   const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
   const isSameSetting = a.fix.group === b.fix.group && kindOf(a.fix) === 'lasting';
   const losses = hasLoss(a.run) || hasLoss(b.run) ? LOSS_FIGURES : [];
@@ -79,7 +79,7 @@ function compareFigures(a: Trial, b: Trial): number {
 }
 
 /** What speaks against a fix, the weightiest first. `setting` is the one that the Cause names. */
-function drawbacksOf({ fix, change, run }: Trial, setting: string | undefined): boolean[] {
+function drawbacksOf({ fix, change, run }: FixTrial, setting: string | undefined): boolean[] {
   return [
     change.weakensSafety === true,
     hasWorstEnd(run),
@@ -89,14 +89,14 @@ function drawbacksOf({ fix, change, run }: Trial, setting: string | undefined): 
   ];
 }
 
-function bestFirst(trials: readonly Trial[], setting: string | undefined): Trial[] {
-  const keyOf = memoize((trial: Trial) => drawbacksOf(trial, setting).map(Number).join(''));
+function bestFirst(trials: readonly FixTrial[], setting: string | undefined): FixTrial[] {
+  const keyOf = memoize((trial: FixTrial) => drawbacksOf(trial, setting).map(Number).join(''));
   return trials.toSorted((a, b) => Number(keyOf(a)) - Number(keyOf(b)) || compareFigures(a, b));
 }
 
 /** Searches for the fixes of one incident. `original` is its run without a fix. */
 export class FixSearch {
-  readonly #original: Replay;
+  readonly #original: ReplayedRun;
   readonly #harm: Harm;
   readonly #reload: Reload | null;
   readonly #setting: string | undefined;
@@ -108,7 +108,7 @@ export class FixSearch {
   triedCount = 0;
 
   /** `setting` is the one that the Cause names. */
-  constructor(original: Replay, harm: Harm, reload: Reload | null, setting: string | undefined) {
+  constructor(original: ReplayedRun, harm: Harm, reload: Reload | null, setting: string | undefined) {
     this.#original = original;
     this.#harm = harm;
     this.#reload = reload;
@@ -116,7 +116,7 @@ export class FixSearch {
     this.#trials = new CureTrials(original, aimOf(harm));
   }
 
-  #trialOf(fix: Fix): Trial | null {
+  #trialOf(fix: Fix): FixTrial | null {
     const prepared = applyFix(this.#original.prepared, fix, this.#reload);
     if (prepared === null || exceededLimitOf(prepared.scenario) !== null) return null;
     this.triedCount++;
@@ -126,11 +126,11 @@ export class FixSearch {
     return { fix, change, run: this.#trials.replayOf(prepared) };
   }
 
-  #tryAll(kind: FixKind): Trial[] {
+  #tryAll(kind: FixKind): FixTrial[] {
     const { figure } = this.#harm;
     const untilEvents = this.#trials.events + BUDGET_EVENTS;
     const candidates = [...candidatesOf(this.#original, figure)].filter((fix) => kindOf(fix) === kind);
-    const curing: Trial[] = [];
+    const curing: FixTrial[] = [];
     // The loop also visits the candidates that it adds.
     for (const [index, fix] of candidates.entries()) {
       if (this.#trials.events > untilEvents && index >= MIN_TRIED) break;
@@ -143,7 +143,7 @@ export class FixSearch {
   }
 
   /** Null unless the judge confirms it. */
-  readonly #triedFixOf = memoize(({ fix, change, run }: Trial): TriedFix | null => {
+  readonly #triedFixOf = memoize(({ fix, change, run }: FixTrial): TriedFix | null => {
     const cure = this.#trials.confirm(change);
     if (cure === null) return null;
     const { text, cause, endsFault, entry, omittedEntries, client } = fix;

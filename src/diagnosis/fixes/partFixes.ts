@@ -9,11 +9,11 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatExactMs, spellCount } from '../../util/text/format.ts';
 import { harmedGroupOf, isSerious } from '../harms.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Fix } from './fix.ts';
 import { higherDownAfter, lowering, quorumOf, raising, replicaCountOf, setting } from './settingFixes.ts';
 
-type Candidates = (deployment: Deployment, part: DowntimePart, run: Replay) => Iterable<Fix>;
+type FixGenerator = (deployment: Deployment, part: DowntimePart, run: ReplayedRun) => Iterable<Fix>;
 
 const MIN_DOWN_AFTER_MS = 2000;
 const MIN_FAILOVER_TIMEOUT_MS = 10_000;
@@ -22,7 +22,7 @@ const MAX_SENTINELS = 7;
 const nextOddCount = ({ sentinels: { length } }: Deployment): number =>
   Math.max(3, length + 1 + (length % 2));
 
-const CANDIDATES: Readonly<Record<string, Candidates>> = {
+const CANDIDATES: Readonly<Record<string, FixGenerator>> = {
   *'down-after-milliseconds'(deployment, { condition }) {
     const nowMs = maxMasterSetting(deployment, 'downAfterMs');
     if (condition === 'no-eligible-replica') {
@@ -139,7 +139,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
   },
 };
 
-export function partFixes(run: Replay, parts: readonly DowntimePart[]): Fix[] {
+export function partFixes(run: ReplayedRun, parts: readonly DowntimePart[]): Fix[] {
   const fixes = parts.flatMap((part) =>
     settingsOfPart(part)
       .flatMap((name) => [...(CANDIDATES[name]?.(harmedGroupOf(run), part, run) ?? [])])
@@ -149,7 +149,7 @@ export function partFixes(run: Replay, parts: readonly DowntimePart[]): Fix[] {
 }
 
 /** The largest part that a fix leaves, unless that is what an ordinary failover costs. */
-export function remainingPartOf(fixed: Replay): DowntimePart | undefined {
+export function remainingPartOf(fixed: ReplayedRun): DowntimePart | undefined {
   if (!isSerious('downtimeMs', fixed)) return undefined;
   return largePartsOf(fixed.breakdown()).find(({ condition }) => !conditionNamed(condition).isRoutine);
 }
@@ -158,7 +158,7 @@ export function remainingPartOf(fixed: Replay): DowntimePart | undefined {
  * Combines `first` with each fix for the largest part of the downtime that it leaves, if that is another
  * part.
  */
-export function extendedFixes(first: Fix, fixed: Replay): Fix[] {
+export function extendedFixes(first: Fix, fixed: ReplayedRun): Fix[] {
   if (first.condition === undefined || first.moves?.some((move) => saferAlternativeTo(move))) return [];
   const part = remainingPartOf(fixed);
   if (part === undefined || part.condition === first.condition) return [];

@@ -15,7 +15,7 @@ import { outputLimitMegabytesOf } from '../../lint/repairs/replicationBuffers.ts
 import { largePartsOf } from '../../simulation/conditions/breakdown.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import { failoversWhileServing, harmedGroupOf } from '../harms.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Fix } from './fix.ts';
 
 /** A fix that changes settings. The first key of `values` is its group. */
@@ -36,10 +36,10 @@ export const lowering = moving('lower');
 export const quorumOf = ({ sentinels }: Deployment): number =>
   Math.max(...sentinels.flatMap(({ config }) => config.masters.map((each) => each.quorum)));
 
-export const replicaCountOf = (run: Replay): number =>
+export const replicaCountOf = (run: ReplayedRun): number =>
   harmedGroupOf(run).redis.filter(({ config }) => config.replicaof !== null).length;
 
-function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
+function* restartFixes({ prepared, document }: ReplayedRun): Generator<Fix> {
   const { deployment } = prepared.scenario;
   const configs = deployment.redis.map(({ config }) => config);
   const hasAof = configs.every(({ appendonly }) => appendonly);
@@ -60,7 +60,7 @@ function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
     );
 }
 
-function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): Generator<Fix> {
+function* replicationFixes(run: ReplayedRun, mayNeedAll: boolean, mayLag: boolean): Generator<Fix> {
   const { deployment, workload } = run.prepared.scenario;
   const configs = deployment.redis.map(({ config }) => config);
   const replicas = replicaCountOf(run);
@@ -117,7 +117,7 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
     );
 }
 
-export function* lossFixes(run: Replay): Generator<Fix> {
+export function* lossFixes(run: ReplayedRun): Generator<Fix> {
   const { document } = run;
   const reasons = sumByName(clientsWithCountedLoss(document.clients).map(({ lost }) => lost?.reasons ?? {}));
   const has = (...names: string[]) => names.some((name) => reasons.has(name));
@@ -147,7 +147,7 @@ export function* lossFixes(run: Replay): Generator<Fix> {
 }
 
 /** Fixes for the failover of a master that was only paused, or that still served the application. */
-export function* unnecessaryFailoverFixes(run: Replay): Generator<Fix> {
+export function* unnecessaryFailoverFixes(run: ReplayedRun): Generator<Fix> {
   const { document } = run;
   const deployment = harmedGroupOf(run);
   if (failoversWhileServing(document).length === 0 && countFalseFailovers(document) === 0) return;
@@ -179,7 +179,7 @@ export function higherDownAfter(nowMs: number): Fix {
  * Fixes for full resyncs. Not for a resync loop, whose output buffer limit `outputLimitFix` finds by
  * simulation.
  */
-export function* resyncFixes({ prepared: { scenario }, document }: Replay): Generator<Fix> {
+export function* resyncFixes({ prepared: { scenario }, document }: ReplayedRun): Generator<Fix> {
   const { fullResyncs = [], actions, load = [] } = document;
   const configs = scenario.deployment.redis.map(({ config }) => config);
   const outside = fullResyncs.findLast(({ cause }) => cause === 'outside-backlog');
@@ -215,7 +215,7 @@ export function* resyncFixes({ prepared: { scenario }, document }: Replay): Gene
 /** Client options are tried only for a client whose longest outage exceeds this. */
 const MIN_CLIENT_DELAY_MS = 2000;
 
-export function* clientFixes({ prepared: { scenario }, document, breakdown }: Replay): Generator<Fix> {
+export function* clientFixes({ prepared: { scenario }, document, breakdown }: ReplayedRun): Generator<Fix> {
   for (const plan of scenario.clients) {
     const client = document.clients.find(({ name }) => name === plan.name);
     if (client === undefined || client.measuresLossOnly) continue;

@@ -12,7 +12,7 @@ import { groupBy } from '../../util/sorted.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatExactMs, formatList } from '../../util/text/format.ts';
 import { harmedGroupOf, mainConditionOf } from '../harms.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import type { Fix } from './fix.ts';
 import { lowering } from './settingFixes.ts';
 
@@ -192,7 +192,7 @@ function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: nu
 const REJOIN_MS = 30_000;
 
 /** Postpones a planned stop that began an outage, until the nodes have recovered from the earlier actions. */
-function* laterStopFixes({ document, prepared }: Replay, fromMs: number): Generator<Fix> {
+function* laterStopFixes({ document, prepared }: ReplayedRun, fromMs: number): Generator<Fix> {
   const { timeline } = prepared.scenario;
   const index = timeline.findLastIndex(
     ({ atUs, verb }) =>
@@ -213,7 +213,7 @@ function* laterStopFixes({ document, prepared }: Replay, fromMs: number): Genera
 }
 
 /** Sends REPLICAOF to each server that the Sentinels have not repointed to the master. */
-export function* repointFixes({ document, prepared, unsynced }: Replay): Generator<Fix> {
+export function* repointFixes({ document, prepared, unsynced }: ReplayedRun): Generator<Fix> {
   const { deployment } = prepared.scenario;
   const commands = unsynced()
     .filter(({ stage }) => stage === 'not-repointed')
@@ -234,7 +234,7 @@ function writeWithoutReplicasFix(document: RunDocument, deployment: Deployment, 
 }
 
 /** Operator actions that may end the longest write outage sooner, taken once Sentinel has had time to act. */
-export function* outageFixes(run: Replay): Generator<Fix> {
+export function* outageFixes(run: ReplayedRun): Generator<Fix> {
   const { document } = run;
   const deployment = harmedGroupOf(run);
   const [from, to] = writeDowntimeOf(document)?.gap ?? [0, 0];
@@ -274,7 +274,7 @@ function delayedStart(timeline: readonly TimelineEntry[], node: string, atMs: nu
 }
 
 /** Keeps the server that lacks the writes from becoming the master, by starting it later or a better one earlier. */
-export function* startOrderFixes(run: Replay): Generator<Fix> {
+export function* startOrderFixes(run: ReplayedRun): Generator<Fix> {
   const { document, prepared } = run;
   const { deployment, timeline } = prepared.scenario;
   const traced = run.lostWrites().filter(({ trace }) => trace?.gap === 'down' || trace?.gap === 'restart');

@@ -6,7 +6,13 @@ import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
 import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
-import type { Deployment, RedisNode, SentinelNode, SizeLimit } from '../../domain/deployment/deployment.ts';
+import type {
+  Deployment,
+  DeploymentNode,
+  RedisNode,
+  SentinelNode,
+  SizeLimit,
+} from '../../domain/deployment/deployment.ts';
 import type { Kubernetes, PodContainer } from '../../domain/deployment/platforms/kubernetes.ts';
 import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
 import { isAtLeast } from '../../domain/deployment/versions/versions.ts';
@@ -22,22 +28,25 @@ import { formatBytes, formatList, withoutFullStop } from '../../util/text/format
 import { proxyPartsOf } from './proxyRemedies.ts';
 import type { IdealWorld, Remedy } from './remedies.ts';
 
-type Node = RedisNode | SentinelNode;
 type Details = Pick<Remedy, 'cause' | 'at' | 'text' | 'apply'> & Omit<IdealWorld, 'id'>;
 
 function partOf(id: IdealWorld['id'], { cause, at, text, apply, ...ideal }: Details): Remedy {
   return { cause, at, text, apply, repairs: [], ideal: { id, ...ideal } };
 }
 
-const nodesOf = ({ redis, sentinels }: Deployment): Node[] => [...redis, ...sentinels];
+const nodesOf = ({ redis, sentinels }: Deployment): DeploymentNode[] => [...redis, ...sentinels];
 
-const positionOf = (node: Node, setting: string): Position => node.lines?.get(placeKeyOf(setting)) ?? node.at;
+const positionOf = (node: DeploymentNode, setting: string): Position =>
+  node.lines?.get(placeKeyOf(setting)) ?? node.at;
 
 const onServers =
   (change: (node: RedisNode) => RedisNode) =>
   (deployment: Deployment): Deployment => ({ ...deployment, redis: deployment.redis.map(change) });
 
-function onNodes(deployment: Deployment, change: <Each extends Node>(node: Each) => Each): Deployment {
+function onNodes(
+  deployment: Deployment,
+  change: <Each extends DeploymentNode>(node: Each) => Each,
+): Deployment {
   return { ...deployment, redis: deployment.redis.map(change), sentinels: deployment.sentinels.map(change) };
 }
 
@@ -132,8 +141,8 @@ function memory(deployment: Deployment): Remedy[] {
 function links(deployment: Deployment): Remedy[] {
   const nodes = nodesOf(deployment);
   const { networks } = deployment.wiring;
-  const networksOf = ({ name }: Node) => networks.get(name) ?? [...networks.values()].flat();
-  const isApart = (a: Node, b: Node) =>
+  const networksOf = ({ name }: DeploymentNode) => networks.get(name) ?? [...networks.values()].flat();
+  const isApart = (a: DeploymentNode, b: DeploymentNode) =>
     networks.size > 0 && !networksOf(a).some((each) => networksOf(b).includes(each));
   const separated = nodes.flatMap((a) => nodes.flatMap((b) => (isApart(a, b) ? { a, b } : [])));
   const common = {
@@ -180,7 +189,7 @@ function links(deployment: Deployment): Remedy[] {
 const LOGIN_SETTING =
   /^(?:requirepass|master(?:auth|user)|user |sentinel (?:auth|sentinel)-(?:pass|user)|protected-mode)/;
 
-function withoutLogins<Each extends Node>(node: Each): Each {
+function withoutLogins<Each extends DeploymentNode>(node: Each): Each {
   const names = [...settingsOfNode(node).keys()].filter((name) => LOGIN_SETTING.test(name));
   const open = withNodeSettings(
     node,

@@ -3,7 +3,8 @@
 import { commandsText, ENABLE_AOF } from '../../domain/causes/manualRepairs.ts';
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import { withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
-import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { Deployment, DeploymentNode } from '../../domain/deployment/deployment.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
 import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
@@ -11,7 +12,6 @@ import { configPersistenceOf } from '../../lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../../lint/lintContext.ts';
 import { podConfigFile, podDataFolder } from '../../lint/podDetails.ts';
 import {
-  type NodeDraft,
   nodeDraftsOf,
   type Repair,
   type RepairCandidate,
@@ -63,14 +63,12 @@ export interface Remedy extends Pick<Repair, 'text' | 'cause' | 'at' | 'steps' |
   apply(deployment: Deployment): Deployment;
 }
 
-type Node = RedisNode | SentinelNode;
-
 function withNodes(
   deployment: Deployment,
   names: readonly string[],
-  change: (node: Node) => Partial<Pick<Node, 'configFile' | 'lifecycle'>>,
+  change: (node: DeploymentNode) => Partial<Pick<DeploymentNode, 'configFile' | 'lifecycle'>>,
 ): Deployment {
-  const edit = <Each extends Node>(node: Each): Each =>
+  const edit = <Each extends DeploymentNode>(node: Each): Each =>
     names.includes(node.name) ? { ...node, ...change(node) } : node;
   return { ...deployment, redis: deployment.redis.map(edit), sentinels: deployment.sentinels.map(edit) };
 }
@@ -201,8 +199,8 @@ function fixedAddresses(context: LintContext, deployment: Deployment): Remedy[] 
 
 function roleFreeHealthChecks(context: LintContext): Remedy[] {
   const drafts = nodeDraftsOf(context);
-  const needsOf = ({ lifecycle }: Node) => Object.entries(lifecycle?.dependsOn ?? {});
-  const relax = (node: Node) => ({
+  const needsOf = ({ lifecycle }: DeploymentNode) => Object.entries(lifecycle?.dependsOn ?? {});
+  const relax = (node: DeploymentNode) => ({
     lifecycle: {
       ...node.lifecycle,
       dependsOn: Object.fromEntries(needsOf(node).map(([name]) => [name, 'running' as const])),
@@ -244,7 +242,7 @@ export function unreadyNamesOf({ draft }: LintContext): Remedy[] {
 
 /** A server that announces no hostname is known by its IP address, and after a failover by both. */
 export function announcedNamesOf(deployment: Deployment): Remedy[] {
-  const podNameOf = ({ name }: Node) => podOfNode(deployment, name)?.pod.name;
+  const podNameOf = ({ name }: DeploymentNode) => podOfNode(deployment, name)?.pod.name;
   const host = deployment.sentinels[0]?.config.masters[0]?.host ?? '';
   const first = deployment.redis.map(podNameOf).find((pod) => pod && host.startsWith(`${pod}.`));
   const unnamed = deployment.redis.filter((node) => podNameOf(node) && !node.config.replicaAnnounceIp);

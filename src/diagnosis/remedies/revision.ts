@@ -48,7 +48,7 @@ export interface AppliedRepair extends Repair {
   readonly candidate: RepairCandidate;
 }
 
-type Files = ReadonlyMap<string, string>;
+type FileTexts = ReadonlyMap<string, string>;
 
 /** Whether an edit has changed nothing that the operation does not. Nodes that share a file may share the new value, except a standalone server. */
 function isConfined(before: LintContext, after: LintContext, operation: RepairOperation): boolean {
@@ -93,7 +93,7 @@ function undoes(repair: Repair, earlier: Repair): boolean {
 export class Revision {
   readonly source: RevisionSource;
   readonly context: LintContext;
-  readonly files: Files;
+  readonly files: FileTexts;
   readonly repairs: readonly AppliedRepair[];
   /** How often edited files were loaded. All revisions of a deployment share it. */
   readonly loads: { count: number };
@@ -111,7 +111,7 @@ export class Revision {
       loads = { count: 0 },
       loaded,
     }: {
-      files?: Files;
+      files?: FileTexts;
       repairs?: readonly AppliedRepair[];
       loads?: { count: number };
       inMemory?: readonly Repair[];

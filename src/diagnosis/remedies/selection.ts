@@ -11,7 +11,7 @@ import { memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { Revision } from './revision.ts';
 
-export type Selection = readonly RepairCandidate[];
+export type SelectedRepairs = readonly RepairCandidate[];
 
 export interface WithheldRepair {
   readonly repair: Repair;
@@ -19,19 +19,19 @@ export interface WithheldRepair {
   readonly reason: string;
 }
 
-const has = (selection: Selection, { key }: RepairCandidate): boolean =>
+const has = (selection: SelectedRepairs, { key }: RepairCandidate): boolean =>
   selection.some((each) => each.key === key);
 
-export const without = (selection: Selection, { key }: RepairCandidate): Selection =>
+export const without = (selection: SelectedRepairs, { key }: RepairCandidate): SelectedRepairs =>
   selection.filter((each) => each.key !== key);
 
 export class RepairSelector {
   readonly base: Revision;
-  readonly table: Selection;
-  readonly reverts: Selection;
+  readonly table: SelectedRepairs;
+  readonly reverts: SelectedRepairs;
   /** The rejected repairs, by the key of their candidate. */
   readonly withheld = new Map<string, WithheldRepair>();
-  readonly #order: Selection;
+  readonly #order: SelectedRepairs;
   readonly #allowsUnsafe: boolean;
 
   /** The repair as it would be without any other. */
@@ -50,7 +50,7 @@ export class RepairSelector {
   }
 
   /** `effective` leaves out the repairs that change nothing, cannot be written, or need a rejected one. */
-  apply(selection: Selection): { readonly revision: Revision; readonly effective: Selection } {
+  apply(selection: SelectedRepairs): { readonly revision: Revision; readonly effective: SelectedRepairs } {
     const effective: RepairCandidate[] = [];
     let revision = this.base;
     const ordered = [...this.#order.filter((each) => has(selection, each)), ...selection];
@@ -77,12 +77,12 @@ export class RepairSelector {
     return repair === null || withRepair(deploymentOf(this.base.context), repair) !== null;
   }
 
-  revisionOf(selection: Selection): Revision {
+  revisionOf(selection: SelectedRepairs): Revision {
     return this.apply(selection).revision;
   }
 
   /** Adds the repairs that the wanted findings name, also for findings that those repairs reveal. */
-  withRepairsOf(selection: Selection, isWanted: (finding: LintFinding) => boolean): Selection {
+  withRepairsOf(selection: SelectedRepairs, isWanted: (finding: LintFinding) => boolean): SelectedRepairs {
     const revision = this.revisionOf(selection);
     const isSafe = ({ plan, needs }: RepairCandidate): boolean =>
       !revision.read(() => plan(revision.context))?.steps?.length && needs.every(isSafe);
@@ -96,10 +96,10 @@ export class RepairSelector {
   }
 
   /** Adds reverts of the settings at which wanted findings point, where that ends all findings of their rule and cause. */
-  withRevertsFor(start: Selection, isWanted: (finding: LintFinding) => boolean): Selection {
+  withRevertsFor(start: SelectedRepairs, isWanted: (finding: LintFinding) => boolean): SelectedRepairs {
     let selection = start;
     for (const { rule, cause, at } of this.base.findings().filter(isWanted)) {
-      const isReported = (each: Selection) =>
+      const isReported = (each: SelectedRepairs) =>
         this.revisionOf(each)
           .findings()
           .some((finding) => finding.rule === rule && finding.cause === cause && finding.severity !== 'note');
@@ -114,7 +114,10 @@ export class RepairSelector {
   }
 
   /** Drops each repair without which the rest is still enough, the most intrusive first. */
-  async minimize(start: Selection, isEnough: (revision: Revision) => Promise<boolean>): Promise<Selection> {
+  async minimize(
+    start: SelectedRepairs,
+    isEnough: (revision: Revision) => Promise<boolean>,
+  ): Promise<SelectedRepairs> {
     const selection = this.apply(start).effective;
     const unsafe = selection.filter((each) => this.planOf(each)?.steps?.length);
     const order = new Set([...selection, ...unsafe].reverse());
@@ -122,7 +125,7 @@ export class RepairSelector {
       .effective;
   }
 
-  withhold(selection: Selection, { key }: RepairCandidate, reason: string): void {
+  withhold(selection: SelectedRepairs, { key }: RepairCandidate, reason: string): void {
     const upToIt = selection.slice(0, selection.findIndex((each) => each.key === key) + 1);
     this.withheld.set(key, { repair: this.revisionOf(upToIt).repairs.at(-1)!, reason });
   }

@@ -4,9 +4,9 @@ import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts
 import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
 import type { Defect } from '../defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
-import type { RepairSelector, Selection } from '../remedies/selection.ts';
+import type { RepairSelector, SelectedRepairs } from '../remedies/selection.ts';
 
-interface Situation {
+interface RepairConstraints {
   /** If any is known, only their own trade-offs are tried. Any other could merely hide them. */
   readonly defects: readonly Defect[];
   readonly triesEachPlain: boolean;
@@ -30,8 +30,8 @@ export function concernsDefect(
 export function additionsFor(
   { table, reverts, planOf }: RepairSelector,
   reference: Revision,
-  { defects, triesEachPlain, triesTradeOffs, mayWeakenSafety }: Situation,
-): Selection[] {
+  { defects, triesEachPlain, triesTradeOffs, mayWeakenSafety }: RepairConstraints,
+): SelectedRepairs[] {
   const plain = table.filter(({ isTradeOff }) => !isTradeOff);
   const onlySets = (each: RepairCandidate) =>
     planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true;

@@ -18,7 +18,7 @@ import { findDefects } from '../defects/findDefects.ts';
 import { startDefectOf } from '../defects/provenDefects.ts';
 import { harmOfMissed, harmsOf } from '../harms.ts';
 import type { Revision } from '../remedies/revision.ts';
-import type { Replay } from '../replay.ts';
+import type { ReplayedRun } from '../replay.ts';
 import { replay } from '../replay.ts';
 import { revisionOfTest } from './revisionOfTest.ts';
 import { startErrorsOf } from './startErrors.ts';
@@ -26,7 +26,7 @@ import { failedChecksOf } from './trials.ts';
 
 export interface TestCause {
   /** Undefined if a node cannot start, or no run has failed. */
-  readonly run: Replay | undefined;
+  readonly run: ReplayedRun | undefined;
   /** That of the worst failing run. */
   readonly cause: RunCause;
 }

@@ -12,15 +12,15 @@ import type { TestRun } from '../../verdict/search/replayRun.ts';
 import { titleOf } from '../../verdict/search/searchPlan.ts';
 import type { Defect } from '../defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
-import { RepairSelector, type Selection, type WithheldRepair, without } from '../remedies/selection.ts';
+import { RepairSelector, type SelectedRepairs, type WithheldRepair, without } from '../remedies/selection.ts';
 import { additionsFor } from './additions.ts';
-import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
+import { findingRegression, outageRegression, type RevisionSymptom, testRegression } from './regressions.ts';
 import { startErrorsOf } from './startErrors.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
 
 export interface RepairGoal {
   /** `failures` are the failed checks and the errors. `findings` are those of any severity. */
-  readonly repairs: 'start-errors' | 'failures' | 'findings' | Selection;
+  readonly repairs: 'start-errors' | 'failures' | 'findings' | SelectedRepairs;
   readonly allowsUnsafe: boolean;
   /** The search for further repairs ends once this share of the budget is spent. Confirmations go on. */
   readonly budgetShare: number;
@@ -32,7 +32,7 @@ export interface FoundRepairs {
 }
 
 /** A symptom that takes only a few runs to look for. Without `run`, it is an outage that no longer ends. */
-interface Probe extends Symptom {
+interface QuickSymptom extends RevisionSymptom {
   readonly run?: TestRun & { readonly check: string };
 }
 
@@ -47,13 +47,13 @@ class RepairSearch {
   readonly #trials: Trials;
   readonly #goal: RepairGoal;
   /** Files that do not start hide their other defects, so the comparison begins after the repairs of the start. */
-  readonly #start: Selection;
+  readonly #start: SelectedRepairs;
   readonly #reference: Revision;
   /** The checks that may go on failing. */
   readonly #accepted = new Set<string>();
-  #probes: readonly Probe[] = [];
+  #probes: readonly QuickSymptom[] = [];
 
-  constructor(selector: RepairSelector, start: Selection, goal: RepairGoal, trials: Trials) {
+  constructor(selector: RepairSelector, start: SelectedRepairs, goal: RepairGoal, trials: Trials) {
     this.#selector = selector;
     this.#trials = trials;
     this.#goal = goal;
@@ -65,14 +65,14 @@ class RepairSearch {
     return this.#trials.canSearch(this.#goal.budgetShare);
   }
 
-  #probeOf(run: NonNullable<Probe['run']>, text: string): Probe {
+  #probeOf(run: NonNullable<QuickSymptom['run']>, text: string): QuickSymptom {
     const isIn = async (revision: Revision) =>
       (await this.#trials.failedChecks(revision, run))?.includes(run.check) ?? revision.prepared() === null;
     return { run, text, isIn };
   }
 
   /** Takes only the first failing run, so that a whole test and one that stopped there lead to the same repairs. */
-  #probesOf({ plan, summary }: RecordedSearch): Probe[] {
+  #probesOf({ plan, summary }: RecordedSearch): QuickSymptom[] {
     const probes = summary.findings.flatMap(({ check, verdict, counterexample }) =>
       verdict === 'falsified' && !this.#accepted.has(check.name)
         ? this.#probeOf(
@@ -90,8 +90,8 @@ class RepairSearch {
     revision: Revision,
     limit = Number.POSITIVE_INFINITY,
     probes = this.#probes,
-  ): Promise<Probe[]> {
-    const failing: Probe[] = [];
+  ): Promise<QuickSymptom[]> {
+    const failing: QuickSymptom[] = [];
     for (const probe of probes)
       if (failing.length < limit && (await probe.isIn(revision))) failing.push(probe);
     return failing;
@@ -108,7 +108,7 @@ class RepairSearch {
   }
 
   /** Adds repairs for as long as fewer probes fail with them. */
-  async #grow(start: Selection): Promise<Selection> {
+  async #grow(start: SelectedRepairs): Promise<SelectedRepairs> {
     const selector = this.#selector;
     const failing = await this.#failing(selector.revisionOf(start));
     if (failing.length === 0 || !this.#canSearch) return start;
@@ -147,10 +147,10 @@ class RepairSearch {
   }
 
   /** The repairs of the goal, and the fewest others with which as many probes pass as possible. */
-  async #select(): Promise<Selection> {
+  async #select(): Promise<SelectedRepairs> {
     const selector = this.#selector;
     const { repairs } = this.#goal;
-    const complete = (selection: Selection) =>
+    const complete = (selection: SelectedRepairs) =>
       selector.withRepairsOf(selection, repairs === 'findings' ? () => true : isError);
     const asked = complete([...this.#start, ...(typeof repairs === 'string' ? [] : repairs)]);
     const wanted = repairs === 'failures' ? selector.withRevertsFor(asked, isError) : asked;
@@ -179,10 +179,10 @@ class RepairSearch {
   }
 
   /** Rejects the repair without which the symptom is gone, or else the first with which it appears. */
-  async #reject(selection: Selection, { text, isIn }: Symptom): Promise<boolean> {
+  async #reject(selection: SelectedRepairs, { text, isIn }: RevisionSymptom): Promise<boolean> {
     const selector = this.#selector;
     const suspects = this.#start.reduce(without, selection);
-    const shows = (each: Selection) => isIn(selector.revisionOf([...this.#start, ...each]));
+    const shows = (each: SelectedRepairs) => isIn(selector.revisionOf([...this.#start, ...each]));
     const findCause = async () => {
       const tradeOffs = suspects.filter(({ isTradeOff }) => isTradeOff);
       for (const each of new Set([...suspects, ...tradeOffs].reverse()))
@@ -197,7 +197,7 @@ class RepairSearch {
   }
 
   /** Whether the check had passed. A step that does not repair failures must not reveal any either. */
-  async #isRegression({ isIn }: Probe, check: string): Promise<boolean> {
+  async #isRegression({ isIn }: QuickSymptom, check: string): Promise<boolean> {
     if (await isIn(this.#reference)) return false;
     const first = await this.#trials.test(this.#reference, true);
     if (first !== null && failedChecksOf(first).includes(check)) return false;
@@ -210,7 +210,7 @@ class RepairSearch {
   }
 
   /** A change of timing can make a run pass by chance. Returns the same fault with another seed, if that still fails. */
-  async #findRecurrence(revision: Revision): Promise<Probe | null> {
+  async #findRecurrence(revision: Revision): Promise<QuickSymptom | null> {
     const probes = this.#probes.filter(({ run }) => run?.plan.questions.includes(run.check));
     for (let repeat = 1; repeat <= REPEATS && probes.length > 0; repeat++) {
       const { run, text } = probes[repeat % probes.length]!;
@@ -222,7 +222,7 @@ class RepairSearch {
   }
 
   /** What still fails in the revision, looking at the cheapest evidence first. */
-  async #findProbes(revision: Revision, selection: Selection): Promise<Probe[]> {
+  async #findProbes(revision: Revision, selection: SelectedRepairs): Promise<QuickSymptom[]> {
     const mayBeChance = this.#goal.repairs === 'failures' && selection.some(({ isTradeOff }) => isTradeOff);
     const selector = this.#selector;
     // Files that did not start recovered from nothing, so no outage speaks against the repair of an error.
@@ -238,7 +238,7 @@ class RepairSearch {
   }
 
   /** No repair helps against the probe. Returns it if it is a regression, and otherwise lets its check fail. */
-  async #giveUp(probe: Probe): Promise<Symptom | 'retry'> {
+  async #giveUp(probe: QuickSymptom): Promise<RevisionSymptom | 'retry'> {
     const check = probe.run?.check;
     this.#probes = this.#probes.filter(({ run }) => run?.check !== check);
     if (check === undefined || (await this.#isRegression(probe, check))) return probe;
@@ -247,7 +247,10 @@ class RepairSearch {
   }
 
   /** A symptom is a regression that no other repair removes. After `retry`, the probes have changed. */
-  async #confirm(revision: Revision, selection: Selection): Promise<Symptom | 'retry' | 'confirmed'> {
+  async #confirm(
+    revision: Revision,
+    selection: SelectedRepairs,
+  ): Promise<RevisionSymptom | 'retry' | 'confirmed'> {
     if (revision.prepared() === null) return 'confirmed';
     const [unrepaired] = await this.#failing(revision, 1);
     if (unrepaired !== undefined) return this.#giveUp(unrepaired);
@@ -285,7 +288,7 @@ class RepairSearch {
 }
 
 /** The fewest repairs that remove the start errors which can be removed. */
-function startRepairsOf(selector: RepairSelector): Promise<Selection> {
+function startRepairsOf(selector: RepairSelector): Promise<SelectedRepairs> {
   const hasErrors = startErrorsOf(selector.base).length > 0;
   const all = hasErrors ? selector.withRepairsOf([], isStartError) : [];
   const starts = startErrorsOf(selector.revisionOf(all)).length === 0;

@@ -16,14 +16,14 @@ import { type ComparedOutage, comparedOutages } from './comparedOutages.ts';
 import { failedChecksOf, type Trials } from './trials.ts';
 
 /** Something wrong with one revision, which can be looked for in others. */
-export interface Symptom {
+export interface RevisionSymptom {
   /** Follows "because". */
   readonly text: string;
   readonly isIn: (revision: Revision) => Promise<boolean>;
 }
 
 /** A new error, new input that is not checked, or files that no longer load. */
-export function findingRegression(before: Revision, after: Revision): Symptom | null {
+export function findingRegression(before: Revision, after: Revision): RevisionSymptom | null {
   if (before.prepared() !== null && after.prepared() === null)
     return { text: 'the files could not be simulated', isIn: async (each) => each.prepared() === null };
   const idsOf = (each: Revision) =>
@@ -69,7 +69,7 @@ export async function outageRegression(
   before: Revision,
   after: Revision,
   trials: Trials,
-): Promise<Symptom | null> {
+): Promise<RevisionSymptom | null> {
   for (const outage of before === after ? [] : comparedOutages(before, after)) {
     const seeds = (await worseSeedsOf(outage, before, after, trials)).slice(0, PROBED_SEEDS);
     if (seeds.length === 0) continue;
@@ -110,7 +110,7 @@ export async function testRegression(
   before: Revision,
   after: Revision,
   trials: Trials,
-): Promise<Symptom | null> {
+): Promise<RevisionSymptom | null> {
   const librariesOf = async (revision: Revision) =>
     (await trials.judged(revision))?.knownFailures.flatMap((each) =>
       each.source === 'library' ? each.code : [],

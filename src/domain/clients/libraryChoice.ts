@@ -4,7 +4,7 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { compareVersions, matchesVersion } from '../../../models/client/libraries/versions.ts';
 import type { UsedLibrary } from '../deployment/deployment.ts';
 import type { LibraryPlan } from './libraryPlan.ts';
-import type { Framework, Options } from './libraryProfile.ts';
+import type { Framework, LibraryOptionValues } from './libraryProfile.ts';
 import { PROFILES } from './profiles.ts';
 
 /** A library with its version and framework, without options. */
@@ -101,11 +101,14 @@ export function clientArgumentOf(library: LibraryPlan): string {
   return hasDefaultOptions(library) ? name : `${name} ${JSON.stringify(library.options)}`;
 }
 
-const isGroup = (value: unknown): value is Options =>
+const isGroup = (value: unknown): value is LibraryOptionValues =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Deep-merges two sets of options. Values in `overrides` win. */
-export function mergeOptions(options: Options, overrides: Options): Options {
+export function mergeOptions(
+  options: LibraryOptionValues,
+  overrides: LibraryOptionValues,
+): LibraryOptionValues {
   const entries = Object.entries(overrides).map(([name, value]) => {
     const before = options[name];
     return [name, isGroup(before) && isGroup(value) ? mergeOptions(before, value) : value];
@@ -114,7 +117,7 @@ export function mergeOptions(options: Options, overrides: Options): Options {
 }
 
 /** True if both have the same options with the same values, in any order. */
-export function isSameOptions(one: Options, other: Options): boolean {
+export function isSameOptions(one: LibraryOptionValues, other: LibraryOptionValues): boolean {
   return Object.keys({ ...one, ...other }).every((name) => {
     const [first, second] = [one[name], other[name]];
     return isGroup(first) && isGroup(second)

@@ -2,16 +2,16 @@
 import type { TaskCommand } from '../../../models/client/tasks.ts';
 import type { LibraryPlan } from './libraryPlan.ts';
 
-export type Options = LibraryPlan['options'];
+export type LibraryOptionValues = LibraryPlan['options'];
 
 /** The options that make one version of a library leave an unresponsive master. */
 export interface LibraryAdvice {
   /** The options worth trying, smallest change first. Only a simulation can tell which of them help. */
-  readonly candidates: readonly Options[];
+  readonly candidates: readonly LibraryOptionValues[];
   /** The candidate that docs/reference/clients.md recommends, if it is not the first. */
-  readonly recommended?: Options;
+  readonly recommended?: LibraryOptionValues;
   /** Candidates to try instead for clients that read, block or subscribe. */
-  readonly byCommand?: Partial<Record<TaskCommand, readonly Options[]>>;
+  readonly byCommand?: Partial<Record<TaskCommand, readonly LibraryOptionValues[]>>;
   /** True if, with default options, the library may wait for minutes after the master's host goes down. */
   readonly isSticky: boolean;
   /** Replaces {@link OptionForm.keywords} for this version. */
@@ -23,11 +23,11 @@ export interface LibraryAdvice {
 /** How options are written down: in the library's own API, or in the settings of a framework. */
 export interface OptionForm {
   /** Formats each option as a separate piece of source code. */
-  format(options: Options, version: string): string[];
+  format(options: LibraryOptionValues, version: string): string[];
   /** The language tag of the snippet's Markdown code block. */
   readonly language: string;
   /** Returns code that creates a client with the options, for docs/reference/clients.md. */
-  snippet(options: Options, version: string): string;
+  snippet(options: LibraryOptionValues, version: string): string;
   /** A warning for docs/reference/clients.md about behaviour that its table of outages does not show. */
   readonly caution?: string;
   /** A sentence for `run` about what the figures leave out. */
@@ -51,7 +51,7 @@ export interface Framework extends OptionForm {
   /** The version of the library that a version of the framework brings. Null or absent for the current release. */
   libraryVersion?(frameworkVersion: string | null): string | null;
   /** The library options that the framework sets by itself. */
-  readonly defaults?: Options;
+  readonly defaults?: LibraryOptionValues;
   /** Replaces the library's advice, if the framework cannot pass on all options. */
   advice?(version: string): LibraryAdvice;
 }

@@ -2,7 +2,7 @@
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { frameworkOf, isSameOptions, type LibraryChoice } from './libraryChoice.ts';
-import type { LibraryAdvice, OptionForm, Options } from './libraryProfile.ts';
+import type { LibraryAdvice, LibraryOptionValues, OptionForm } from './libraryProfile.ts';
 import { PROFILES } from './profiles.ts';
 
 export function adviceFor(choice: LibraryChoice): LibraryAdvice {
@@ -16,12 +16,12 @@ export function formOf(choice: LibraryChoice): OptionForm {
 }
 
 /** Formats each option as a separate piece of source code. */
-export function formatLibraryOptions(choice: LibraryChoice, options: Options): string[] {
+export function formatLibraryOptions(choice: LibraryChoice, options: LibraryOptionValues): string[] {
   return formOf(choice).format(options, findLibrary(choice.like)!.version);
 }
 
 /** What the prediction for a set of options rests on. Only the recommended ones of a modelled version are recorded. */
-export function evidenceFor(choice: LibraryChoice, options: Options): LibraryAdvice['evidence'] {
+export function evidenceFor(choice: LibraryChoice, options: LibraryOptionValues): LibraryAdvice['evidence'] {
   const advice = adviceFor(choice);
   const isRecommended = isSameOptions(options, recommendedFirst(advice)[0] ?? {});
   // A framework without advice of its own was not run, only its library.
@@ -31,7 +31,7 @@ export function evidenceFor(choice: LibraryChoice, options: Options): LibraryAdv
 }
 
 /** Returns the recommended options first, then the alternatives, in case the recommendation does not help. */
-export function recommendedFirst({ candidates, recommended }: LibraryAdvice): readonly Options[] {
+export function recommendedFirst({ candidates, recommended }: LibraryAdvice): readonly LibraryOptionValues[] {
   return recommended === undefined
     ? candidates
     : [recommended, ...candidates.filter((each) => each !== recommended)];

@@ -1,15 +1,9 @@
 /** Address resolution: which machine a node runs on, and which node a host and port refer to. */
 
-import { isNumeric, leadsBack } from '../../../models/network/address.ts';
+import { type HostPort, isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { canMeet, HOST_NETWORK, knowsNames, type Membership } from '../../../models/network/membership.ts';
 import { listensOn, servicePortOf, tlsOf } from '../../../models/tls.ts';
 import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
-
-/** A host and port, as written in a configuration or announced by a node. */
-export interface HostPort {
-  readonly host: string;
-  readonly port: number;
-}
 
 /** The parts of a deployment, or of its draft, that address resolution needs. */
 export type Addressing = Pick<Deployment, 'aliases' | 'addresses' | 'wiring'>;

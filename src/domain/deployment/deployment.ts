@@ -118,6 +118,8 @@ export interface SentinelNode {
   readonly lines?: DirectivePositions;
 }
 
+export type DeploymentNode = RedisNode | SentinelNode;
+
 /** An application that connects to one fixed server instead of asking a Sentinel for the master. */
 export interface PinnedApplication {
   readonly service: string;

@@ -3,11 +3,12 @@
  * them.
  */
 
+import type { HostPort } from '../../../models/network/address.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { Snapshot } from '../liveState/snapshot.ts';
-import { type HostPort, resolveNode } from './addressResolution.ts';
+import type { LiveSnapshot } from '../liveState/snapshot.ts';
+import { resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
 import type { ApplicationWiring } from './applicationWiring.ts';
 import type { ChartRelease } from './chartRelease.ts';
@@ -36,6 +37,8 @@ export interface SentinelDraft {
   readonly places: SentinelDirectiveLines;
 }
 
+export type NodeDraft = RedisDraft | SentinelDraft;
+
 /** A task of Ansible on the files, package or service of a node, with its arguments rendered for one host. */
 export interface RenderedTask {
   readonly host: string;
@@ -59,7 +62,7 @@ export interface DeploymentDraft
   /** Hostnames that a pod's DNS does not know, by `NODE HOST`, each with the reason and a fix. */
   readonly unknownNames?: ReadonlyMap<string, { readonly why: string; readonly hint: string }>;
   /** Only set if the files were made from a running cluster. */
-  readonly snapshot?: Snapshot;
+  readonly snapshot?: LiveSnapshot;
   readonly proxies?: readonly ProxyFrontend[];
   /** Set if the pods were made from the values of this Bitnami chart. */
   readonly chart?: 'redis' | 'valkey';

@@ -161,12 +161,12 @@ export function placementValue({ boxes, sites, siteLatencyUs }: Deployment): Pla
   };
 }
 
-type Pods = Pick<Deployment, 'kubernetes' | 'containerSetup'>;
+export type PodSetup = Pick<Deployment, 'kubernetes' | 'containerSetup'>;
 
 /** `podGroups` has the name of a group and of a pod. Each group gets those of `names` that run in its pods. */
 function groupsOfPods(
   podGroups: readonly (readonly [string, string])[],
-  { containerSetup }: Pods,
+  { containerSetup }: PodSetup,
   names: readonly string[],
 ): NodeGroups {
   const groups = new Map<string, readonly string[]>();
@@ -179,7 +179,7 @@ function groupsOfPods(
 }
 
 /** Each Kubernetes node is a host group. */
-export function kubernetesHosts(deployment: Pods, names: readonly string[]): NodeGroups {
+export function kubernetesHosts(deployment: PodSetup, names: readonly string[]): NodeGroups {
   const pods = deployment.kubernetes?.workloads.flatMap((workload) => workload.pods) ?? [];
   return groupsOfPods(
     pods.map(({ name, host }) => [host, name]),
@@ -188,7 +188,7 @@ export function kubernetesHosts(deployment: Pods, names: readonly string[]): Nod
   );
 }
 
-function kubernetesZones(deployment: Pods, names: readonly string[]): NodeGroups {
+function kubernetesZones(deployment: PodSetup, names: readonly string[]): NodeGroups {
   const zones = Object.entries(deployment.kubernetes?.zones?.pods ?? {});
   const pairs = zones.flatMap(([zone, pods]) => pods.map((pod) => [zone, pod] as const));
   return groupsOfPods(pairs, deployment, names);

@@ -13,12 +13,12 @@ interface FailureDomain {
   readonly target: readonly string[];
 }
 
-interface Host extends FailureDomain {
+interface PlacedHost extends FailureDomain {
   readonly site: string | null;
 }
 
 export interface Placement {
-  readonly hosts: readonly Host[];
+  readonly hosts: readonly PlacedHost[];
   readonly sites: readonly FailureDomain[];
   /** True if the input does not say where some nodes run. */
   readonly isAssumed: boolean;
@@ -127,7 +127,7 @@ export function zoneConditionOf({ kubernetes }: Pick<Deployment, 'kubernetes'>):
  * `machine-2` is the earlier name of the second host. On Kubernetes, whose nodes have names of their own, `host-2`
  * means it too.
  */
-export function hostNamed(deployment: Deployment, wanted: string): Host | undefined {
+export function hostNamed(deployment: Deployment, wanted: string): PlacedHost | undefined {
   const { hosts } = placementOf(deployment);
   const [, stem = '', number] = /^(machine-|host-)(\d+)$/.exec(wanted) ?? [];
   const isPosition =

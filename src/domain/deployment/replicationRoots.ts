@@ -1,6 +1,8 @@
 /** Which servers replicate from which, according to their configuration. */
+
+import type { HostPort } from '../../../models/network/address.ts';
 import { memoize } from '../../util/memoize.ts';
-import { type HostPort, resolveNode } from './addressResolution.ts';
+import { resolveNode } from './addressResolution.ts';
 import type { Deployment } from './deployment.ts';
 
 /** Returns the server that a host and port in the configuration of node `from` lead to. */

@@ -7,8 +7,8 @@ import { CHECK_OPTIONS } from './keywords.ts';
 import { type ParsedLine, parseLine } from './parseLine.ts';
 import {
   type CfgLine,
+  type HaproxySection,
   linesOf,
-  type Section,
   splitAddress,
   timeoutUs,
   timeUs,
@@ -24,7 +24,7 @@ const DEFAULTS = { interUs: 2_000_000, rise: 2, fall: 3, retries: 3 };
 const MIN_INTERVAL_US = 10_000;
 
 /** The last line that sets one of the options, or turns it off. */
-function lastOption(section: Section, names: readonly string[]): ParsedLine | undefined {
+function lastOption(section: HaproxySection, names: readonly string[]): ParsedLine | undefined {
   return linesOf(section)
     .map(({ words }) => parseLine(words))
     .findLast(({ directive }) => names.some((name) => directive === `option ${name}`));
@@ -48,7 +48,7 @@ function isSimpleRegex(text: string): boolean {
   }
 }
 
-function readCheck(section: Section): readonly CheckStep[] {
+function readCheck(section: HaproxySection): readonly CheckStep[] {
   const kind = lastOption(section, CHECK_OPTIONS)?.head.name;
   if (kind === undefined) return [];
   if (kind === 'redis-check') return REDIS_CHECK;
@@ -71,7 +71,7 @@ function readCheck(section: Section): readonly CheckStep[] {
 }
 
 /** Returns no server if it is disabled. */
-function readServer(line: CfgLine, section: Section, frontendPort: number): ServerConfig | [] {
+function readServer(line: CfgLine, section: HaproxySection, frontendPort: number): ServerConfig | [] {
   const { at } = line;
   const [name = '', address = ''] = line.words;
   const earlier = linesOf(section, 'default-server').filter((each) => each.index < line.index);
@@ -149,7 +149,7 @@ function readRule(line: CfgLine, backend: string): BackendConfig['rules'][number
   return { server, conditions: conditions.map((text) => readCondition(text, backend, line)) };
 }
 
-function readBalance(section: Section): BackendConfig['balance'] {
+function readBalance(section: HaproxySection): BackendConfig['balance'] {
   const line = linesOf(section, 'balance').at(-1);
   const algorithm = line?.words[0];
   if (algorithm === 'first' || algorithm === 'leastconn') return algorithm;
@@ -163,7 +163,7 @@ function readBalance(section: Section): BackendConfig['balance'] {
   throw new UnsimulatedLine(line.at, `balance ${algorithm}`);
 }
 
-export function readBackend(section: Section, frontendPort: number): BackendConfig {
+export function readBackend(section: HaproxySection, frontendPort: number): BackendConfig {
   const redispatch = lastOption(section, ['redispatch']);
   const retries = Number.parseInt(linesOf(section, 'retries').at(-1)?.words[0] ?? '', 10);
   return {

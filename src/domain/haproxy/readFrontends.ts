@@ -1,19 +1,19 @@
 /** Finds the frontends of haproxy.cfg that lead to Redis servers. Others, such as those for HTTP, are ignored. */
 
 import type { HaproxyConfig } from '../../../models/haproxy/config.ts';
+import type { HostPort } from '../../../models/network/address.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, CHOICE_RULE, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import type { HostPort } from '../deployment/addressResolution.ts';
 import { addNotChecked } from '../deployment/coverage.ts';
 import { secretsOf } from '../secrets/withoutSecrets.ts';
 import { readBackend } from './readBackend.ts';
 import {
   backendNamed,
   type CfgLine,
+  type HaproxySection,
   linesOf,
-  type Section,
   sectionsOf,
   splitAddress,
   timeoutUs,
@@ -36,13 +36,17 @@ export interface Frontend {
 export type NodeFinder = (endpoint: HostPort) => { readonly name: string; readonly kind: string } | undefined;
 
 /** All backends to which the frontend may send a connection, the first choice first. */
-function backendsOf(frontend: Section, sections: readonly Section[]): Section[] {
+function backendsOf(frontend: HaproxySection, sections: readonly HaproxySection[]): HaproxySection[] {
   const named = [...linesOf(frontend, 'use_backend'), ...linesOf(frontend, 'default_backend').slice(-1)];
   const own = frontend.kind === 'listen' ? [frontend] : [];
   return [...named.flatMap(({ words }) => backendNamed(sections, words[0]) ?? []), ...own];
 }
 
-function readConfig(frontend: Section, port: number, sections: readonly Section[]): HaproxyConfig {
+function readConfig(
+  frontend: HaproxySection,
+  port: number,
+  sections: readonly HaproxySection[],
+): HaproxyConfig {
   const conditional = linesOf(frontend, 'use_backend').find(({ words }) => words.length > 1);
   if (conditional !== undefined) throw new UnsimulatedLine(conditional.at, 'use_backend with a condition');
   const section = backendsOf(frontend, sections)[0]!;
@@ -63,7 +67,10 @@ function readConfig(frontend: Section, port: number, sections: readonly Section[
   };
 }
 
-function serverEndpointsOf(backend: Section, frontendPort: number): (HostPort & { readonly at: Position })[] {
+function serverEndpointsOf(
+  backend: HaproxySection,
+  frontendPort: number,
+): (HostPort & { readonly at: Position })[] {
   const templates = linesOf(backend, 'server-template').map(({ words, at }) => ({
     words: words.slice(1),
     at,
@@ -74,20 +81,20 @@ function serverEndpointsOf(backend: Section, frontendPort: number): (HostPort & 
   });
 }
 
-function leadsToRedis(backend: Section, port: number, findNode: NodeFinder): boolean {
+function leadsToRedis(backend: HaproxySection, port: number, findNode: NodeFinder): boolean {
   return (
     serverEndpointsOf(backend, port).some((each) => findNode(each)?.kind === 'redis') ||
     backend.lines.some(({ words }) => words.includes('role:master'))
   );
 }
 
-function reportClosedRoute(route: readonly Section[], problems: Problems): void {
-  const report = ({ kind, name }: Section, { at }: CfgLine, state: string, hint: string) =>
+function reportClosedRoute(route: readonly HaproxySection[], problems: Problems): void {
+  const report = ({ kind, name }: HaproxySection, { at }: CfgLine, state: string, hint: string) =>
     addError(problems, at, `HAProxy's ${kind} ${name} is ${state}, so no Redis command gets through`, {
       hint,
       rule: PROXY_RULE,
     });
-  const modeOf = (section: Section) => linesOf(section, 'mode').at(-1);
+  const modeOf = (section: HaproxySection) => linesOf(section, 'mode').at(-1);
   const http = route.find((each) => modeOf(each)?.words[0] === 'http');
   if (http !== undefined)
     report(http, modeOf(http)!, 'in mode http', 'set mode tcp in the frontend and its backend');
@@ -98,7 +105,7 @@ function reportClosedRoute(route: readonly Section[], problems: Problems): void 
 }
 
 /** The port of the first address that other containers can reach. */
-function portOf(frontend: Section): number {
+function portOf(frontend: HaproxySection): number {
   const addresses = linesOf(frontend, 'bind').flatMap(({ words, at }) =>
     (words[0] ?? '').split(',').map((each) => ({ ...splitAddress(each), at })),
   );
@@ -114,8 +121,8 @@ function portOf(frontend: Section): number {
 }
 
 function readFrontend(
-  frontend: Section,
-  sections: readonly Section[],
+  frontend: HaproxySection,
+  sections: readonly HaproxySection[],
   findNode: NodeFinder,
   problems: Problems,
 ): Frontend {
@@ -173,7 +180,7 @@ export function readFrontends(
   { isAtLeast, isWrapped }: HaproxyProgram = { isAtLeast: () => true, isWrapped: false },
 ): Frontend[] {
   const sections = sectionsOf(lines);
-  const isFrontend = ({ kind }: Section) => kind === 'frontend' || kind === 'listen';
+  const isFrontend = ({ kind }: HaproxySection) => kind === 'frontend' || kind === 'listen';
   const backends = sections.filter((each) => leadsToRedis(each, REDIS_PORT, findNode));
   if (backends.length === 0 || !checkStart({ lines, sections, isAtLeast }, isWrapped, problems)) return [];
   const frontends = sections.filter(

@@ -10,7 +10,7 @@ export interface CfgLine {
   readonly flaw: 'open-quote' | 'byte-order-mark' | 'no-line-feed' | undefined;
 }
 
-export interface Section {
+export interface HaproxySection {
   readonly kind: string;
   readonly name: string;
   readonly at: Position;
@@ -28,7 +28,7 @@ export class UnsimulatedLine extends Error {
   }
 }
 
-type Variables = Readonly<Record<string, string>>;
+type HaproxyVariables = Readonly<Record<string, string>>;
 
 const WORD = /(?:\\.|"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'#\\])+|#.*/g;
 const PART = /"((?:\\.|[^"\\])*)"|'([^']*)'|((?:\\.|[^"'\\])+)/g;
@@ -40,7 +40,7 @@ function decodeEscapes(text: string): string {
   );
 }
 
-function decodeQuoted(text: string, variables: Variables): string {
+function decodeQuoted(text: string, variables: HaproxyVariables): string {
   return text.replace(
     /\\x..|\\.|\$(?:(\w+)|\{(\w+)(?:-([^}]*))?\})/g,
     (whole, bare?: string, braced?: string, fallback = '') => {
@@ -51,7 +51,7 @@ function decodeQuoted(text: string, variables: Variables): string {
   );
 }
 
-function splitWords(line: string, variables: Variables): string[] {
+function splitWords(line: string, variables: HaproxyVariables): string[] {
   const words = (line.match(WORD) ?? [])
     .filter((word) => !word.startsWith('#'))
     .map((word) =>
@@ -70,14 +70,14 @@ function flawOf(text: string, isUnterminated: boolean): CfgLine['flaw'] {
   return isUnterminated ? 'no-line-feed' : undefined;
 }
 
-export interface SourceLine {
+export interface HaproxyLine {
   readonly text: string;
   readonly at: Position;
   /** Set for text after the last line feed of a file. */
   readonly isUnterminated?: boolean;
 }
 
-export function splitCfgLines(lines: readonly SourceLine[], environment: Variables): CfgLine[] {
+export function splitCfgLines(lines: readonly HaproxyLine[], environment: HaproxyVariables): CfgLine[] {
   let variables = environment;
   return lines.map(({ text, at, isUnterminated = false }, index) => {
     const words = splitWords(text, variables);
@@ -88,8 +88,8 @@ export function splitCfgLines(lines: readonly SourceLine[], environment: Variabl
   });
 }
 
-export function sectionsOf(lines: readonly CfgLine[]): Section[] {
-  const sections: Section[] = [];
+export function sectionsOf(lines: readonly CfgLine[]): HaproxySection[] {
+  const sections: HaproxySection[] = [];
   for (const line of lines) {
     const [kind, name = ''] = line.words;
     if (kind === undefined) continue;
@@ -109,13 +109,16 @@ export function sectionsOf(lines: readonly CfgLine[]): Section[] {
 }
 
 /** The lines that begin with these words, without them. Those of `defaults` come first. */
-export function linesOf({ inherited, lines }: Section, ...keywords: readonly string[]): CfgLine[] {
+export function linesOf({ inherited, lines }: HaproxySection, ...keywords: readonly string[]): CfgLine[] {
   return [...inherited, ...lines]
     .filter(({ words }) => keywords.every((keyword, index) => words[index] === keyword))
     .map((line) => ({ ...line, words: line.words.slice(keywords.length) }));
 }
 
-export function backendNamed(sections: readonly Section[], name: string | undefined): Section | undefined {
+export function backendNamed(
+  sections: readonly HaproxySection[],
+  name: string | undefined,
+): HaproxySection | undefined {
   return sections.find((each) => /^(backend|listen)$/.test(each.kind) && each.name === name);
 }
 
@@ -136,7 +139,7 @@ export function timeUs(text: string | undefined): number | null {
 }
 
 /** Null if the time-out is not set, or 0. */
-export function timeoutUs(section: Section, name: string): number | null {
+export function timeoutUs(section: HaproxySection, name: string): number | null {
   const line = linesOf(section, 'timeout', name).at(-1);
   return timeUs(line?.words[0]) || null;
 }

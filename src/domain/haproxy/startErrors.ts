@@ -13,7 +13,14 @@ import {
   SECTION_KINDS,
 } from './keywords.ts';
 import { type ParsedLine, parseLine, type Term, termOf } from './parseLine.ts';
-import { backendNamed, type CfgLine, linesOf, type Section, splitAddress, timeUs } from './sections.ts';
+import {
+  backendNamed,
+  type CfgLine,
+  type HaproxySection,
+  linesOf,
+  splitAddress,
+  timeUs,
+} from './sections.ts';
 
 export interface StartError {
   readonly at: Position;
@@ -23,7 +30,7 @@ export interface StartError {
 
 export interface CfgFile {
   readonly lines: readonly CfgLine[];
-  readonly sections: readonly Section[];
+  readonly sections: readonly HaproxySection[];
   /** Whether the HAProxy that reads it is known to be this version or a later one. */
   readonly isAtLeast: (version: string) => boolean;
 }
@@ -97,7 +104,7 @@ function optionMistake(option: Term, { directive }: ParsedLine, { sections }: Cf
     : undefined;
 }
 
-function serverMistake({ index }: CfgLine, { args, options }: ParsedLine, section: Section): Mistake {
+function serverMistake({ index }: CfgLine, { args, options }: ParsedLine, section: HaproxySection): Mistake {
   const [name, address] = args;
   if (!address) return ['a server needs a name and an address', 'write server NAME HOST:PORT'];
   const defaults = linesOf(section, 'default-server').flatMap(({ words }) => words);
@@ -112,7 +119,12 @@ function serverMistake({ index }: CfgLine, { args, options }: ParsedLine, sectio
 }
 
 /** Lines that refer to other lines, or that depend on their section. */
-function contextMistake(line: CfgLine, parsed: ParsedLine, section: Section, { sections }: CfgFile): Mistake {
+function contextMistake(
+  line: CfgLine,
+  parsed: ParsedLine,
+  section: HaproxySection,
+  { sections }: CfgFile,
+): Mistake {
   const { directive, args } = parsed;
   const { kind } = section;
   const [target = ''] = args;
@@ -146,7 +158,7 @@ function contextMistake(line: CfgLine, parsed: ParsedLine, section: Section, { s
     : ['tcp-check connect is not the first step', 'move it up'];
 }
 
-function proxyMistake(line: CfgLine, section: Section, file: CfgFile): Mistake {
+function proxyMistake(line: CfgLine, section: HaproxySection, file: CfgFile): Mistake {
   const parsed = parseLine(line.words);
   const { directive, head, args, options, isNegated } = parsed;
   if (head.keyword === undefined)
@@ -171,7 +183,7 @@ function proxyMistake(line: CfgLine, section: Section, file: CfgFile): Mistake {
   );
 }
 
-function lineMistake(line: CfgLine, section: Section, file: CfgFile): Mistake {
+function lineMistake(line: CfgLine, section: HaproxySection, file: CfgFile): Mistake {
   const [first = ''] = line.words;
   const removedIn = REMOVED_IN.get(first);
   const isProxy = PROXY_SECTION.test(section.kind);
@@ -192,11 +204,11 @@ function lineMistake(line: CfgLine, section: Section, file: CfgFile): Mistake {
     : undefined;
 }
 
-function sectionMistake(section: Section, { sections }: CfgFile): Mistake {
+function sectionMistake(section: HaproxySection, { sections }: CfgFile): Mistake {
   const { kind, name } = section;
   if (!PROXY_SECTION.test(kind) || kind === 'defaults') return undefined;
   if (name === '') return [`this ${kind} has no name`, 'add one'];
-  const isRival = (other: Section) =>
+  const isRival = (other: HaproxySection) =>
     other.name === name &&
     other.kind !== 'defaults' &&
     PROXY_SECTION.test(other.kind) &&

@@ -2,7 +2,7 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { GLOBAL_KEYWORDS, IRRELEVANT_GLOBAL_FAMILY, RESOLVERS_KEYWORDS } from './keywords.ts';
 import { parseLine } from './parseLine.ts';
-import { type CfgLine, linesOf, type Section, timeUs, UnsimulatedLine } from './sections.ts';
+import { type CfgLine, type HaproxySection, linesOf, timeUs, UnsimulatedLine } from './sections.ts';
 
 export interface IgnoredKeyword {
   readonly keyword: string;
@@ -37,7 +37,7 @@ function isUsualHold({ words: [keyword, status, time] }: CfgLine): boolean {
   return keyword === 'hold' && (status === 'valid' || (timeUs(time) ?? 0) <= 30_000_000);
 }
 
-function unequalWeights(section: Section): IgnoredKeyword[] {
+function unequalWeights(section: HaproxySection): IgnoredKeyword[] {
   const servers = linesOf(section, 'server');
   const weights = servers.map(({ words }) =>
     words.includes('weight') ? words[words.indexOf('weight') + 1] : '1',
@@ -52,12 +52,12 @@ function unequalWeights(section: Section): IgnoredKeyword[] {
  * @throws UnsimulatedLine for a keyword without which the frontend cannot be simulated.
  */
 export function findIgnoredKeywords(
-  route: readonly Section[],
-  sections: readonly Section[],
+  route: readonly HaproxySection[],
+  sections: readonly HaproxySection[],
 ): IgnoredKeyword[] {
   const lines = route.flatMap((section) => [...section.inherited, ...section.lines]);
   const usedWords = new Set(lines.flatMap(({ words }) => words));
-  const isIgnored = ({ kind, name }: Section, keyword: string) =>
+  const isIgnored = ({ kind, name }: HaproxySection, keyword: string) =>
     kind === 'global'
       ? !IRRELEVANT_GLOBAL_FAMILY.test(keyword) &&
         (GLOBAL_KEYWORDS.get(keyword)?.use ?? 'ignored') === 'ignored'

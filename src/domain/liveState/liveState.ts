@@ -1,10 +1,11 @@
 /** What the nodes of a real cluster say about themselves, from pasted replies or from a snapshot. */
+import type { HostPort } from '../../../models/network/address.ts';
 
 /** The fields of a reply, under the names that Redis gives them. A field that was cut off is absent. */
 export type Fields = Readonly<Record<string, string>>;
 
 /** What one Sentinel says about one master. Null stands for a reply that is missing. */
-export interface MonitoredMaster {
+export interface MasterReport {
   /** Empty if no reply or command names it. */
   readonly name: string;
   /** `SENTINEL MASTER`, or the part of it that `INFO` gives. */
@@ -23,13 +24,13 @@ export interface ErrorReply {
   readonly text: string;
 }
 
-export interface SourceLine {
+export interface LineReference {
   readonly file: string;
   readonly line: number;
 }
 
 /** An entry of `SLOWLOG GET`, without the arguments. `atSec` is the Unix time at which the command ended. */
-export interface SlowCommand {
+export interface SlowLogEntry {
   readonly atSec: number;
   readonly durationUs: number;
   readonly command: string;
@@ -57,7 +58,7 @@ export interface NodeState {
   readonly info: Fields;
   /** `CONFIG GET`. A password that is set has a placeholder as its value. Null if there is no reply. */
   readonly config: Fields | null;
-  readonly masters: readonly MonitoredMaster[];
+  readonly masters: readonly MasterReport[];
   readonly errors: readonly ErrorReply[];
   /** Set if a pasted reply to PING is PONG. */
   readonly pong?: true | undefined;
@@ -67,10 +68,10 @@ export interface NodeState {
   readonly usesTls?: true | undefined;
   /** Set if redis-cli was called with a password. */
   readonly usesPassword?: true | undefined;
-  readonly slowlog?: readonly SlowCommand[] | undefined;
+  readonly slowlog?: readonly SlowLogEntry[] | undefined;
   readonly aclLog?: readonly AclDenial[] | undefined;
   /** Where each kind of reply begins in a paste. */
-  readonly sources?: Readonly<Record<string, SourceLine>> | undefined;
+  readonly sources?: Readonly<Record<string, LineReference>> | undefined;
   /** Why it gave no reply at all. */
   readonly failure?: string | undefined;
   /** What a replica still lacked of the master's data, `afterMs` after the master had written it. */
@@ -78,7 +79,7 @@ export interface NodeState {
 }
 
 /** An error that a client library raised in an application. */
-export interface ClientError extends SourceLine {
+export interface ClientError extends LineReference {
   /** `no-sentinel`: none gave an answer. `no-master`: the library does not tell that from an unusable answer. */
   readonly kind:
     | 'reply'
@@ -102,7 +103,7 @@ export interface ClientError extends SourceLine {
   /** The earlier line of the file in which the client got `address` from Sentinel. */
   readonly givenAt?: number;
   /** Set if `name` comes from this line of the settings. */
-  readonly namedAt?: SourceLine;
+  readonly namedAt?: LineReference;
   /** The line gives the cause of an earlier error. */
   readonly isCause?: boolean;
   /** What the line blames. */
@@ -113,7 +114,7 @@ export interface ClientError extends SourceLine {
 }
 
 /** An error of a program around Redis. */
-export interface Remark extends SourceLine {
+export interface Remark extends LineReference {
   readonly kind:
     | 'no-permission'
     | 'crash-loop'
@@ -125,7 +126,7 @@ export interface Remark extends SourceLine {
 }
 
 /** A line of a config file. The first word is in lower case, and is `sentinel monitor` for such a line. */
-export interface Directive {
+export interface ConfigDirective {
   readonly words: readonly string[];
   readonly line: number;
 }
@@ -134,10 +135,10 @@ export interface Directive {
 export interface ConfigExcerpt {
   readonly file: string;
   readonly isSentinel: boolean;
-  readonly directives: readonly Directive[];
+  readonly directives: readonly ConfigDirective[];
 }
 
-export interface SentCommand {
+export interface PastedCommand {
   readonly command: string;
   readonly address: string | undefined;
 }
@@ -149,7 +150,7 @@ export interface BareAnswer {
 }
 
 /** A TCP connection that nc or telnet could not open. */
-export interface FailedProbe extends SourceLine {
+export interface FailedProbe extends LineReference {
   readonly address: string;
   readonly isSentinel: boolean;
   readonly reason: string;
@@ -165,7 +166,7 @@ export interface LiveState {
   /** Only in a snapshot. */
   readonly workload?: MeasuredWorkload;
   /** The output of `getent hosts` or `nslookup`. */
-  readonly lookups?: readonly (SourceLine & {
+  readonly lookups?: readonly (LineReference & {
     readonly host: string;
     readonly isResolved: boolean;
     readonly durationMs: number | null;
@@ -174,7 +175,7 @@ export interface LiveState {
   readonly kernelLog?: {
     /** Whether it would show an OOM kill. False if dmesg failed, or a container has no earlier state. */
     readonly isConclusive: boolean;
-    readonly oomKills: readonly (SourceLine & {
+    readonly oomKills: readonly (LineReference & {
       readonly process: string;
       readonly text: string;
       /** As `MM-DDThh:mm:ss`. Null if the output has no date. */
@@ -188,25 +189,20 @@ export interface LiveState {
   readonly configs?: readonly ConfigExcerpt[];
   readonly remarks?: readonly Remark[];
   /** A timeout under a second in the settings of a client. */
-  readonly shortTimeout?: (SourceLine & { readonly setting: string }) | undefined;
+  readonly shortTimeout?: (LineReference & { readonly setting: string }) | undefined;
   readonly bareAnswers?: readonly BareAnswer[];
   /** The commands whose output is missing or was not understood. */
-  readonly unreadCommands?: readonly SentCommand[];
+  readonly unreadCommands?: readonly PastedCommand[];
   /** What the reader assumed, as short phrases. */
   readonly assumptions: readonly string[];
 }
 
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-}
-
-export function formatEndpoint({ host, port }: Endpoint): string {
+export function formatEndpoint({ host, port }: HostPort): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
 /** Accepts an IPv6 address with or without brackets. */
-export function parseEndpoint(text: string): Endpoint | null {
+export function parseEndpoint(text: string): HostPort | null {
   const [, bracketed, plain, port] = /^(?:\[([^\]\s]+)\]|([^\s[\]]+)):(\d{1,5})$/.exec(text) ?? [];
   return port === undefined || Number(port) > 65_535
     ? null

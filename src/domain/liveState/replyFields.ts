@@ -5,7 +5,7 @@ import {
   numberedLines,
   numberIn,
   parseEndpoint,
-  type SlowCommand,
+  type SlowLogEntry,
 } from './liveState.ts';
 
 const words = (text: string) => text.trim().split(/\s+/);
@@ -54,7 +54,7 @@ export function entryValue(key: string, value: string): string {
 }
 
 /** From the first four values of an entry of the slow log: ID, Unix time, duration and command. */
-export function slowCommandOf(values: readonly string[]): SlowCommand | null {
+export function slowCommandOf(values: readonly string[]): SlowLogEntry | null {
   const [, at, duration, command] =
     /^\d+ ([12]\d{9}) (\d+) ([a-z][\w.-]{0,40})$/i.exec(values.join(' ')) ?? [];
   return command === undefined ? null : { atSec: Number(at), durationUs: Number(duration), command };

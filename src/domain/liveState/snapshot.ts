@@ -14,7 +14,7 @@ export interface SnapshotFile {
   readonly isAssumed: boolean;
 }
 
-export interface Snapshot extends LiveState {
+export interface LiveSnapshot extends LiveState {
   readonly takenAt: string;
   readonly files: readonly SnapshotFile[];
 }

@@ -4,14 +4,12 @@ import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { Credentials } from '../../../models/client/libraries/credentials.ts';
 import { type ApplicationWiring, isStandIn, type StatedLogin } from '../deployment/applicationWiring.ts';
 import { passwordsOf } from '../deployment/credentials.ts';
-import type { RedisNode, SentinelNode } from '../deployment/deployment.ts';
+import type { DeploymentNode, SentinelNode } from '../deployment/deployment.ts';
 import { MISSING_SECRET_VALUE } from '../deployment/missingSecret.ts';
 import { isLoginRefused, userOn } from './loginCorrection.ts';
 
-type Node = RedisNode | SentinelNode;
-
 /** The stated login, with the most favourable value for what the files do not show. Null if the node refuses it. */
-export function acceptedLogin(node: Node, { user, password }: Credentials): Credentials | null {
+export function acceptedLogin(node: DeploymentNode, { user, password }: Credentials): Credentials | null {
   const isDefaultOff = userOn(node, DEFAULT_USER)?.isOn === false;
   // The code of the application may name a user.
   const names = user === null && isDefaultOff ? node.config.users.map(({ name }) => name) : [user];
@@ -32,7 +30,7 @@ export function acceptedLogin(node: Node, { user, password }: Credentials): Cred
   return null;
 }
 
-export const acceptsAny = (node: Node, logins: readonly StatedLogin[]): boolean =>
+export const acceptsAny = (node: DeploymentNode, logins: readonly StatedLogin[]): boolean =>
   logins.length === 0 || logins.some((each) => acceptedLogin(node, each) !== null);
 
 /** The logins that are meant for the servers. One in an address is not, if a Sentinel requires it. */

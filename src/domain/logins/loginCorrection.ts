@@ -8,16 +8,14 @@ import type { Request } from '../../../models/commands.ts';
 import { formatList } from '../../util/text/format.ts';
 import { ALL_SENDERS, type Denial, type LoginDifference, type Requester } from '../causes/denialAdvice.ts';
 import { passwordsOf, refusesLogin } from '../deployment/credentials.ts';
-import type { RedisNode, SentinelNode } from '../deployment/deployment.ts';
-
-type Target = RedisNode | SentinelNode;
+import type { DeploymentNode, SentinelNode } from '../deployment/deployment.ts';
 
 export interface LoginAttempts {
   readonly requester: Requester;
   /** The nodes or clients that log in, with what they send. */
   readonly senders: readonly (Credentials & { readonly name: string })[];
   /** The nodes that must all accept them, the master first. */
-  readonly targets: readonly Target[];
+  readonly targets: readonly DeploymentNode[];
   /** The commands that they must then be allowed, each with its ACL rules. */
   readonly needs?: readonly { readonly request: Request; readonly rule: string }[];
 }
@@ -31,18 +29,18 @@ export interface LoginCorrection {
 }
 
 /** Names some of the nodes of one kind. */
-export function nodesText(names: readonly string[], all: readonly Target[]): string {
+export function nodesText(names: readonly string[], all: readonly DeploymentNode[]): string {
   if (!all.every(({ name }) => names.includes(name))) return formatList([...new Set(names)]);
   return all[0]!.kind === 'redis' ? 'every server' : 'every Sentinel';
 }
 
 const hasDefaultUser = ({ users }: Accounts): boolean => users.some(({ name }) => name === DEFAULT_USER);
 
-export const userOn = ({ config }: Target, user: string): User | undefined =>
+export const userOn = ({ config }: DeploymentNode, user: string): User | undefined =>
   usersOf(config).find(({ name }) => name === user);
 
 /** Whether the user has that password, even if it is off. */
-function hasPassword(target: Target, name: string, password: string | null): boolean {
+function hasPassword(target: DeploymentNode, name: string, password: string | null): boolean {
   const user = userOn(target, name);
   if (user === undefined || password === null) return false;
   if (user.isOpen) return name !== DEFAULT_USER;
@@ -119,7 +117,8 @@ const namesOf = (all: readonly { readonly name: string }[]): string[] => all.map
 /** Null if no node refuses a sender. */
 export function loginCorrectionOf(attempts: LoginAttempts): LoginCorrection | null {
   const { requester, senders, targets, needs } = attempts;
-  const refuses = (target: Target, login: Credentials) => isLoginRefused(requester, target.config, login);
+  const refuses = (target: DeploymentNode, login: Credentials) =>
+    isLoginRefused(requester, target.config, login);
   const refused = senders.filter((each) => targets.some((to) => to.name !== each.name && refuses(to, each)));
   if (refused.length === 0) return null;
   const user = chooseUser(attempts, refused.find((each) => each.user !== null) ?? refused[0]!);
@@ -133,7 +132,7 @@ export function loginCorrectionOf(attempts: LoginAttempts): LoginCorrection | nu
   );
   const isRequirepass = login.user === null && !targets.some(({ config }) => hasDefaultUser(config));
   const copy = stale.length > 0 && { from: source!.name, to: formatList(namesOf(stale)), isRequirepass };
-  const rulesOn = (target: Target) =>
+  const rulesOn = (target: DeploymentNode) =>
     rulesFor(userOn(stale.includes(target) ? source! : target, user), needs);
   const lacking = targets.filter((each) => rulesOn(each).length > 0);
 

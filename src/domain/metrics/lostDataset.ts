@@ -6,10 +6,10 @@ import type { RunDocument } from '../runResult/runDocument.ts';
 import { countedLossOf } from './countedLoss.ts';
 import { hasLostEarlierWrites } from './earlierWrites.ts';
 
-type Run = Pick<RunDocument, 'final' | 'events'>;
+type DatasetRun = Pick<RunDocument, 'final' | 'events'>;
 
 /** Undefined unless the run ends with one master, which has loaded its data. */
-function finalMasterOf({ final, events }: Run) {
+function finalMasterOf({ final, events }: DatasetRun) {
   const [master, other] = final.flatMap((view) => ('role' in view && view.role === 'master' ? view : []));
   const load = events.findLast(
     ({ node, event }) => node === master?.node && (event === 'loading' || event === 'loaded'),
@@ -18,7 +18,7 @@ function finalMasterOf({ final, events }: Run) {
 }
 
 /** How many keys of time zero the master lacks at the end. Null if there were none, or no single master is left. */
-export function lostKeysOf(run: Run, datasetKeys: number): number | null {
+export function lostKeysOf(run: DatasetRun, datasetKeys: number): number | null {
   const master = datasetKeys === 0 ? undefined : finalMasterOf(run);
   if (master === undefined) return null;
   // Results of 0.8.0 and earlier have only the total, which includes new keys.
@@ -26,7 +26,7 @@ export function lostKeysOf(run: Run, datasetKeys: number): number | null {
 }
 
 /** Null unless the only master lacks initial keys at the end. */
-export function missingKeysText(run: Run, datasetKeys: number): string | null {
+export function missingKeysText(run: DatasetRun, datasetKeys: number): string | null {
   const lostKeys = lostKeysOf(run, datasetKeys);
   if (!lostKeys) return null;
   return `the master ends with ${formatNumber(datasetKeys - lostKeys)} of ${pluralize(datasetKeys, 'earlier key')}`;

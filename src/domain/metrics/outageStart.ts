@@ -3,7 +3,7 @@ import { isOverBeforeZero, mayBeFault, meaningOf } from '../runResult/actions/cl
 import type { RunAction, RunDocument } from '../runResult/runDocument.ts';
 import { sleepMs } from '../scenario/timeSpans.ts';
 
-type Run = Pick<RunDocument, 'actions' | 'events'>;
+type OutageRun = Pick<RunDocument, 'actions' | 'events'>;
 
 /** A server that is back for less than one tick of a Sentinel has not ended its outage. */
 const MIN_RETURN_MS = 100;
@@ -25,7 +25,12 @@ export function makesUnreachable(action: RunAction, server: string, sentinel: st
   return endedBy === 'start' || endedBy === 'resume' || sleepMs(args.slice(1)) > 0;
 }
 
-function faultEndAt(fault: RunAction, { actions, events }: Run, server: string, sentinel: string): number {
+function faultEndAt(
+  fault: RunAction,
+  { actions, events }: OutageRun,
+  server: string,
+  sentinel: string,
+): number {
   if (fault.do === 'command') return fault.t + sleepMs(fault.args.slice(1));
   const endedBy = meaningOf(fault)?.endedBy;
   const repair = actions
@@ -42,7 +47,7 @@ function faultEndAt(fault: RunAction, { actions, events }: Run, server: string, 
 }
 
 /** Until when an action can disturb `server`, or else the first node that it names. */
-function effectEndAt(action: RunAction, run: Run, server: string): number {
+function effectEndAt(action: RunAction, run: OutageRun, server: string): number {
   if (action.do === 'network') return action.t + (action.remainingMs ?? Infinity);
   const node = action.args.flat().includes(server) ? server : String(action.args.flat()[0]);
   const endedBy = meaningOf(action)?.endedBy;
@@ -52,7 +57,7 @@ function effectEndAt(action: RunAction, run: Run, server: string): number {
 }
 
 /** The actions that may be faults, without those that had ended before `at`. */
-export function faultsLastingTo(run: Run, server: string, at: number): RunAction[] {
+export function faultsLastingTo(run: OutageRun, server: string, at: number): RunAction[] {
   return run.actions.filter(
     (action) =>
       mayBeFault(action) &&
@@ -62,14 +67,19 @@ export function faultsLastingTo(run: Run, server: string, at: number): RunAction
   );
 }
 
-export function restartAt(events: Run['events'], server: string, afterAt: number): number {
+export function restartAt(events: OutageRun['events'], server: string, afterAt: number): number {
   return (
     events.find(({ t, node, event }) => t > afterAt && node === server && event === 'ready')?.t ?? Infinity
   );
 }
 
 /** Since when faults have kept the server from answering this Sentinel, without a break. Null if none does at `at`. */
-export function unreachableSince(run: Run, server: string, sentinel: string, at: number): number | null {
+export function unreachableSince(
+  run: OutageRun,
+  server: string,
+  sentinel: string,
+  at: number,
+): number | null {
   const faults = run.actions
     .filter((action) => makesUnreachable(action, server, sentinel))
     .map((fault) => ({ from: fault.t, until: faultEndAt(fault, run, server, sentinel) }));

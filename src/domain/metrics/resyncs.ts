@@ -10,11 +10,11 @@ import {
   type RunEvent,
 } from '../runResult/runDocument.ts';
 
-type Cause = FullResync['cause'];
+type ResyncCause = FullResync['cause'];
 type ResyncRun = Pick<RunDocument, 'events' | 'fullResyncs'>;
 
 /** Those that a setting can prevent come first. */
-export const FULL_RESYNC_REASONS: Readonly<Record<Cause, string>> = {
+export const FULL_RESYNC_REASONS: Readonly<Record<ResyncCause, string>> = {
   'hard-limit': 'its output buffer exceeded client-output-buffer-limit',
   'soft-limit': 'its output buffer stayed above the soft client-output-buffer-limit',
   'outside-backlog': 'it missed more than repl-backlog-size holds',
@@ -42,7 +42,11 @@ export function fullResyncsOf(events: readonly RunEvent[]): FullResync[] {
       : drop === 'timeout' && isRetry && verdict !== 'outside-backlog';
     drops.delete(link);
     synced.add(link);
-    return { t, replica: address.replace(/:\d+$/, ''), cause: (isDropAtFault ? drop : verdict) as Cause };
+    return {
+      t,
+      replica: address.replace(/:\d+$/, ''),
+      cause: (isDropAtFault ? drop : verdict) as ResyncCause,
+    };
   });
 }
 

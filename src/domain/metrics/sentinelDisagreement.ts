@@ -3,7 +3,7 @@
  */
 import type { FinalView, RunDocument } from '../runResult/runDocument.ts';
 
-type SentinelView = Extract<FinalView, { readonly configEpoch: number }>;
+type FinalSentinelView = Extract<FinalView, { readonly configEpoch: number }>;
 
 /** The nodes that different Sentinels report for the same master name and configuration epoch. */
 export interface SentinelDisagreement {
@@ -20,7 +20,8 @@ export function findSentinelDisagreement({ final }: Pick<RunDocument, 'final'>):
   // Skip leaders in mid-failover: until they switch, they hold the old master under the new epoch
   // (S-SWITCH-1).
   const settled = final.filter(
-    (view): view is SentinelView => 'configEpoch' in view && !view.flags.includes('failover_in_progress'),
+    (view): view is FinalSentinelView =>
+      'configEpoch' in view && !view.flags.includes('failover_in_progress'),
   );
   for (const { name, configEpoch } of settled) {
     const group = settled.filter((view) => view.name === name && view.configEpoch === configEpoch);

@@ -32,7 +32,7 @@ interface BlockerChange {
   readonly what: WriteBlocker | `-${WriteBlocker}`;
 }
 
-type MeasuredRun = Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'> &
+type SplitBrainRun = Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'> &
   Partial<Pick<RunDocument, 'startUp'>>;
 
 /** Leaves out the events that precede a failover during the start-up, because they name a former master. */
@@ -41,7 +41,7 @@ function withoutReplacedMasters(events: readonly RunEvent[]): readonly RunEvent[
 }
 
 /** Returns the split-brain time in ms, summed over all master names. */
-export function splitBrainMs(run: MeasuredRun, fromMs = 0): number {
+export function splitBrainMs(run: SplitBrainRun, fromMs = 0): number {
   return oldMasterSpans(run).reduce(
     (sum, { from, until }) => sum + Math.max(0, until - Math.max(from, fromMs)),
     0,
@@ -49,7 +49,7 @@ export function splitBrainMs(run: MeasuredRun, fromMs = 0): number {
 }
 
 /** The parts of `spans` in which their server was the old master of a split brain. */
-export function splitBrainWithin(run: MeasuredRun, spans: readonly ServerSpan[]): ServerSpan[] {
+export function splitBrainWithin(run: SplitBrainRun, spans: readonly ServerSpan[]): ServerSpan[] {
   if (spans.length === 0) return [];
   return oldMasterSpans(run)
     .flatMap(({ node, from, until }) =>
@@ -65,7 +65,7 @@ export const unmeasuredLossText = (oldMaster: string): string =>
   `its loss was not measured: no client could reach ${oldMaster}`;
 
 /** When a server accepted writes although one that was promoted later did too. */
-function oldMasterSpans(run: MeasuredRun): ServerSpan[] {
+function oldMasterSpans(run: SplitBrainRun): ServerSpan[] {
   // A pod can become a second master by starting as one. Then only the start-up may name the first master.
   const hasPods = run.events.some(({ event }) => isPodEvent(event));
   if (!hasPods && !run.events.some(isPromotion)) return [];

@@ -8,7 +8,7 @@ import type { RunClient, RunDocument } from '../runResult/runDocument.ts';
 export type Gap = readonly [fromMs: number, toMs: number];
 
 /** A part of a long fault that the simulation skipped instead of running: `durationMs` at time `atMs`. */
-export interface Skip {
+export interface TimeSkip {
   readonly atMs: number;
   readonly durationMs: number;
 }
@@ -56,7 +56,7 @@ export const longestOutageMs = {
   },
 
   /** The whole gap, plus any part of a long fault that the simulation skipped inside it. */
-  extrapolated(gaps: readonly Gap[], skips: readonly Skip[]): number {
+  extrapolated(gaps: readonly Gap[], skips: readonly TimeSkip[]): number {
     const skippedMs = ([from, to]: Gap): number =>
       skips.reduce((sum, { atMs, durationMs }) => (atMs > from && atMs <= to ? sum + durationMs : sum), 0);
     return longest(gaps.map((gap) => lengthMs(gap) + skippedMs(gap)));

@@ -7,7 +7,7 @@ import type { RunAction, RunEvent, RunFailover } from './runDocument.ts';
 
 type FailoverDraft = { -readonly [Field in keyof RunFailover]: RunFailover[Field] };
 
-interface ParserState {
+interface FailoverParserState {
   readonly drafts: FailoverDraft[];
   /** `<sentinel> <master>` → the attempt in progress on that Sentinel. */
   readonly open: Map<string, FailoverDraft>;
@@ -26,7 +26,7 @@ export function failoversOf(
   actions: readonly RunAction[] = [],
 ): RunFailover[] {
   if (!events.some(({ event }) => event === '+try-failover')) return [];
-  const state: ParserState = {
+  const state: FailoverParserState = {
     drafts: [],
     open: new Map(),
     index: createEventIndex(events),
@@ -77,7 +77,7 @@ export function isForced({ requested, coordinated }: RunFailover): boolean {
   return requested === true && coordinated !== true;
 }
 
-function advance(state: ParserState, event: RunEvent): void {
+function advance(state: FailoverParserState, event: RunEvent): void {
   switch (event.event) {
     case '+new-epoch':
       state.epoch.set(event.node, Number(event.message));
@@ -106,11 +106,11 @@ function keyOf(event: RunEvent): string {
   return `${event.node} ${parseInstance(event.message).master}`;
 }
 
-function forgetSentinel({ open }: ParserState, sentinel: string): void {
+function forgetSentinel({ open }: FailoverParserState, sentinel: string): void {
   for (const key of [...open.keys()]) if (key.startsWith(`${sentinel} `)) open.delete(key);
 }
 
-function beginAttempt(state: ParserState, event: RunEvent): void {
+function beginAttempt(state: FailoverParserState, event: RunEvent): void {
   const { master, host } = parseInstance(event.message);
   const since = (down: '+sdown' | '+odown') =>
     state.index
@@ -151,7 +151,7 @@ const OUTCOME_BY_ABORT_EVENT: Readonly<Record<string, RunFailover['outcome']>> =
   '-failover-abort-master-timeout': 'master-timeout',
 };
 
-function advanceAttempt(state: ParserState, event: RunEvent): void {
+function advanceAttempt(state: FailoverParserState, event: RunEvent): void {
   const abort = lookUp(OUTCOME_BY_ABORT_EVENT, event.event);
   if (abort === undefined && !PROGRESS_EVENTS.has(event.event)) return;
   const key = keyOf(event);
@@ -181,7 +181,7 @@ const PROGRESS_EVENTS: ReadonlySet<string> = new Set([
  * Ends an attempt at its leader's `+switch-master`. A switch to its own promoted replica completes the
  * attempt; any other switch supersedes it.
  */
-function endBySwitch(state: ParserState, event: RunEvent): void {
+function endBySwitch(state: FailoverParserState, event: RunEvent): void {
   const { master, to } = parseSwitch(event.message);
   const key = `${event.node} ${master}`;
   const draft = state.open.get(key);

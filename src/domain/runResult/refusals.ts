@@ -49,9 +49,9 @@ export function refusalsByKind(client: RefusalFields): Map<string, RefusalsOfKin
   return refusals;
 }
 
-type Span = readonly [number, number];
+type RefusalPeriod = readonly [number, number];
 
-function joinSpans(a: Span | null, b: Span | null): Span | null {
+function joinSpans(a: RefusalPeriod | null, b: RefusalPeriod | null): RefusalPeriod | null {
   if (a === null || b === null) return a ?? b;
   return [Math.min(a[0], b[0]), Math.max(a[1], b[1])];
 }

@@ -38,7 +38,7 @@ type TargetPair = readonly [Target, Target];
 export const DEFAULT_CLI_TIMEOUT_US = 60_000_000;
 
 /** With `forUs`, a `start` of the same nodes follows. */
-interface Shutdown {
+interface ShutdownParameters {
   readonly target: Target;
   readonly forUs?: number | null;
 }
@@ -48,8 +48,8 @@ export type Login = { readonly [Key in (typeof LOGIN_KEYS)[number]]?: string };
 
 /** The parameters of each action. Actions that can end by themselves have a duration `forUs`. */
 interface ActionParameters {
-  kill: Shutdown;
-  stop: Shutdown;
+  kill: ShutdownParameters;
+  stop: ShutdownParameters;
   /** `others` counts the containers without nodes that start too, and compete for the addresses. */
   start: { readonly target: Target; readonly others?: number };
   pause: { readonly target: Target; readonly forUs: number | null };
@@ -73,13 +73,13 @@ interface ActionParameters {
   /** `backup` selects one of the node's RDB files, counting back from the newest (0). */
   restore: { readonly target: Target; readonly backup: number };
   /** With `wholeHost`, it also hits the other nodes on the hosts of the target. */
-  'power-off': Shutdown & { readonly wholeHost?: true };
+  'power-off': ShutdownParameters & { readonly wholeHost?: true };
   disk: { readonly target: Target; readonly full: boolean; readonly forUs: number | null };
   /** `afterUs` is the time that each lookup takes to fail. Null makes the hostnames resolve again. */
   names: { readonly target: Target; readonly afterUs: number | null; readonly forUs: number | null };
   'crash-container': { readonly target: Target };
   'delete-pod': { readonly target: Target };
-  drain: Shutdown;
+  drain: ShutdownParameters;
   rollout: { readonly target: Target };
   restart: { readonly target: Target };
   recreate: { readonly target: Target };

@@ -87,10 +87,15 @@ export function isLibraryOption({ like }: LibraryPlan, name: string): boolean {
   return optionAt(findLibrary(like)!.options, name.split('.')) !== undefined;
 }
 
-type Options = Readonly<Record<string, unknown>>;
+type RawSettings = Readonly<Record<string, unknown>>;
 
-function withNestedValue(options: Options, [name = '', ...rest]: readonly string[], value: unknown): Options {
-  const updated = rest.length === 0 ? value : withNestedValue((options[name] ?? {}) as Options, rest, value);
+function withNestedValue(
+  options: RawSettings,
+  [name = '', ...rest]: readonly string[],
+  value: unknown,
+): RawSettings {
+  const updated =
+    rest.length === 0 ? value : withNestedValue((options[name] ?? {}) as RawSettings, rest, value);
   return { ...options, [name]: updated };
 }
 

@@ -8,12 +8,12 @@ import { DEFAULT_VALUE_BYTES } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
 type Data = Pick<Scenario, 'dataset' | 'workload'>;
-type Server = Pick<RedisNode, 'server'>;
+type ServerOfNode = Pick<RedisNode, 'server'>;
 
 const valueBytesOf = ({ dataset, workload }: Data): number =>
   dataset.valueBytes || (workload?.valueBytes ?? DEFAULT_VALUE_BYTES);
 
-export function keyLayoutOf(data: Data, { server = SIMULATED_VERSION }: Server): KeyLayout {
+export function keyLayoutOf(data: Data, { server = SIMULATED_VERSION }: ServerOfNode): KeyLayout {
   const { layout, expiryBytes } =
     KEY_LAYOUTS.findLast((since) => hasFeature(server, since)) ?? KEY_LAYOUTS[0]!;
   const { keyMemoryBytes, expiringPercent = 0 } = data.workload ?? {};
@@ -25,6 +25,6 @@ export function keyLayoutOf(data: Data, { server = SIMULATED_VERSION }: Server):
 }
 
 /** With its value. */
-export function keyMemoryOf(data: Data, node: Server): number {
+export function keyMemoryOf(data: Data, node: ServerOfNode): number {
   return populatedKeyMemory(valueBytesOf(data), keyLayoutOf(data, node));
 }

@@ -4,7 +4,7 @@ import type { RedisNode } from '../deployment/deployment.ts';
 import { keyMemoryOf } from './keyLayout.ts';
 import type { Scenario } from './scenario.ts';
 
-export interface Estimate {
+export interface MemoryEstimate {
   readonly bytes: number;
   readonly minBytes: number;
   readonly maxBytes: number;
@@ -20,7 +20,7 @@ export function usedEstimate(
   scenario: Scenario,
   node: Pick<RedisNode, 'server'>,
   { data, backlog }: MemoryAccount,
-): Estimate {
+): MemoryEstimate {
   const isMeasured = scenario.workload?.keyMemoryBytes !== undefined;
   const perKey = Math.max(USED_ERROR.share * keyMemoryOf(scenario, node), USED_ERROR.bytesPerKey);
   const [bytes, error] = [data + backlog, isMeasured ? 0 : Math.round(scenario.dataset.keys * perKey)];
@@ -28,7 +28,7 @@ export function usedEstimate(
 }
 
 /** What counts towards the container's limit. Only the parts that follow from the data are uncertain. */
-export function chargedEstimate({ dataset }: Scenario, account: MemoryAccount): Estimate {
+export function chargedEstimate({ dataset }: Scenario, account: MemoryAccount): MemoryEstimate {
   const bytes = chargedMemory(account);
   const uncertain = dataset.keys === 0 ? 0 : chargedMemory({ ...account, backlog: 0, buffers: 0, files: 0 });
   return {
@@ -38,11 +38,11 @@ export function chargedEstimate({ dataset }: Scenario, account: MemoryAccount): 
   };
 }
 
-export const isBorderline = ({ minBytes, maxBytes }: Estimate, limitBytes: number): boolean =>
+export const isBorderline = ({ minBytes, maxBytes }: MemoryEstimate, limitBytes: number): boolean =>
   minBytes <= limitBytes && limitBytes < maxBytes;
 
 /** By how much a run may exceed a limit, so that an error of the estimate alone does not fail it. */
-export function toleranceBytes(estimates: readonly Estimate[], limitBytes: number): number {
+export function toleranceBytes(estimates: readonly MemoryEstimate[], limitBytes: number): number {
   const borderline = estimates.filter((each) => isBorderline(each, limitBytes));
   return Math.max(0, ...borderline.map(({ bytes, minBytes }) => bytes - minBytes));
 }

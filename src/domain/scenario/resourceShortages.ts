@@ -7,7 +7,13 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatBytes } from '../../util/text/format.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
 import { isVolatile, keptKeysOf, persistentKeysOf, unevictableKeysOf } from './eviction.ts';
-import { chargedEstimate, type Estimate, isBorderline, toleranceBytes, usedEstimate } from './memoryError.ts';
+import {
+  chargedEstimate,
+  isBorderline,
+  type MemoryEstimate,
+  toleranceBytes,
+  usedEstimate,
+} from './memoryError.ts';
 import {
   capacityOf,
   forecastResources,
@@ -38,7 +44,7 @@ export interface Shortage {
   readonly fix: string;
 }
 
-type Found = Omit<Shortage, 'rule' | 'node'> | null;
+type FoundShortage = Omit<Shortage, 'rule' | 'node'> | null;
 
 /** For a warning about a server that is full, if no load is stated. */
 const LIGHT_LOAD_BYTES_PER_SECOND = 100_000;
@@ -79,11 +85,11 @@ function partsText(account: MemoryAccount | DiskAccount): string {
 
 const advised = (bytes: number): string => formatBytes(ADVISED_MARGIN * bytes);
 
-function estimateText({ bytes, minBytes, maxBytes }: Estimate): string {
+function estimateText({ bytes, minBytes, maxBytes }: MemoryEstimate): string {
   return `an estimated ${formatBytes(bytes)} (${formatBytes(minBytes)} to ${formatBytes(maxBytes)})`;
 }
 
-function usedBy(scenario: Scenario, node: RedisNode, keys: number): Estimate {
+function usedBy(scenario: Scenario, node: RedisNode, keys: number): MemoryEstimate {
   const sized = withKeys(scenario, keys);
   return usedEstimate(sized, node, forecastResources(sized, node).memory.steady);
 }
@@ -99,7 +105,7 @@ function withExpiries(scenario: Scenario): Scenario {
   return { ...scenario, workload: { ...scenario.workload, expiringPercent: 100 } };
 }
 
-function unknownExpiry(scenario: Scenario, node: RedisNode): Found {
+function unknownExpiry(scenario: Scenario, node: RedisNode): FoundShortage {
   const { dataset, timeline } = scenario;
   if (!isExpiryUnknown(scenario, node)) return null;
   const { maxmemoryBytes, maxmemoryPolicy } = node.config;
@@ -124,7 +130,7 @@ function unknownExpiry(scenario: Scenario, node: RedisNode): Found {
   };
 }
 
-function maxmemoryShortage(scenario: Scenario, node: RedisNode): Found {
+function maxmemoryShortage(scenario: Scenario, node: RedisNode): FoundShortage {
   const { name, config } = node;
   if (!mayBeMaster(node) && config.replicaIgnoreMaxmemory) return null;
   const { keys } = scenario.dataset;
@@ -198,11 +204,11 @@ function casesOf(scenario: Scenario, node: RedisNode): Case[] {
   ];
 }
 
-function containerShortage({ scenario, certainty, condition }: Case, node: RedisNode): Found {
+function containerShortage({ scenario, certainty, condition }: Case, node: RedisNode): FoundShortage {
   const { name, memoryLimit: limit } = node;
   if (limit === undefined) return null;
   const phases = Object.entries(forecastResources(scenario, node).memory);
-  const exceededBy = (bound: keyof Estimate) =>
+  const exceededBy = (bound: keyof MemoryEstimate) =>
     phases.find(([, account]) => chargedEstimate(scenario, account)[bound] > limit.bytes);
   // The other cases are only warnings anyway.
   const surely = exceededBy(certainty === 'certain' ? 'minBytes' : 'bytes');
@@ -224,7 +230,7 @@ function containerShortage({ scenario, certainty, condition }: Case, node: Redis
 }
 
 /** The stated data fits the container, but perhaps not with expiries. */
-function containerShortageByExpiries(scenario: Scenario, node: RedisNode): Found {
+function containerShortageByExpiries(scenario: Scenario, node: RedisNode): FoundShortage {
   if (![node, ...peersOf(scenario, node)].some((each) => isExpiryUnknown(scenario, each))) return null;
   const condition = `Not checked: if its keys expire (state ${KEYS_EXPIRE}), `;
   const shortageIn = (each: Scenario) => containerShortage({ ...casesOf(each, node)[0]!, condition }, node);
@@ -233,7 +239,7 @@ function containerShortageByExpiries(scenario: Scenario, node: RedisNode): Found
 }
 
 /** All servers hold the same data, so without a known size the one with the least memory is the first to go. */
-function smallerContainer(scenario: Scenario, node: RedisNode): Found {
+function smallerContainer(scenario: Scenario, node: RedisNode): FoundShortage {
   const { name, config, memoryLimit: limit } = node;
   if (limit === undefined || config.maxmemoryBytes > 0 || scenario.dataset.keys > 0) return null;
   const larger = peersOf(scenario, node).find((peer) => (peer.memoryLimit?.bytes ?? Infinity) > limit.bytes);
@@ -247,7 +253,7 @@ function smallerContainer(scenario: Scenario, node: RedisNode): Found {
   };
 }
 
-function diskShortage({ scenario, certainty, condition }: Case, node: RedisNode): Found {
+function diskShortage({ scenario, certainty, condition }: Case, node: RedisNode): FoundShortage {
   const limit = node.diskLimit ?? node.ephemeralLimit;
   const { disk } = forecastResources(scenario, node);
   if (limit === undefined || diskBytes(disk) <= limit.bytes) return null;
@@ -265,7 +271,7 @@ function diskShortage({ scenario, certainty, condition }: Case, node: RedisNode)
   };
 }
 
-function unboundedAof(scenario: Scenario, node: RedisNode): Found {
+function unboundedAof(scenario: Scenario, node: RedisNode): FoundShortage {
   const { aof, temporary } = forecastResources(scenario, node).disk;
   const replaySec = (aof - 3 * temporary) / serverMachineOf(scenario).loadBytesPerSecond;
   if (replaySec <= MAX_REPLAY_SEC) return null;

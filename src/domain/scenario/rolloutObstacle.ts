@@ -22,11 +22,15 @@ export interface RolloutObstacle {
   readonly lines?: RegExp;
 }
 
-interface Rule extends RolloutObstacle {
+interface ObstacleRule extends RolloutObstacle {
   applies(old: Deployment, next: Deployment): boolean;
 }
 
-const unlessEqual = (text: string, lines: RegExp, partOf: (deployment: Deployment) => unknown): Rule => ({
+const unlessEqual = (
+  text: string,
+  lines: RegExp,
+  partOf: (deployment: Deployment) => unknown,
+): ObstacleRule => ({
   text,
   lines,
   applies: (old, next) => contentJson(partOf(old)) !== contentJson(partOf(next)),
@@ -82,10 +86,10 @@ const NODES = [
   ),
 ];
 /** It describes the surroundings or the test, and deploys nothing. Each version is tested with its own. */
-const NOT_DEPLOYED: readonly Rule[] = [];
+const NOT_DEPLOYED: readonly ObstacleRule[] = [];
 
 /** Has every field, so a new one does not compile until it is judged here. */
-const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
+const RULES: Readonly<Record<keyof Deployment, readonly ObstacleRule[]>> = {
   containers: PLATFORM,
   keepsNames: PLATFORM,
   redis: NODES,

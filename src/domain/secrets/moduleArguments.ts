@@ -28,13 +28,13 @@ const BETWEEN_WORDS = /[\s"']+/;
 /** For a script that escapes an argument or joins it from several values, as in `user:s3cret`. */
 const BETWEEN_PARTS = /[^\p{L}\d_.+-]+/u;
 
-interface Found {
+interface FoundArguments {
   readonly argumentLists: string[];
   /** Keys, names, paths and settings. Replacing one of them would change the run. */
   readonly names: Set<string>;
 }
 
-function collect(value: unknown, found: Found, key = '', isText = false): Found {
+function collect(value: unknown, found: FoundArguments, key = '', isText = false): FoundArguments {
   if (typeof value === 'string') {
     if (MODULE_KEYS.includes(key)) found.argumentLists.push(value.replace(/^\S+/gm, ''));
     else if (!isText) found.names.add(value);

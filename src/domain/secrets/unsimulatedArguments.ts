@@ -64,7 +64,7 @@ function omitted(text: string, quote = '"'): string {
   return kept === '' ? STAND_IN : quote + STAND_IN + kept + quote;
 }
 
-interface Usage {
+interface ArgumentUsage {
   isSimulated(program: string): boolean;
   /** Undefined unless it is a function of the scripts. */
   bodyOf(name: string | undefined): string | undefined;
@@ -114,7 +114,7 @@ function unreadArguments(body: string, args: readonly TextSpan[]): readonly Text
   return args.filter((_, index) => !read.includes(index) && (uncertain < 0 || index < uncertain));
 }
 
-function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): Usage {
+function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): ArgumentUsage {
   const code = withoutComments(texts.map(({ text }) => text).join('\n'));
   const functions = functionsIn(texts.map(({ text }) => withoutComments(text)));
   const files = new Set(
@@ -158,7 +158,7 @@ function textsWrittenBy(command: OutlinedCommand | null): readonly TextSpan[] {
     : [];
 }
 
-function withoutArguments(script: string, usage: Usage): string {
+function withoutArguments(script: string, usage: ArgumentUsage): string {
   const outline = outlineOf(script);
   const edits = outline.commands.flatMap((command): [TextSpan, string][] => {
     const call = callOf(command);

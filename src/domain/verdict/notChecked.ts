@@ -38,9 +38,9 @@ export const loadNotesOf = memoize((deployment: Deployment): readonly Diagnostic
   ),
 );
 
-type Clients = readonly Pick<ClientPlan, 'library'>[];
+type ClientsWithLibrary = readonly Pick<ClientPlan, 'library'>[];
 
-function optionNotesOf({ deployment, clients }: Scenario, others: Clients): Diagnostic[] {
+function optionNotesOf({ deployment, clients }: Scenario, others: ClientsWithLibrary): Diagnostic[] {
   const notes = [...clients, ...others].flatMap(({ library }) =>
     library ? uncheckedOptionsOf(library) : [],
   );
@@ -53,13 +53,13 @@ export const uncheckedOptionTexts = (scenario: Scenario): string[] =>
   optionNotesOf(scenario, []).map(notCheckedText);
 
 /** The notes on client options that loading has not seen, such as those of `--client` and `--change`. */
-function addedOptionNotesOf(scenario: Scenario, others: Clients): Diagnostic[] {
+function addedOptionNotesOf(scenario: Scenario, others: ClientsWithLibrary): Diagnostic[] {
   const loaded = scenario.deployment.notes.map(({ notChecked }) => notChecked);
   return optionNotesOf(scenario, others).filter(({ notChecked }) => !loaded.includes(notChecked));
 }
 
 /** `others` are the clients of further runs. */
-export function scenarioNotesOf(scenario: Scenario, others: Clients = []): Diagnostic[] {
+export function scenarioNotesOf(scenario: Scenario, others: ClientsWithLibrary = []): Diagnostic[] {
   return [...addedOptionNotesOf(scenario, others), ...loadNotesOf(scenario.deployment)];
 }
 
@@ -125,7 +125,7 @@ export function notCheckedOf(
 }
 
 /** They are in no file, so `check` does not show them. */
-export function uncheckedOptionFailuresOf(scenario: Scenario, others: Clients): KnownFailure[] {
+export function uncheckedOptionFailuresOf(scenario: Scenario, others: ClientsWithLibrary): KnownFailure[] {
   return addedOptionNotesOf(scenario, others)
     .flatMap((note) => failuresOfNote(note, scenario.deployment))
     .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));

@@ -28,14 +28,14 @@ export interface PropertyVerdict {
   readonly isOpen?: true;
 }
 
-type Measured = Pick<PropertyVerdict, 'value' | 'isOpen'>;
+type MeasuredValue = Pick<PropertyVerdict, 'value' | 'isOpen'>;
 
 /** The value to compare with an upper limit. */
-export function upperBoundOf({ value = 0, isOpen }: Measured): number {
+export function upperBoundOf({ value = 0, isOpen }: MeasuredValue): number {
   return isOpen ? Number.POSITIVE_INFINITY : value;
 }
 
 /** Orders measured values, with the outages that have not ended last. */
-export function compareMeasured(a: Measured, b: Measured): number {
+export function compareMeasured(a: MeasuredValue, b: MeasuredValue): number {
   return upperBoundOf(a) - upperBoundOf(b) || a.value! - b.value! || 0;
 }

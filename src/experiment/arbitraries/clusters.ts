@@ -13,7 +13,7 @@ import { networkArbitrary, networkOf } from './networks.ts';
 import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';
 import { hasRepairedPhase, type RunConstraints, withRandomFaults } from './randomRun.ts';
 import type { TopologyConstraints } from './topologies.ts';
-import { type DeploymentDraft, deploymentDraftOf } from './variations.ts';
+import { type DeploymentBuilder, deploymentDraftOf } from './variations.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
 export type { RunConstraints };
@@ -43,7 +43,7 @@ function toScenario(parts: GeneratedParts): Scenario {
  * cluster that can recover.
  */
 function runArbitrary(
-  deployments: fc.Arbitrary<DeploymentDraft>,
+  deployments: fc.Arbitrary<DeploymentBuilder>,
   constraints: RunConstraints,
   origin: ClusterOrigin,
 ): fc.Arbitrary<ArbitraryRun> {

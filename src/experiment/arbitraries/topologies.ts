@@ -59,7 +59,7 @@ function countOf(range: CountRange | undefined, defaults: readonly number[]): fc
   return range ? fc.integer(range) : fc.nat(defaults.length - 1).map((index) => defaults[index]!);
 }
 
-interface ServerSettings {
+interface DrawnServerSettings {
   readonly priorities: readonly number[];
   readonly minReplicas: number;
   readonly maxLagSec: number;
@@ -69,7 +69,7 @@ interface ServerSettings {
   readonly diskless: boolean;
 }
 
-interface SentinelSettings {
+interface DrawnSentinelSettings {
   /** Null for a majority. */
   readonly quorum: number | null;
   readonly downAfterMs: number;
@@ -77,7 +77,7 @@ interface SentinelSettings {
   readonly parallelSyncs: number;
 }
 
-const serverSettings: fc.Arbitrary<ServerSettings> = fc.record({
+const serverSettings: fc.Arbitrary<DrawnServerSettings> = fc.record({
   priorities: fc.array(fc.constantFrom(100, 100, 100, 100, 100, 100, 100, 50, 1, 0), {
     minLength: 7,
     maxLength: 7,
@@ -90,7 +90,7 @@ const serverSettings: fc.Arbitrary<ServerSettings> = fc.record({
   diskless: fc.boolean(),
 });
 
-function sentinelSettings(constraints: TopologyConstraints): fc.Arbitrary<SentinelSettings> {
+function sentinelSettings(constraints: TopologyConstraints): fc.Arbitrary<DrawnSentinelSettings> {
   const { downAfterMs = DOWN_AFTER_MS, failoverTimeoutMs = FAILOVER_TIMEOUT_MS } = constraints;
   return fc.record({
     quorum: fc.option(fc.nat(8), { freq: 2 }),
@@ -104,7 +104,7 @@ function createServer(
   name: string,
   master: string | null,
   index: number,
-  settings: ServerSettings,
+  settings: DrawnServerSettings,
 ): RedisNode {
   const config: RedisConfig = {
     ...defaultRedisConfig(),
@@ -131,7 +131,7 @@ function createServer(
 function createMonitoredMaster(
   index: number,
   sentinels: number,
-  settings: SentinelSettings,
+  settings: DrawnSentinelSettings,
 ): MonitoredMaster {
   return {
     ...defaultMonitoredMaster(

@@ -228,9 +228,9 @@ const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
 ];
 
 /** Builds one drawn deployment: with all its variations, or without those that can keep a real cluster from recovering. */
-export type DeploymentDraft = (settings: 'any' | 'recoverable') => Deployment;
+export type DeploymentBuilder = (settings: 'any' | 'recoverable') => Deployment;
 
-export function deploymentDraftOf(constraints: TopologyConstraints): fc.Arbitrary<DeploymentDraft> {
+export function deploymentDraftOf(constraints: TopologyConstraints): fc.Arbitrary<DeploymentBuilder> {
   const picks = VARIATIONS.map(([percent, variation]) =>
     variation === version && constraints.servers
       ? fc.noShrink(fc.nat())

@@ -11,7 +11,7 @@ export interface Fault {
   readonly end: readonly Action[];
 }
 
-type Link = readonly [Target, Target];
+type LinkEnds = readonly [Target, Target];
 
 const start = (target: Target): Action => ({ do: 'start', target });
 
@@ -71,12 +71,12 @@ export function isolate(target: Target): Fault {
 }
 
 /** All packets between two groups are dropped. */
-export function partition(groups: Link): Fault {
+export function partition(groups: LinkEnds): Fault {
   return { begin: [{ do: 'cut', groups, forUs: null }], end: [{ do: 'heal', groups }] };
 }
 
 /** Packet loss on the links between two groups of nodes, or on all links if `between` is null. */
-export function packetLoss(between: Link | null, lossPerMillion: number): Fault {
+export function packetLoss(between: LinkEnds | null, lossPerMillion: number): Fault {
   const setLoss = (loss: number): Action => ({
     do: 'network',
     conditions: { lossPerMillion: loss },

@@ -7,7 +7,7 @@ import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import * as faults from './catalogue.ts';
 import { nodesByPod, rolloutTargetsOf } from './podFaults.ts';
 
-interface FaultTarget {
+interface NamedTarget {
   readonly scope: 'node' | 'host' | 'site';
   readonly name: string;
   /** The nodes that the fault affects. */
@@ -15,7 +15,7 @@ interface FaultTarget {
   readonly target: Target;
 }
 
-export interface SingleFault extends FaultTarget {
+export interface SingleFault extends NamedTarget {
   /** `restart` is a crash that a restart policy, a service manager or the kubelet repairs at once. */
   readonly kind:
     | 'crash'
@@ -31,12 +31,12 @@ export interface SingleFault extends FaultTarget {
   readonly fault: faults.Fault;
 }
 
-function nodeTarget(name: string, nodes: readonly string[] = [name]): FaultTarget {
+function nodeTarget(name: string, nodes: readonly string[] = [name]): NamedTarget {
   return { scope: 'node', name, nodes, target: [name] };
 }
 
 function onEach(
-  targets: readonly FaultTarget[],
+  targets: readonly NamedTarget[],
   kind: SingleFault['kind'],
   faultOn: (target: Target, nodes: Target) => faults.Fault,
 ): SingleFault[] {
@@ -48,14 +48,14 @@ export function listSingleFaults(deployment: Deployment, round: number): SingleF
   const { redis, sentinels, kubernetes } = deployment;
   const nodes = [...redis, ...sentinels].map(({ name }) => nodeTarget(name));
   const placement = placementOf(deployment);
-  const hosts = placement.hosts.map((host): FaultTarget => ({ ...host, scope: 'host' }));
+  const hosts = placement.hosts.map((host): NamedTarget => ({ ...host, scope: 'host' }));
   // On pods, a site with one Kubernetes node has the faults of that node.
   const sites = certainSitesOf(deployment)
     .filter(
       ({ name }) =>
         kubernetes === undefined || placement.hosts.filter(({ site }) => site === name).length > 1,
     )
-    .map((site): FaultTarget => ({ ...site, scope: 'site' }));
+    .map((site): NamedTarget => ({ ...site, scope: 'site' }));
   const domains = [...sites, ...hosts];
   const onAnyPlatform = [
     ...onEach(domains, 'partition', faults.isolate),

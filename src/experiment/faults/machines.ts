@@ -4,10 +4,10 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 
-export type Machine = readonly string[];
+export type MachineNodes = readonly string[];
 
 /** The nodes on the same machine as `node`, including itself. */
-export function machineWith(deployment: Deployment, node: string): Machine {
+export function machineWith(deployment: Deployment, node: string): MachineNodes {
   return placementOf(deployment).hosts.find(({ nodes }) => nodes.includes(node))?.nodes ?? [node];
 }
 
@@ -24,7 +24,7 @@ export function assignMachines(deployment: Deployment): Deployment {
 }
 
 /** The machines of a deployment returned by {@link assignMachines}, the master's machine first. */
-export function machinesOf(deployment: Deployment): readonly Machine[] {
+export function machinesOf(deployment: Deployment): readonly MachineNodes[] {
   const master = firstMaster(deployment);
   const machines = [...deployment.boxes.values()];
   return machines.sort((a, b) => Number(b.includes(master)) - Number(a.includes(master)));

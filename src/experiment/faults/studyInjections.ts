@@ -26,7 +26,7 @@ import {
   rollingUpdate,
   shutdown,
 } from './catalogue.ts';
-import { type Machine, machinesOf } from './machines.ts';
+import { type MachineNodes, machinesOf } from './machines.ts';
 import { rolloutTargetsOf } from './podFaults.ts';
 import type { RateScope, StudyFaultKind, YearlyFault } from './yearlyRates.ts';
 
@@ -52,7 +52,7 @@ type FaultDefinition = Pick<YearlyFault, 'mishap' | 'timeline'>;
  * The nodes that one occurrence of a fault affects, grouped by machine: one server, one machine, two machines
  * or all.
  */
-export type FaultTarget = readonly Machine[];
+export type AffectedMachines = readonly MachineNodes[];
 
 /**
  * Whether a fault hits the master matters most, so targets with and without the master are sampled
@@ -60,18 +60,19 @@ export type FaultTarget = readonly Machine[];
  */
 export type TargetGroup = 'master' | 'others';
 
-const pairsOf = (machines: readonly Machine[]) =>
+const pairsOf = (machines: readonly MachineNodes[]) =>
   machines.flatMap((one, index) => machines.slice(index + 1).map((other) => [one, other]));
 
-const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => readonly FaultTarget[]>> = {
-  server: ({ redis }) => redis.map(({ name }) => [[name]]),
-  master: (deployment) => [[[firstMaster(deployment)]]],
-  machine: (deployment) => machinesOf(deployment).map((machine) => [machine]),
-  pair: (deployment) => pairsOf(machinesOf(deployment)),
-  cluster: (deployment) => [machinesOf(deployment)],
-};
+const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => readonly AffectedMachines[]>> =
+  {
+    server: ({ redis }) => redis.map(({ name }) => [[name]]),
+    master: (deployment) => [[[firstMaster(deployment)]]],
+    machine: (deployment) => machinesOf(deployment).map((machine) => [machine]),
+    pair: (deployment) => pairsOf(machinesOf(deployment)),
+    cluster: (deployment) => [machinesOf(deployment)],
+  };
 
-function siteTargets(deployment: Deployment): readonly FaultTarget[] {
+function siteTargets(deployment: Deployment): readonly AffectedMachines[] {
   const { hosts, sites } = placementOf(deployment);
   return [...sites, ...hosts.filter(({ site }) => site === null)].map(({ nodes }) => [nodes]);
 }
@@ -81,7 +82,7 @@ export function possibleTargetsOf(
   { per, hitsSite }: Pick<YearlyFault, 'per' | 'hitsSite'>,
   group: TargetGroup,
   deployment: Deployment,
-): FaultTarget[] {
+): AffectedMachines[] {
   const master = firstMaster(deployment);
   return (hitsSite ? siteTargets : TARGETS_BY_SCOPE[per])(deployment).filter(
     (machines) => machines.some((nodes) => nodes.includes(master)) === (group === 'master'),
@@ -89,7 +90,7 @@ export function possibleTargetsOf(
 }
 
 type InjectionBuilder = (
-  machines: FaultTarget,
+  machines: AffectedMachines,
   forMs: number,
   deployment: Deployment,
   timeline: readonly TimelineEntry[],
@@ -107,7 +108,11 @@ function atOnce(fault: (target: Target) => Fault): InjectionBuilder {
 
 const LOSS_PER_MILLION = 10_000 * ASSUMED_LOSS_PERCENT;
 
-function lossyMachine([machine = []]: FaultTarget, forMs: number, { boxes }: Deployment): FaultInjection[] {
+function lossyMachine(
+  [machine = []]: AffectedMachines,
+  forMs: number,
+  { boxes }: Deployment,
+): FaultInjection[] {
   const others = [...boxes.values()].flat().filter((name) => !machine.includes(name));
   return [{ ...packetLoss([machine, [...others, APP_CLIENT_NAME]], LOSS_PER_MILLION), forMs }];
 }
@@ -116,7 +121,7 @@ function lossyMachine([machine = []]: FaultTarget, forMs: number, { boxes }: Dep
 export const APP_CLIENT_NAME = 'app';
 
 /** Asks a Sentinel on another machine if there is one. Empty without Sentinels. */
-function failoverFrom(machine: Machine, deployment: Deployment): FaultInjection[] {
+function failoverFrom(machine: MachineNodes, deployment: Deployment): FaultInjection[] {
   const [group] = masterGroupsOf(deployment);
   const sentinel = group?.sentinels.find((name) => !machine.includes(name)) ?? group?.sentinels[0];
   return sentinel === undefined ? [] : [{ ...plannedFailover([sentinel], group!.name), forMs: 0 }];
@@ -124,7 +129,7 @@ function failoverFrom(machine: Machine, deployment: Deployment): FaultInjection[
 
 /** A rolling restart: replicas first, then a planned failover, then the master's machine. */
 function rollingUpgrade(
-  [first = [], ...others]: FaultTarget,
+  [first = [], ...others]: AffectedMachines,
   forMs: number,
   deployment: Deployment,
 ): FaultInjection[] {
@@ -171,7 +176,7 @@ const INJECTION_BUILDERS: Readonly<Record<StudyFaultKind, InjectionBuilder>> = {
 };
 
 /** A partition cuts off a kubelet only if it names the Kubernetes node. */
-const hostsWith = (nodes: Machine, deployment: Deployment): Target =>
+const hostsWith = (nodes: MachineNodes, deployment: Deployment): Target =>
   placementOf(deployment).hosts.flatMap((host) =>
     host.nodes.some((name) => nodes.includes(name)) ? host.target : [],
   );
@@ -190,10 +195,10 @@ function rollingUpdateOf(deployment: Deployment): Fault {
 }
 
 /** `unit` is what a machine stands for: a host, a site or a Kubernetes node. */
-type Describe = (machines: FaultTarget, forText: string, name: string, unit: string) => string;
+type DescribeInjection = (machines: AffectedMachines, forText: string, name: string, unit: string) => string;
 
 /** For each fault kind, a sentence that names the target, the fault and its duration. */
-const FAULT_DESCRIPTIONS: Readonly<Record<StudyFaultKind, Describe>> = {
+const FAULT_DESCRIPTIONS: Readonly<Record<StudyFaultKind, DescribeInjection>> = {
   crash: ([nodes = []], time) => `${nodes[0]} crashes and restarts after ${time}`,
   death: ([nodes = []]) => `${nodes[0]} crashes and stays down`,
   'power-off': ([nodes = [], other], time, _, unit) =>
@@ -213,7 +218,7 @@ const FAULT_DESCRIPTIONS: Readonly<Record<StudyFaultKind, Describe>> = {
   drain: ([nodes = []], time) => `the node of ${nodes[0]} is drained for ${time}`,
 };
 
-const POD_FAULT_DESCRIPTIONS: Readonly<Partial<Record<StudyFaultKind, Describe>>> = {
+const POD_FAULT_DESCRIPTIONS: Readonly<Partial<Record<StudyFaultKind, DescribeInjection>>> = {
   crash: ([nodes = []]) => `the container of ${nodes[0]} crashes`,
   death: ([nodes = []]) => `the pod of ${nodes[0]} is killed and not replaced`,
   upgrade: () => 'a rolling update replaces all pods',
@@ -222,7 +227,7 @@ const POD_FAULT_DESCRIPTIONS: Readonly<Partial<Record<StudyFaultKind, Describe>>
 /** Describes one occurrence of a fault in a sentence without a final period. */
 export function describeInjection(
   { mishap, name, hitsSite }: Pick<YearlyFault, 'mishap' | 'name' | 'hitsSite'>,
-  machines: FaultTarget,
+  machines: AffectedMachines,
   forMs: number,
   { kubernetes }: Deployment,
 ): string {
@@ -233,7 +238,7 @@ export function describeInjection(
 
 export function injectionsOf(
   { mishap, timeline = [] }: FaultDefinition,
-  machines: FaultTarget,
+  machines: AffectedMachines,
   forMs: number,
   deployment: Deployment,
 ): readonly FaultInjection[] {

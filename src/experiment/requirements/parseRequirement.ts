@@ -6,14 +6,14 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { SPELT_DURATION, withShortUnits } from '../../util/text/durations.ts';
 
-interface Condition {
+interface ConditionSource {
   /** The equivalent entry of a scenario's `expect` list. */
   readonly yaml: string;
   /** Maps a column of `yaml` (from 1) to the column in the user's text. */
   readonly columnOf: (yamlColumn: number) => number;
 }
 
-export interface ParsedRequirement extends Condition {
+export interface ParsedRequirement extends ConditionSource {
   readonly percentile: number | null;
   readonly isYearly: boolean;
   /** True for `downtime within 5s`, whose checks have the client in their names. CI systems track checks by name. */
@@ -31,7 +31,7 @@ const EXAMPLES = 'failover within 10s, no failover, downtime within 15s of app, 
 
 const NEXT_CRASH = /^survives?[\s-]+(?:the[\s-]+)?next[\s-]+crash$/i;
 
-interface Token {
+interface RequirementToken {
   readonly text: string;
   /** Counted from 1. */
   readonly column: number;
@@ -39,7 +39,7 @@ interface Token {
 
 const TOKEN = new RegExp(`${SPELT_DURATION.source}|[<>]=?|[≤≥]|[^\\s<>≤≥]+`, 'gi');
 
-function tokenize(text: string): Token[] {
+function tokenize(text: string): RequirementToken[] {
   return [...text.matchAll(TOKEN)].map((match) => ({
     text: withShortUnits(match[0]),
     column: match.index + 1,
@@ -63,12 +63,12 @@ const KEYWORDS = new Map<string, string>([
 
 const MAX_KEYWORD_WORDS = Math.max(...[...KEYWORDS.keys()].map((words) => words.split(' ').length));
 
-const isWord = (token: Token | undefined, ...words: string[]): boolean =>
+const isWord = (token: RequirementToken | undefined, ...words: string[]): boolean =>
   words.some((word) => word.toLowerCase() === token?.text.toLowerCase());
 
 /** Merges keywords of several words, such as `lost writes`, into one token each. */
-function mergeKeywords(tokens: readonly Token[]): Token[] {
-  const result: Token[] = [];
+function mergeKeywords(tokens: readonly RequirementToken[]): RequirementToken[] {
+  const result: RequirementToken[] = [];
   const keywordFrom = (start: number) =>
     KEYWORDS.get(
       result
@@ -136,7 +136,7 @@ function parseCondition(text: string, file: string, problems: Problems): ParsedR
       isYearly,
       textFor: (client) => text.replace(/\{[^{]*\{/, (start) => `${start} client: ${client},`),
     };
-  const reportError = (token: Token | undefined, message: string, allowed: readonly string[]) => {
+  const reportError = (token: RequirementToken | undefined, message: string, allowed: readonly string[]) => {
     const column = token?.column ?? text.trimEnd().length + 1;
     const isTypo = token !== undefined && intendedWord(token.text, allowed) !== null;
     addError(problems, { file, line: 1, column }, message, {
@@ -162,12 +162,19 @@ function parseCondition(text: string, file: string, problems: Problems): ParsedR
   );
 }
 
-type ErrorReporter = (token: Token | undefined, message: string, allowed: readonly string[]) => null;
+type ErrorReporter = (
+  token: RequirementToken | undefined,
+  message: string,
+  allowed: readonly string[],
+) => null;
 
-function parseTokens([first, ...rest]: readonly Token[], reportError: ErrorReporter): Condition | null {
+function parseTokens(
+  [first, ...rest]: readonly RequirementToken[],
+  reportError: ErrorReporter,
+): ConditionSource | null {
   if (/^p\d/i.test(first?.text ?? ''))
     return reportError(first, 'a percentile must be above 0 and at most 100', []);
-  const fixed = (yaml: string): Condition => ({ yaml, columnOf: () => first!.column });
+  const fixed = (yaml: string): ConditionSource => ({ yaml, columnOf: () => first!.column });
   if (isWord(first, 'no') && rest.length === 1) {
     if (isWord(rest[0], 'failover', 'failovers')) return fixed('{ failover: false }');
     const counted = THRESHOLD_NAMES.find((name) => {
@@ -186,9 +193,9 @@ function parseTokens([first, ...rest]: readonly Token[], reportError: ErrorRepor
 
 function parseLimit(
   subject: ThresholdName,
-  [relationToken, limit, of, client, extra]: readonly Token[],
+  [relationToken, limit, of, client, extra]: readonly RequirementToken[],
   reportError: ErrorReporter,
-): Condition | null {
+): ConditionSource | null {
   const { bounds, takesClient } = THRESHOLDS[subject];
   const isDeadline = bounds === 'deadline';
   const relations = isDeadline ? DEADLINE_RELATIONS : RELATIONS;
@@ -218,7 +225,7 @@ function parseLimit(
   return { yaml, columnOf };
 }
 
-function parsePercentile(token: Token | undefined): number | null {
+function parsePercentile(token: RequirementToken | undefined): number | null {
   const match = /^p(\d{1,2}(?:\.\d+)?|100)$/i.exec(token?.text ?? '');
   const percent = match === null ? 0 : Number(match[1]);
   return percent === 0 ? null : percent;

@@ -10,7 +10,7 @@ import { addError, fileStart, type Problems, throwIfErrors } from '../../util/pa
 import { firstOfEach } from '../../util/sorted.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { withWritingClient } from '../faults/testClients.ts';
-import { type Application, withClientLibraries } from '../runner/applications.ts';
+import { type ApplicationUnderTest, withClientLibraries } from '../runner/applications.ts';
 import { underNamedFaults } from './namedFaults.ts';
 import { parseRequirement, requireOption } from './parseRequirement.ts';
 import { assertNotYearly, readRequirementsFor } from './requirements.ts';
@@ -54,7 +54,7 @@ const expecting = (base: PreparedRun, expect: readonly Expectation[]): PreparedR
 export function withThresholds(
   target: PreparedRun,
   texts: readonly string[] = [],
-  applications: readonly Application[] = [],
+  applications: readonly ApplicationUnderTest[] = [],
 ): RunWithThresholds {
   const loaded = withClientLibraries(target, applications);
   if (texts.length === 0) return { prepared: loaded, namedRuns: [] };

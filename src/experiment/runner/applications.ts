@@ -17,7 +17,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 
-export interface Application {
+export interface ApplicationUnderTest {
   /** The name shown in reports. */
   readonly name: string;
   /** The value of `--client` that selects it, which may hold passwords. */
@@ -30,7 +30,7 @@ export interface Application {
 }
 
 /** @throws InputError if the library or an option of this `--client` value is invalid. */
-export function parseApplication(text: string, origin: NameOrigin): Application {
+export function parseApplication(text: string, origin: NameOrigin): ApplicationUnderTest {
   const { library, optionsText } = parseLibrary(text, origin);
   return {
     name: `${libraryLabel(library)} ${maskPasswordsIn(optionsText)}`.trim(),
@@ -45,11 +45,11 @@ export const originIn = ({ libraries = [] }: Deployment): NameOrigin => ({ used:
 
 /** The requested libraries, or else the deployment's own, or else all modelled ones. */
 export function selectApplications(
-  requested: readonly Application[],
+  requested: readonly ApplicationUnderTest[],
   { libraries: all = [], pinned = [] }: Deployment,
-): readonly Application[] {
+): readonly ApplicationUnderTest[] {
   if (requested.length > 0) return requested;
-  const applicationOf = (library: LibraryPlan, service?: string): Application => ({
+  const applicationOf = (library: LibraryPlan, service?: string): ApplicationUnderTest => ({
     name: libraryLabel(library) + (service === undefined ? '' : ` (${service})`),
     text: clientArgumentOf(library),
     library,
@@ -64,7 +64,9 @@ export function selectApplications(
 }
 
 /** The deployment's own libraries, unless a client of the run has one already. */
-export function untestedLibrariesOf({ scenario: { deployment, clients } }: PreparedRun): Application[] {
+export function untestedLibrariesOf({
+  scenario: { deployment, clients },
+}: PreparedRun): ApplicationUnderTest[] {
   if (deployment.sentinels.length === 0 || clients.some(({ library }) => library)) return [];
   const own = selectApplications([], deployment).filter(({ isOwn }) => isOwn);
   return firstOfEach(own, ({ library }) => JSON.stringify(library));
@@ -73,7 +75,7 @@ export function untestedLibrariesOf({ scenario: { deployment, clients } }: Prepa
 /** Replaces each client of the scenario with one copy per library. */
 export function withClientLibraries(
   prepared: PreparedRun,
-  applications: readonly Application[],
+  applications: readonly ApplicationUnderTest[],
 ): PreparedRun {
   if (applications.length === 0) return prepared;
   const { scenario, namedFaultClients } = prepared;

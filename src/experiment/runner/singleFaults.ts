@@ -76,7 +76,7 @@ export const failoversIn = ({ cases }: SingleFaultPlan): FirstFailover[] => [
 ];
 
 const LONG = null;
-type Steps = readonly (keyof DetectionLengths | typeof LONG)[];
+type FaultLengths = readonly (keyof DetectionLengths | typeof LONG)[];
 
 /**
  * The durations of a fault in its successive rounds. Faults of the master race with the
@@ -87,7 +87,7 @@ function stepsOf(
   hitsMaster: boolean,
   isAfterFailover: boolean,
   hasPods: boolean,
-): Steps {
+): FaultLengths {
   if (kind === 'restart' && !hasPods) return hitsMaster ? [LONG, LONG] : [LONG];
   if (hitsMaster && isAfterFailover)
     return hasPods ? [LONG, 'early'] : [LONG, 'early', 'detection', 'promotion'];
@@ -113,7 +113,7 @@ function boundariesMsOf({ kind, nodes }: SingleFault, group: MasterGroup, scenar
  * The steps that each corner repeats. A failover that precedes a fault has no corner, because the times decide which
  * replica its seed promotes.
  */
-function cornerStepsOf({ kind }: SingleFault, hitsMaster: boolean, isAfterFailover: boolean): Steps {
+function cornerStepsOf({ kind }: SingleFault, hitsMaster: boolean, isAfterFailover: boolean): FaultLengths {
   if (isAfterFailover) return [];
   if (hitsMaster) return kind === 'rollout' ? [LONG] : [LONG, 'early'];
   return kind === 'delete-pod' ? [LONG] : [];
@@ -143,7 +143,7 @@ function casesWith(
       (hit ? [hit] : fault.nodes).some((name) => servers.includes(name)),
     );
     const lengthsMs = detectionLengthsMs(deployment, group?.downAfterMs);
-    const lengthOf = (step: Steps[number]) =>
+    const lengthOf = (step: FaultLengths[number]) =>
       fault.kind === 'restart' ? RESTART_MS : step && lengthsMs[step];
     const [first, ...repeats] = steps.map((step) => ({ shortMs: lengthOf(step), corner: null }));
     const inCorners = cornerStepsOf(fault, hit !== undefined, isAfterFailover).flatMap((step) =>

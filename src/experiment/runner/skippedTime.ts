@@ -4,7 +4,7 @@
  */
 
 import { failoverTimeMs } from '../../domain/metrics/runMetrics.ts';
-import type { Gap, Skip } from '../../domain/metrics/writeOutage.ts';
+import type { Gap, TimeSkip } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 
 /** Returns the cost of an interval of simulated time. */
@@ -43,7 +43,7 @@ export class SkippedTime {
     return durationMs + this.waitedUs(1000 * (endMs - durationMs), 1000 * endMs) / 1000;
   }
 
-  get skips(): Skip[] {
+  get skips(): TimeSkip[] {
     return this.#windows.map(({ toUs, byUs }) => ({ atMs: toUs / 1000, durationMs: byUs / 1000 }));
   }
 

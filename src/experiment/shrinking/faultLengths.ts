@@ -7,7 +7,14 @@ import { type Action, actionDurationUs, type TimelineEntry } from '../../domain/
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { timelineOf } from './failingRun.ts';
-import { type Entries, endingActionOf, isRepairEntry, mayEnd, namesOf, withLength } from './timelineEdits.ts';
+import {
+  endingActionOf,
+  isRepairEntry,
+  mayEnd,
+  namesOf,
+  type TimelineEntries,
+  withLength,
+} from './timelineEdits.ts';
 
 /** The longest fault of each action. */
 export type FaultLengthsUs = ReadonlyMap<Action['do'], number>;
@@ -16,7 +23,7 @@ export type FaultLengthsUs = ReadonlyMap<Action['do'], number>;
 export const LENGTH_SAMPLE = { numRuns: 50, unbiased: true };
 
 /** A fault that nothing ends lasts until `endUs`. */
-export function longestFaultsOf(timelines: readonly Entries[], endUs = Infinity): FaultLengthsUs {
+export function longestFaultsOf(timelines: readonly TimelineEntries[], endUs = Infinity): FaultLengthsUs {
   const longest = new Map<Action['do'], number>();
   for (const timeline of timelines) {
     const names = timeline.flatMap(namesOf).filter((name) => !name.startsWith('@'));

@@ -16,10 +16,10 @@ import { type FaultLengthsUs, lengthened } from './faultLengths.ts';
 import { tuningSeeds } from './otherSeeds.ts';
 import { withOwnEnd, withRoles } from './roleTargets.ts';
 import {
-  type Entries,
   isRepairEntry,
   namesOf,
   shiftedFrom,
+  type TimelineEntries,
   withEarlierStart,
   withTargets,
 } from './timelineEdits.ts';
@@ -33,7 +33,7 @@ const EVENTS_PER_ENTRY = 3;
 const AWAITED_EVENTS: readonly EventName[] = [...SENTINEL_EVENTS, '+convert-to-slave', '+tilt', '-tilt'];
 
 /** The entry follows one of the events that preceded it in this run: at once, or as late as it did. */
-function* afterEvents(run: ArbitraryRun): Generator<Entries> {
+function* afterEvents(run: ArbitraryRun): Generator<TimelineEntries> {
   const timeline = timelineOf(run);
   const simulation = new Simulation(run.prepared, run.seed);
   const timed = simulation.timeline.entries;
@@ -59,7 +59,7 @@ function* afterEvents(run: ArbitraryRun): Generator<Entries> {
 }
 
 /** A fault lasts longer, or an entry and all later ones come later. */
-function* withMargins(run: ArbitraryRun, maxLengthsUs?: FaultLengthsUs): Generator<Entries> {
+function* withMargins(run: ArbitraryRun, maxLengthsUs?: FaultLengthsUs): Generator<TimelineEntries> {
   const { timeline, deployment } = run.prepared.scenario;
   const failoverUs = SECOND_US * Math.ceil(promptFailoverMs(deployment) / 1000);
   for (const byUs of [2 * SECOND_US, failoverUs]) {
@@ -82,7 +82,7 @@ const LATER_ROLES = [
 ] as const;
 
 /** A fault may hit a node before the seed gives it its role. It then waits for the role. */
-function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
+function* withLaterRoles(run: ArbitraryRun): Generator<TimelineEntries> {
   const { timeline, deployment } = run.prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
     for (const { kind, role, event } of isRepairEntry(entry) ? [] : LATER_ROLES) {
@@ -97,7 +97,7 @@ function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
   }
 }
 
-const lastEndUs = (timeline: Entries): number => Math.max(0, ...timeline.map(entryEndUs));
+const lastEndUs = (timeline: TimelineEntries): number => Math.max(0, ...timeline.map(entryEndUs));
 
 /** `run` must fail, and so does the result. */
 export function portableRun(run: ArbitraryRun, judge: Judge, maxLengthsUs?: FaultLengthsUs): ArbitraryRun {

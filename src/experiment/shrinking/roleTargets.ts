@@ -12,10 +12,10 @@ import { Simulation } from '../../simulation/run/simulation.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { timelineOf, withTimeline } from './failingRun.ts';
 import {
-  type Entries,
   endingActionOf,
   isRepairEntry,
   namesOf,
+  type TimelineEntries,
   withLength,
   withTargets,
 } from './timelineEdits.ts';
@@ -46,11 +46,11 @@ function asRoles(target: Target, roles: NodesByRole): Target {
 
 /** The role moves on during the fault, so a `start` by name becomes the `for` of the fault. */
 export function withOwnEnd(
-  timeline: Entries,
+  timeline: TimelineEntries,
   index: number,
   fault: TimelineEntry,
   nodes: readonly string[],
-): Entries {
+): TimelineEntries {
   const { verb, atUs } = timeline[index]!;
   const repair = timeline
     .slice(index + 1)

@@ -8,10 +8,10 @@ import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { type Judge, timelineOf, withTimeline } from './failingRun.ts';
 import type { FaultLengthsUs } from './faultLengths.ts';
 import {
-  type Entries,
   isRepairEntry,
   mayEnd,
   namesOf,
+  type TimelineEntries,
   withEarlierStart,
   withLength,
   withTargets,
@@ -28,7 +28,7 @@ export interface ShrinkOptions {
 const MAX_SIMPLIFY_ATTEMPTS = 60;
 
 /** The faults that stay until the end of the run. */
-function lastingFaultsOf(timeline: Entries, nodes: readonly string[]): Entries {
+function lastingFaultsOf(timeline: TimelineEntries, nodes: readonly string[]): TimelineEntries {
   return timeline.filter(
     (fault, index) =>
       actionDurationUs(fault.verb) === null &&
@@ -38,10 +38,10 @@ function lastingFaultsOf(timeline: Entries, nodes: readonly string[]): Entries {
 
 /** The timeline without one entry, or without a fault and its repair. */
 export function* smallerTimelines(
-  timeline: Entries,
+  timeline: TimelineEntries,
   deployment: Deployment,
   { keepsRepairs = false }: ShrinkOptions,
-): Generator<Entries> {
+): Generator<TimelineEntries> {
   const { nodes } = faultTargetsOf(deployment);
   const lasting = lastingFaultsOf(timeline, nodes);
   for (const [index, entry] of timeline.entries()) {
@@ -63,7 +63,7 @@ function wholeSecondsNear(us: number, upFirst = false): number[] {
 }
 
 /** The timeline with an earlier start, one target less, or a time in whole seconds. */
-function* simplerTimelines(timeline: Entries): Generator<Entries> {
+function* simplerTimelines(timeline: TimelineEntries): Generator<TimelineEntries> {
   yield* withEarlierStart(timeline);
   for (const [index, entry] of timeline.entries()) {
     for (const name of isRepairEntry(entry) ? [] : namesOf(entry)) {
@@ -79,7 +79,11 @@ function* simplerTimelines(timeline: Entries): Generator<Entries> {
   }
 }
 
-function firstFailing(run: ArbitraryRun, timelines: Iterable<Entries>, judge: Judge): ArbitraryRun | null {
+function firstFailing(
+  run: ArbitraryRun,
+  timelines: Iterable<TimelineEntries>,
+  judge: Judge,
+): ArbitraryRun | null {
   for (const timeline of timelines) {
     const candidate = withTimeline(run, timeline);
     if (judge(candidate) !== null) return candidate;

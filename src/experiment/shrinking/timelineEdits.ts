@@ -5,7 +5,7 @@ import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenar
 import { targetsOf } from '../../simulation/run/timeline.ts';
 import { SECOND_US } from '../../util/time.ts';
 
-export type Entries = readonly TimelineEntry[];
+export type TimelineEntries = readonly TimelineEntry[];
 
 export const isRepairEntry = ({ verb }: TimelineEntry): boolean => isRepair(toRecordedAction(verb));
 
@@ -41,11 +41,11 @@ export const withLength = (entry: TimelineEntry, forUs: number | null): Timeline
 });
 
 /** Moves the entry at `index` and all later ones. */
-export const shiftedFrom = (timeline: Entries, index: number, byUs: number): Entries =>
+export const shiftedFrom = (timeline: TimelineEntries, index: number, byUs: number): TimelineEntries =>
   timeline.map((entry, position) => (position < index ? entry : { ...entry, atUs: entry.atUs + byUs }));
 
 /** The timeline without the whole seconds before its first entry, if there are any. */
-export function withEarlierStart(timeline: Entries): Entries[] {
+export function withEarlierStart(timeline: TimelineEntries): TimelineEntries[] {
   const idleUs = Math.floor((timeline[0]?.atUs ?? 0) / SECOND_US) * SECOND_US;
   return idleUs > 0 ? [shiftedFrom(timeline, 0, -idleUs)] : [];
 }

@@ -14,7 +14,7 @@ import { adviceText, reworded } from './diagnosis/advice.ts';
 import { combined, type Facts, type RuleFinding } from './diagnosis/fact.ts';
 import { checkInvariants } from './diagnosis/invariants.ts';
 import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
-import { answerTo, assumptionsAbout, questionOf, type Report } from './diagnosis/question.ts';
+import { answerTo, assumptionsAbout, type DiagnosedExplanation, questionOf } from './diagnosis/question.ts';
 import { replyFacts } from './diagnosis/replyFacts.ts';
 import {
   type DraftFinding,
@@ -81,7 +81,7 @@ function concluded(
   drafts: readonly DraftFinding[],
   durationMs: number,
   isAnswered: (point: OpenPoint) => boolean,
-): Pick<Report, 'findings' | 'question' | 'asked'> {
+): Pick<DiagnosedExplanation, 'findings' | 'question' | 'asked'> {
   const textOf = (point: OpenPoint) =>
     isRequest(point) && isAnswered(point) ? point.open : pointText(point);
   const all = drafts.map((draft) => ({ ...draft, toChange: draft.toChange.map(adviceText) }));
@@ -130,7 +130,7 @@ export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
 function diagnoseWith(
   { run, states = [], ruleFindings }: IncidentEvidence,
   answers: readonly Facts[],
-): Report {
+): DiagnosedExplanation {
   const view = run === undefined ? null : logViewOf(withoutMixedHistory(run));
   const logs = view === null ? [] : nodeLogsOf(view.logs);
   const matches = matchSignatures(logs);

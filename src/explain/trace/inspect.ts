@@ -14,7 +14,7 @@ import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatBytes, formatNumber } from '../../util/text/format.ts';
 import { masterView } from '../masterView.ts';
 import { createStateReader } from '../observeRun.ts';
-import { type Field, messageFields, shortId } from './messageFields.ts';
+import { type MessageField, messageFields, shortId } from './messageFields.ts';
 import { rowsOf } from './messageTable.ts';
 import { clientSnapshot, serverSnapshot } from './nodeSnapshots.ts';
 import { logMessages } from './recordTrace.ts';
@@ -23,7 +23,7 @@ import { replicationSnapshot } from './replicationSnapshot.ts';
 /** A node or client, or a row of the trace's message table. */
 export type InspectionTarget = { readonly node: string; readonly atMs: number } | { readonly row: number };
 
-export function inspect(prepared: PreparedRun, seed: number, target: InspectionTarget): Field[] {
+export function inspect(prepared: PreparedRun, seed: number, target: InspectionTarget): MessageField[] {
   const simulation = new Simulation(prepared, seed);
   if ('row' in target) {
     const { log } = logMessages(simulation);
@@ -43,7 +43,7 @@ export function inspect(prepared: PreparedRun, seed: number, target: InspectionT
   return process.status === 'stopped' ? [['Process', 'paused'], ...fields] : fields;
 }
 
-function serverFields({ cluster }: Simulation, name: string): Field[] {
+function serverFields({ cluster }: Simulation, name: string): MessageField[] {
   const process = processOf(cluster, name);
   const state = process.state as RedisState;
   const { master, link } = serverSnapshot(cluster, name, process);
@@ -88,18 +88,18 @@ function instanceText(state: SentinelState, instance: Instance): string {
   return words.join(', ');
 }
 
-function sentinelFields({ cluster, zeroUs }: Simulation, name: string): Field[] {
+function sentinelFields({ cluster, zeroUs }: Simulation, name: string): MessageField[] {
   const state = processOf(cluster, name).state as SentinelState;
   const reader = createStateReader(cluster, name, cluster.world.nowUs, zeroUs);
   const viewsOf = (ids: readonly number[]) =>
     ids
       .map((id) => state.instances[id]!)
-      .map((instance): Field => {
+      .map((instance): MessageField => {
         const former = reader.isFormer(instance.address) ? ', at a former address' : '';
         return [`Sees ${reader.nameOf(instance.address)} as`, instanceText(state, instance) + former];
       })
       .sort();
-  const masters = state.masterIds.flatMap((id): Field[] => {
+  const masters = state.masterIds.flatMap((id): MessageField[] => {
     const master = state.instances[id]!;
     const { vote, quorum } = masterView(state, master, reader);
     // A switch of master or a restart clears the candidate, but the vote of that epoch stays used.
@@ -118,7 +118,7 @@ function sentinelFields({ cluster, zeroUs }: Simulation, name: string): Field[] 
   ];
 }
 
-function clientFields({ cluster }: Simulation, name: string): Field[] {
+function clientFields({ cluster }: Simulation, name: string): MessageField[] {
   const process = processOf(cluster, name);
   const { server, failure } = clientSnapshot(cluster, name, process, createEndpointResolver(cluster));
   return [

@@ -8,14 +8,14 @@ import type { Exchange } from './exchangeLog.ts';
 import { messageText, streamText } from './messageKinds.ts';
 import { ADDRESS_OR_ID, formatUs } from './traceLines.ts';
 
-export type Field = readonly [name: string, value: string];
+export type MessageField = readonly [name: string, value: string];
 
 const ID_LENGTH = 40;
 const MAX_VALUE_LENGTH = 200;
 
 export const shortId = (id: string) => (id.length === ID_LENGTH ? `${id.slice(0, 8)}…` : id);
 
-function requestFields(message: Message): Field[] {
+function requestFields(message: Message): MessageField[] {
   if ('payload' in message && typeof message.payload === 'object') {
     const { sentinelRunId, currentEpoch, masterName, masterIp, masterPort, masterConfigEpoch } =
       message.payload;
@@ -60,11 +60,11 @@ function replyText(request: Message, reply: Message): string {
   return `down: ${down === '1' ? 'yes' : 'no'}\nvote: ${vote}`;
 }
 
-export function messageFields(exchange: Exchange, { cluster, zeroUs }: Simulation): Field[] {
+export function messageFields(exchange: Exchange, { cluster, zeroUs }: Simulation): MessageField[] {
   const { message, answer, sentUs, arrivedUs, answeredUs } = exchange;
   const { names } = nodeNamingOf(cluster);
   const delay = (us: number) => (us < 0 ? 'never' : `after ${formatUs(us - sentUs)}`);
-  const fields: Field[] = [
+  const fields: MessageField[] = [
     ...requestFields(message),
     ['Sent at', formatTime(toMs(sentUs - zeroUs))],
     ['Arrives', delay(arrivedUs)],

@@ -15,14 +15,12 @@ import {
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
 import { countInProgress } from '../../../models/sentinel/reconfiguration.ts';
-import type { Process } from '../../engine/worldState.ts';
+import type { Process, ProcessStatus } from '../../engine/worldState.ts';
 import { type createEndpointResolver, presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { agreeingSentinels, type MasterView, masterView } from '../masterView.ts';
 import { createStateReader } from '../observeRun.ts';
-
-export type ProcessStatus = Process['status'];
 
 interface MinReplicas {
   readonly good: number;

@@ -9,8 +9,8 @@ import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { toMs } from '../../util/time.ts';
 
-export type DiscardCause = 'restart' | 'full resync' | 'deletion or eviction';
-type WriteStatus = 'held' | DiscardCause;
+export type TracedDiscardCause = 'restart' | 'full resync' | 'deletion or eviction';
+type WriteStatus = 'held' | TracedDiscardCause;
 
 /** Writes that one master acknowledged without a pause, between two times in ms after time zero. */
 export interface StreamPart {

@@ -4,14 +4,14 @@ import { posix } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { SENTINEL_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
-import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
-import { type Machine, omitFirewall, omitTask, type Walk } from './hosts.ts';
-import type { Line } from './jinja/render.ts';
+import { configFilesOn, directiveOf, type HostConfigFile, machinesOf } from './configFiles.ts';
+import { type AnsibleMachine, omitFirewall, omitTask, type PlaybookWalk } from './hosts.ts';
+import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS, placeholderFor, Unknown, unknownIn } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { splitWords, unquote } from './variables.ts';
 
-function append({ machine, path }: ConfigFile, added: readonly Line[]): void {
+function append({ machine, path }: HostConfigFile, added: readonly RenderedLine[]): void {
   const file = machine.files.get(path)!;
   const lines = [...file.lines, ...added];
   const endsReplication = added.some(
@@ -56,7 +56,7 @@ const SENDS_INPUT =
   /\|(?<!\|\||\b(?:ping|info|role|yes)\b[\w "']*\|)\s*(?:sudo\s+)?[^\s|]*(?:redis|valkey)-cli\b|(?:redis|valkey)-cli\b[^|;&]*\s<(?!\s*\/dev\/null)/i;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
-function readSentCommands(walk: Walk, own: Machine, line: Line): void {
+function readSentCommands(walk: PlaybookWalk, own: AnsibleMachine, line: RenderedLine): void {
   for (const [, options, command] of line.text.matchAll(SENT_COMMAND)) {
     const optionOf = (flag: string, fallback: string): string =>
       unquote(new RegExp(`\\s-${flag}\\s+(\\S+)`).exec(options!)?.[1] ?? fallback);
@@ -86,7 +86,7 @@ function readSentCommands(walk: Walk, own: Machine, line: Line): void {
 }
 
 /** Makes each directive that the command names uncertain, or the whole file if it names none. */
-function readFileChange(machine: Machine, { text, at }: Line): void {
+function readFileChange(machine: AnsibleMachine, { text, at }: RenderedLine): void {
   const changed = /\b(?:sed|perl)\b.*\s-(?:\w*i|-in-place).*|\btee\s.*|>\s*\S+/g;
   const targets = text
     .match(changed)
@@ -115,7 +115,7 @@ function readFileChange(machine: Machine, { text, at }: Line): void {
       );
 }
 
-function readServiceCommands({ services }: Machine, { text, at }: Line): void {
+function readServiceCommands({ services }: AnsibleMachine, { text, at }: RenderedLine): void {
   for (const [command] of text.matchAll(/(?<![\w.-])(?:systemctl|service)\s[^|;&]*/g)) {
     const words = command.split(/\s+/);
     const now = words.includes('--now') ? words : [];
@@ -127,14 +127,14 @@ function readServiceCommands({ services }: Machine, { text, at }: Line): void {
   }
 }
 
-export function copyFile(machine: Machine, from: string, to: string): void {
+export function copyFile(machine: AnsibleMachine, from: string, to: string): void {
   const file = machine.files.get(from);
   if (file !== undefined && to.endsWith('.conf') && !/backup|bak|orig/.test(to))
     machine.files.set(to, { ...file, copyOf: from });
 }
 
-function joinContinued(lines: readonly Line[]): Line[] {
-  const joined: Line[] = [];
+function joinContinued(lines: readonly RenderedLine[]): RenderedLine[] {
+  const joined: RenderedLine[] = [];
   for (const line of lines) {
     const last = joined.at(-1);
     if (last?.text.endsWith('\\')) last.text = `${last.text.slice(0, -1)} ${line.text}`;
@@ -143,7 +143,11 @@ function joinContinued(lines: readonly Line[]): Line[] {
   return joined;
 }
 
-export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[]): void {
+export function readCommands(
+  walk: PlaybookWalk,
+  machine: AnsibleMachine,
+  lines: readonly RenderedLine[],
+): void {
   const branches = lines.some(({ text }) => /^\s*(?:if|case)\s/.test(text));
   for (const line of joinContinued(lines)) {
     if (branches) line.dependsOn ??= new Unknown('a script that is not run');
@@ -162,7 +166,7 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
 }
 
 /** An argument such as `--replicaof` overrides the config file. */
-export function readStartArguments(machine: Machine, lines: readonly Line[]): void {
+export function readStartArguments(machine: AnsibleMachine, lines: readonly RenderedLine[]): void {
   for (const { text, at, dependsOn } of joinContinued(lines)) {
     const [, rest] = /(?:redis|valkey)-(?:server|sentinel)\b(.*--.*)/.exec(text) ?? [];
     if (rest === undefined) continue;

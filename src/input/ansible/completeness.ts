@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { COPY_HINT } from '../waysOut.ts';
-import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
-import type { Service, Walk } from './hosts.ts';
+import { type HostConfigFile, linesNamed, wordsOf } from './configFiles.ts';
+import type { PlaybookWalk, SystemService } from './hosts.ts';
 import { ABOUT_REDIS, refuse, withYamlEndings } from './projectFiles.ts';
-import type { Rendering } from './renderProject.ts';
+import type { RenderedProject } from './renderProject.ts';
 import { unknownOf } from './unknownLines.ts';
 
-function inputHint({ project: { roles, files }, usedFiles }: Walk): string {
+function inputHint({ project: { roles, files }, usedFiles }: PlaybookWalk): string {
   const unused = roles.find((role) => {
     const tasks = files.firstFile(withYamlEndings(join(role, 'tasks', 'main'))) ?? '';
     return !usedFiles.has(tasks) && /sentinel/i.test(files.textOf(tasks));
@@ -20,7 +20,7 @@ function inputHint({ project: { roles, files }, usedFiles }: Walk): string {
   return 'pass the playbook, inventory or variables that you deploy with --file';
 }
 
-function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering): string | null {
+function missingPartOf({ configs, walk, playbooks, inventoryFiles }: RenderedProject): string | null {
   const lines = configs.flatMap(({ allLines }) => allLines);
   if (linesNamed(lines, 'monitor').length === 0) return "writes a Sentinel's config with a master";
   if (!configs.some(({ kind }) => kind === 'redis')) return "writes a server's config";
@@ -42,13 +42,13 @@ function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering):
 }
 
 /** Packages differ in these lines, and so in whether an edit finds them. */
-function restsOnPackage({ allLines }: ConfigFile): boolean {
+function restsOnPackage({ allLines }: HostConfigFile): boolean {
   return [...linesNamed(allLines, 'bind').slice(-1), ...linesNamed(allLines, 'monitor')].some(
     ({ isAssumed }) => isAssumed,
   );
 }
 
-export function refuseUnknownFiles({ configs, walk }: Rendering): void {
+export function refuseUnknownFiles({ configs, walk }: RenderedProject): void {
   const decisive = walk.omissions.find(({ isDecisive }) => isDecisive);
   if (decisive !== undefined) refuse(decisive.at, decisive.text, decisive.wayOut ?? COPY_HINT);
   const partial = configs.find((config) => config.isPartial || restsOnPackage(config));
@@ -56,7 +56,7 @@ export function refuseUnknownFiles({ configs, walk }: Rendering): void {
     refuse(partial.at, 'this task edits a config file whose other lines are not in the project', COPY_HINT);
 }
 
-export function refuseIncomplete(rendering: Rendering): void {
+export function refuseIncomplete(rendering: RenderedProject): void {
   const { walk, playbooks, configs } = rendering;
   const missing = missingPartOf(rendering);
   const causes = ['ansible-file', 'ansible-task'].flatMap((kind) =>
@@ -101,8 +101,8 @@ export function refuseIncomplete(rendering: Rendering): void {
   }
 }
 
-function reportUnstartedNodes(configs: readonly ConfigFile[], problems: Problems): void {
-  const servicesOf = ({ machine, kind }: ConfigFile): Service[] =>
+function reportUnstartedNodes(configs: readonly HostConfigFile[], problems: Problems): void {
+  const servicesOf = ({ machine, kind }: HostConfigFile): SystemService[] =>
     [...machine.services]
       .filter(([name]) => ABOUT_REDIS.test(name) && /sentinel/i.test(name) === (kind === 'sentinel'))
       .map(([, service]) => service);
@@ -118,7 +118,7 @@ function reportUnstartedNodes(configs: readonly ConfigFile[], problems: Problems
   }
 }
 
-export function reportOmissions({ walk, configs }: Rendering, problems: Problems): void {
+export function reportOmissions({ walk, configs }: RenderedProject, problems: Problems): void {
   for (const { at, item, text, wayOut } of walk.omissions)
     addNotChecked(problems, at, item, wayOut === undefined ? text : `${text}. To check that, ${wayOut}`);
   for (const { at, text, host } of walk.doubts)

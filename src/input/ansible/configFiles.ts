@@ -2,45 +2,45 @@
 import { posix } from 'node:path';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
-import type { HostFile, Machine, Walk } from './hosts.ts';
-import type { Line } from './jinja/render.ts';
+import type { AnsibleMachine, HostFile, PlaybookWalk } from './hosts.ts';
+import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { unquote } from './variables.ts';
 
-export interface ConfigFile extends HostFile {
-  readonly machine: Machine;
+export interface HostConfigFile extends HostFile {
+  readonly machine: AnsibleMachine;
   readonly path: string;
   /** Its own, and those of the files that it includes. */
   readonly paths: readonly string[];
   readonly kind: 'redis' | 'sentinel';
   readonly port: string;
   /** With those of the files that it includes. */
-  readonly allLines: readonly Line[];
+  readonly allLines: readonly RenderedLine[];
 }
 
 /** An unknown part is a `?`. */
-export const wordsOf = ({ text }: Line): string[] =>
+export const wordsOf = ({ text }: RenderedLine): string[] =>
   text.replace(PLACEHOLDERS, '?').trim().split(/\s+/).map(unquote);
 
 /** The current name, without the word `sentinel`. Empty for a comment. */
-export function directiveOf(line: Line): string {
+export function directiveOf(line: RenderedLine): string {
   if (/^\s*(?:#|$)/.test(line.text)) return '';
   const [first = '', second = first] = wordsOf(line).map((word) => word.toLowerCase());
   return first === 'sentinel' ? second : (canonicalDirective(first) ?? first);
 }
 
-export const linesNamed = (lines: readonly Line[], directive: string): Line[] =>
+export const linesNamed = (lines: readonly RenderedLine[], directive: string): RenderedLine[] =>
   lines.filter((line) => directiveOf(line) === directive);
 
-export function pathsMatching({ files }: Machine, pattern: string): string[] {
+export function pathsMatching({ files }: AnsibleMachine, pattern: string): string[] {
   const name = segmentPattern(posix.basename(pattern));
   const isInFolder = (path: string): boolean =>
     !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
   return [...files.keys()].filter((path) => isInFolder(path) && name.test(posix.basename(path))).sort();
 }
 
-function withIncluded(machine: Machine, path: string, seen: Set<string>): Line[] {
+function withIncluded(machine: AnsibleMachine, path: string, seen: Set<string>): RenderedLine[] {
   if (seen.has(path)) return [];
   seen.add(path);
   return machine.files.get(path)!.lines.flatMap((line) => {
@@ -53,7 +53,7 @@ function withIncluded(machine: Machine, path: string, seen: Set<string>): Line[]
   });
 }
 
-function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null {
+function kindOf(path: string, lines: readonly RenderedLine[]): HostConfigFile['kind'] | null {
   if (
     /\.(?:sh|service|ya?ml|acl|md|py|env)$|\/(?:init\.d|logrotate\.d|systemd|default|sysconfig|haproxy|supervisor.*|(?:sysctl|limits|tmpfiles)\.d)\//.test(
       path,
@@ -70,7 +70,7 @@ function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null
   return names.includes('sentinel') || /sentinel/i.test(posix.basename(path)) ? 'sentinel' : 'redis';
 }
 
-export function configFilesOn(machine: Machine): ConfigFile[] {
+export function configFilesOn(machine: AnsibleMachine): HostConfigFile[] {
   const parts = new Set<string>();
   const configs = [...machine.files].flatMap(([path, file]) => {
     const seen = new Set<string>();
@@ -87,7 +87,7 @@ export function configFilesOn(machine: Machine): ConfigFile[] {
   return configs.filter(({ path }) => !parts.has(path));
 }
 
-export function machinesOf({ inventory, hosts }: Walk): Machine[] {
+export function machinesOf({ inventory, hosts }: PlaybookWalk): AnsibleMachine[] {
   return [
     ...new Set([...inventory.hosts.keys(), 'localhost'].flatMap((name) => hosts.get(name)?.machine ?? [])),
   ];

@@ -1,7 +1,7 @@
 /** What becomes of Ansible's keywords, the options of ansible.cfg and the arguments of modules. Any other is not checked. */
 
 import { type Coverage, coverageTable } from '../../domain/deployment/coverage.ts';
-import { attempt, toDict, toText, Unknown, type Value } from './jinja/values.ts';
+import { attempt, type JinjaValue, toDict, toText, Unknown } from './jinja/values.ts';
 
 const within = (owner: string, names: string): string => ` ${names.trim().replace(/\S+/g, `${owner}.$&`)} `;
 
@@ -129,7 +129,7 @@ export const kindOfModule = (module: string): ModuleKind =>
   (Object.entries(MODULE_KINDS).find(([, names]) => names.test(module))?.[0] ?? 'other') as ModuleKind;
 
 /** Undefined if the table lacks the name. */
-export function coverageOf(written: string, value: Value = null): Coverage | undefined {
+export function coverageOf(written: string, value: JinjaValue = null): Coverage | undefined {
   const name = written.replace(/^with_.*/, 'with_').replaceAll('-', '_');
   const text = attempt(() => toText(value).toLowerCase());
   const plain =
@@ -141,8 +141,8 @@ export function coverageOf(written: string, value: Value = null): Coverage | und
 }
 
 /** Whether `module_defaults` has only arguments that are irrelevant. */
-function areDefaultsIrrelevant(defaults: Value): boolean {
-  const isIrrelevant = ([module, args]: [Value, Value]): boolean => {
+function areDefaultsIrrelevant(defaults: JinjaValue): boolean {
+  const isIrrelevant = ([module, args]: [JinjaValue, JinjaValue]): boolean => {
     const kind = kindOfModule(toText(module).split('.').at(-1)!);
     return [...toDict(args)].every(
       ([name, value]) => coverageOf(`${kind}.${toText(name)}`, value)?.class === 'irrelevant',
@@ -152,7 +152,7 @@ function areDefaultsIrrelevant(defaults: Value): boolean {
 }
 
 /** Null if it is simulated or irrelevant. A name that the table lacks may be a part of a password, and is not quoted. */
-export function doubtAbout(noun: string, name: string, value: Value): string | null {
+export function doubtAbout(noun: string, name: string, value: JinjaValue): string | null {
   if (name === 'module_defaults' && areDefaultsIrrelevant(value)) return null;
   const coverage = coverageOf(name, value);
   if (coverage === undefined) return `the effect of this ${noun} is unknown`;

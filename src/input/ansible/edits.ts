@@ -1,6 +1,6 @@
 /** What `lineinfile`, `blockinfile` and `replace` make of the lines of a file. */
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { type Line, textOfLines } from './jinja/render.ts';
+import { type RenderedLine, textOfLines } from './jinja/render.ts';
 import { expandMatch, isYes, replaceMatches, type Unknown, unsupported, withRegex } from './jinja/values.ts';
 
 export interface EditArguments {
@@ -8,23 +8,27 @@ export interface EditArguments {
   /** Empty if the task has none of these arguments. */
   text(...names: string[]): string;
   /** Like `text`, but an unknown part becomes a placeholder. */
-  lines(...names: string[]): Line[];
+  lines(...names: string[]): RenderedLine[];
 }
 
-type Edit = (lines: readonly Line[], args: EditArguments) => readonly Line[];
+type LineEdit = (lines: readonly RenderedLine[], args: EditArguments) => readonly RenderedLine[];
 
 /** Ansible matches a line with its newline, which the last one may lack. */
-function withNewline(line: Line, lines: readonly Line[]): string {
+function withNewline(line: RenderedLine, lines: readonly RenderedLine[]): string {
   return line === lines.at(-1) && !line.isAssumed ? line.text : `${line.text}\n`;
 }
 
-function matching(lines: readonly Line[], pattern: string): Line[] {
+function matching(lines: readonly RenderedLine[], pattern: string): RenderedLine[] {
   return withRegex(pattern, '', (regex) =>
     lines.filter((line) => withNewline(line, lines) !== '' && regex.test(withNewline(line, lines))),
   );
 }
 
-function insert(lines: readonly Line[], added: readonly Line[], args: EditArguments): Line[] {
+function insert(
+  lines: readonly RenderedLine[],
+  added: readonly RenderedLine[],
+  args: EditArguments,
+): RenderedLine[] {
   const before = args.text('insertbefore');
   const pattern = before || args.text('insertafter') || 'EOF';
   if (pattern === 'BOF') return [...added, ...lines];
@@ -35,7 +39,7 @@ function insert(lines: readonly Line[], added: readonly Line[], args: EditArgume
   return lines.toSpliced(lines.indexOf(anchor) + Number(before === ''), 0, ...added);
 }
 
-const lineinfile: Edit = (lines, args) => {
+const lineinfile: LineEdit = (lines, args) => {
   const added = args.lines('line', 'value');
   const pattern = args.text('regexp', 'regex') || args.text('search_string').replace(/\W/g, '\\$&');
   const equal = lines.filter(({ text }) => text === textOfLines(added));
@@ -51,7 +55,7 @@ const lineinfile: Edit = (lines, args) => {
   return lines.toSpliced(lines.indexOf(old), 1, ...added);
 };
 
-const blockinfile: Edit = (lines, args) => {
+const blockinfile: LineEdit = (lines, args) => {
   const marker = args.text('marker') || '# {mark} ANSIBLE MANAGED BLOCK';
   const markers = ['begin', 'end'].map((side) => ({
     text: marker.replace('{mark}', args.text(`marker_${side}`) || side.toUpperCase()),
@@ -67,7 +71,7 @@ const blockinfile: Edit = (lines, args) => {
     : lines.toSpliced(first, last - first + 1, ...block);
 };
 
-const replace: Edit = (lines, args) => {
+const replace: LineEdit = (lines, args) => {
   if (args.text('after', 'before') !== '') unsupported('an argument of replace');
   const added = args.lines('replace');
   const result = withRegex(args.text('regexp'), 'gm', (regex) =>
@@ -80,10 +84,16 @@ const replace: Edit = (lines, args) => {
   return result.split('\n').map((text) => old.get(text) ?? { text, at: args.at, dependsOn });
 };
 
-export const EDITS: ReadonlyMap<string, Edit> = new Map(Object.entries({ lineinfile, blockinfile, replace }));
+export const EDITS: ReadonlyMap<string, LineEdit> = new Map(
+  Object.entries({ lineinfile, blockinfile, replace }),
+);
 
 /** The lines of a file that has one of two contents. Those that only one has are uncertain. */
-export function eitherOf(one: readonly Line[], other: readonly Line[], dependsOn: Unknown): Line[] {
+export function eitherOf(
+  one: readonly RenderedLine[],
+  other: readonly RenderedLine[],
+  dependsOn: Unknown,
+): RenderedLine[] {
   const [inOne, inOther] = [one, other].map((lines) => new Set(lines.map(({ text }) => text)));
   return [
     ...one.map((line) => (inOther!.has(line.text) ? line : { ...line, dependsOn })),

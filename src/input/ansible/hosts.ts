@@ -11,28 +11,35 @@ import type { ModuleKind } from './coverage.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
 import { noteMistake, takeAssumptions } from './jinja/assumptions.ts';
 import { flatten } from './jinja/builtins.ts';
-import type { Line } from './jinja/render.ts';
+import type { RenderedLine } from './jinja/render.ts';
 import {
   type Dict,
   dictOf,
+  type JinjaValue,
   LazyDict,
-  type Lookup,
   OMITTED,
   storedValue,
   Undefined,
   Unknown,
-  type Value,
+  type VariableLookup,
 } from './jinja/values.ts';
 import type { Project } from './project.ts';
 import { wayToGive, withYamlEndings } from './projectFiles.ts';
-import type { Task } from './taskSyntax.ts';
-import { dictFromYaml, fromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
+import type { AnsibleTask } from './taskSyntax.ts';
+import {
+  dictFromYaml,
+  fromYaml,
+  isEncrypted,
+  lookupOf,
+  SECRET_NAME,
+  type VariableLayer,
+} from './variables.ts';
 
 export interface HostFile {
-  readonly lines: readonly Line[];
+  readonly lines: readonly RenderedLine[];
   readonly at: Position;
   /** The unknown condition of the task that first wrote it. */
-  readonly condition?: Condition | undefined;
+  readonly condition?: TaskCondition | undefined;
   /** Set if tasks only edit it, so that its other lines are unknown. */
   readonly isPartial?: boolean;
   /** Set if tasks only edit it, and its other lines are those of a package. */
@@ -40,18 +47,18 @@ export interface HostFile {
   readonly copyOf?: string;
 }
 
-export interface Condition {
+export interface TaskCondition {
   readonly text: string;
   readonly at: Position;
   readonly unknown: Unknown;
 }
 
-export interface Service {
+export interface SystemService {
   readonly isStarted: boolean;
   readonly at: Position;
 }
 
-export interface Machine {
+export interface AnsibleMachine {
   readonly label: string;
   readonly at: Position;
   readonly address: string;
@@ -61,17 +68,17 @@ export interface Machine {
   readonly names: Set<string>;
   readonly files: Map<string, HostFile>;
   /** The last task about each service. */
-  readonly services: Map<string, Service>;
+  readonly services: Map<string, SystemService>;
   /** The facts that were asked for its address, such as `eth1`. */
   readonly interfaces: Set<string>;
   /** The value of `redis_version` where a config was written. */
   version?: string;
 }
 
-export interface Host {
+export interface AnsibleHost {
   readonly entry: InventoryHost;
-  readonly machine: Machine;
-  readonly includedVariables: Layer[];
+  readonly machine: AnsibleMachine;
+  readonly includedVariables: VariableLayer[];
   /** From `set_fact` and `register`. */
   readonly setFacts: Dict;
   readonly notified: Set<string>;
@@ -80,9 +87,9 @@ export interface Host {
 
 /** One run of a task that may concern Redis. */
 export interface TaskRun {
-  readonly task: Task;
+  readonly task: AnsibleTask;
   readonly kind: ModuleKind;
-  readonly machine: Machine;
+  readonly machine: AnsibleMachine;
   /** Rendered. */
   readonly args: Dict;
   /** The arguments that say what it acts on. */
@@ -121,22 +128,22 @@ export interface Omission {
 /** The facts of a Linux distribution. */
 export type System = Readonly<Record<string, string>>;
 
-export interface Walk {
+export interface PlaybookWalk {
   readonly project: Project;
   readonly inventory: Inventory;
   readonly inventoryFolder: string;
   readonly system: System;
-  readonly extraVariables: Layer[];
-  readonly hosts: Map<string, Host>;
+  readonly extraVariables: VariableLayer[];
+  readonly hosts: Map<string, AnsibleHost>;
   readonly omissions: Omission[];
   readonly doubts: Doubt[];
   readonly runs: TaskRun[];
   readonly summaries: RenderedTask[];
   readonly usedFiles: Set<string>;
   /** The contents of `group_vars` and `host_vars`, by path. */
-  readonly layers: Map<string, readonly [readonly Layer[], readonly Omission[]]>;
+  readonly layers: Map<string, readonly [readonly VariableLayer[], readonly Omission[]]>;
   /** Valid until the playbook's folder or the host's groups change. */
-  readonly layersByHost: Map<string, readonly Layer[]>;
+  readonly layersByHost: Map<string, readonly VariableLayer[]>;
   playbookFolder: string;
   usesSystem?: true;
   usesHostnames?: true;
@@ -148,12 +155,17 @@ export const isPlaceholder = (host: string): boolean =>
     host,
   );
 
-export function omitTask({ omissions }: Walk, at: Position, text: string, wayOut?: string): void {
+export function omitTask({ omissions }: PlaybookWalk, at: Position, text: string, wayOut?: string): void {
   omissions.push({ at, item: 'ansible-task', text, wayOut });
 }
 
 /** A file that is chosen by the version of the system usually names packages. Any other choice can change the configs. */
-export function omitIncludedFile({ omissions }: Walk, at: Position, noun: string, unknown?: Unknown): void {
+export function omitIncludedFile(
+  { omissions }: PlaybookWalk,
+  at: Position,
+  noun: string,
+  unknown?: Unknown,
+): void {
   const item = 'ansible-file';
   if (unknown === undefined) {
     omissions.push({ at, item, text: `the included ${noun} are not in the project` });
@@ -165,7 +177,7 @@ export function omitIncludedFile({ omissions }: Walk, at: Position, noun: string
 }
 
 /** Reports the values that were assumed since the last call. A play on the control node may set variables for all hosts. */
-export function doubtAssumptions({ doubts }: Walk, hosts: readonly string[] = ['localhost']): void {
+export function doubtAssumptions({ doubts }: PlaybookWalk, hosts: readonly string[] = ['localhost']): void {
   const text =
     'an expression or variable that is used here may fail in Ansible, or have another value than is simulated';
   for (const [at, mistake] of takeAssumptions()) {
@@ -174,13 +186,17 @@ export function doubtAssumptions({ doubts }: Walk, hosts: readonly string[] = ['
   }
 }
 
-export function omitFirewall({ omissions }: Walk, { names }: Machine, at: Position): void {
+export function omitFirewall({ omissions }: PlaybookWalk, { names }: AnsibleMachine, at: Position): void {
   const text = 'the firewall is assumed to let the nodes reach each other';
   omissions.push({ at, item: 'firewall', text, hosts: [...names] });
 }
 
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
-export function unreadVariables(walk: Walk, at: Position, why: 'encrypted' | 'missing'): Layer {
+export function unreadVariables(
+  walk: PlaybookWalk,
+  at: Position,
+  why: 'encrypted' | 'missing',
+): VariableLayer {
   const subject = why === 'encrypted' ? 'an encrypted file' : 'a missing file';
   const followsConvention = /\{\{ *vault_/.test(walk.project.text) && why === 'encrypted';
   if (!followsConvention)
@@ -200,7 +216,7 @@ export function unreadVariables(walk: Walk, at: Position, why: 'encrypted' | 'mi
 }
 
 /** Only `vars_files` takes a list of mappings. */
-export function variablesIn(walk: Walk, file: string, takesList = false): Layer {
+export function variablesIn(walk: PlaybookWalk, file: string, takesList = false): VariableLayer {
   const { files } = walk.project;
   walk.usedFiles.add(file);
   if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'encrypted');
@@ -213,7 +229,7 @@ export function variablesIn(walk: Walk, file: string, takesList = false): Layer 
 }
 
 /** Reads the folder `path`, or else the file of that name with any ending. In a role, the file comes first. */
-export function variablesAt(walk: Walk, path: string, isInRole = false): readonly Layer[] {
+export function variablesAt(walk: PlaybookWalk, path: string, isInRole = false): readonly VariableLayer[] {
   if (!walk.layers.has(path)) {
     const { files } = walk.project;
     const start = walk.omissions.length;
@@ -236,10 +252,10 @@ export function variablesAt(walk: Walk, path: string, isInRole = false): readonl
   return layers;
 }
 
-function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost): Layer[] {
+function inventoryLayers(walk: PlaybookWalk, { name, label, variables }: InventoryHost): VariableLayer[] {
   const { inventory, inventoryFolder, playbookFolder } = walk;
   const groups = inventory.groupsOf(name);
-  const filesOf = (kind: string, names: readonly string[]): Layer[] =>
+  const filesOf = (kind: string, names: readonly string[]): VariableLayer[] =>
     [inventoryFolder, playbookFolder].flatMap((folder) =>
       names.flatMap((each) => variablesAt(walk, join(folder, kind, each))),
     );
@@ -261,7 +277,7 @@ function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost):
 }
 
 /** Hosts with one address share a machine, unless their SSH ports are forwarded. */
-function machineOf(walk: Walk, entry: InventoryHost): Machine {
+function machineOf(walk: PlaybookWalk, entry: InventoryHost): AnsibleMachine {
   const lookup = lookupOf([...inventoryLayers(walk, entry), ...walk.extraVariables]);
   const written =
     walk.project.options.hosts?.get(entry.name) ??
@@ -292,7 +308,7 @@ function machineOf(walk: Walk, entry: InventoryHost): Machine {
   };
 }
 
-export function hostNamed(walk: Walk, name: string): Host {
+export function hostNamed(walk: PlaybookWalk, name: string): AnsibleHost {
   if (!walk.hosts.has(name)) {
     const entry = walk.inventory.hosts.get(name) ?? {
       name,
@@ -316,7 +332,7 @@ export function hostNamed(walk: Walk, name: string): Host {
 const NETWORK_FACT = /^(?:default_ipv4$|all_ipv4_addresses$|(?:eth|en[a-z]|bond)\d)/;
 
 /** Each fact that has a value here is in the subset `min` or `network`. */
-export function gatherFacts({ gathered }: Host, subset: Value | undefined): void {
+export function gatherFacts({ gathered }: AnsibleHost, subset: JinjaValue | undefined): void {
   const names = flatten([subset ?? 'all']).flatMap((each) =>
     typeof each === 'string' ? each.split(/, */) : '?',
   );
@@ -326,9 +342,9 @@ export function gatherFacts({ gathered }: Host, subset: Value | undefined): void
   if (has(/^network$/) || (has(/^all$/) && !has(/^!(?:all|network)$/))) gathered.add('network');
 }
 
-function gatheredFact(walk: Walk, { entry, machine }: Host, name: string): Value {
+function gatheredFact(walk: PlaybookWalk, { entry, machine }: AnsibleHost, name: string): JinjaValue {
   const unknown = new Unknown(`the fact ansible_${name}`, `ansible_${name}`);
-  const partly = (key: string, value: Value): Value =>
+  const partly = (key: string, value: JinjaValue): JinjaValue =>
     new LazyDict((each) => (each === key ? value : unknown));
   if (name === 'all_ipv4_addresses') return [machine.address];
   if (NETWORK_FACT.test(name)) machine.interfaces.add(name);
@@ -348,7 +364,7 @@ function gatheredFact(walk: Walk, { entry, machine }: Host, name: string): Value
   return hostname;
 }
 
-function factOf(walk: Walk, host: Host, name: string): Value {
+function factOf(walk: PlaybookWalk, host: AnsibleHost, name: string): JinjaValue {
   const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
   if (given !== undefined) return given;
   const fact = gatheredFact(walk, host, name);
@@ -358,7 +374,7 @@ function factOf(walk: Walk, host: Host, name: string): Value {
   return fact;
 }
 
-function builtInVariable(walk: Walk, host: Host, name: string): Value | undefined {
+function builtInVariable(walk: PlaybookWalk, host: AnsibleHost, name: string): JinjaValue | undefined {
   if (name === 'hostvars')
     return new LazyDict((other) => {
       if (!walk.inventory.hosts.has(other) && other !== 'localhost') return undefined;
@@ -379,19 +395,19 @@ function builtInVariable(walk: Walk, host: Host, name: string): Value | undefine
 
 /** The variables that come from a play, by rising precedence. */
 export interface PlayVariables {
-  readonly defaults: readonly Layer[];
-  readonly variables: readonly Layer[];
+  readonly defaults: readonly VariableLayer[];
+  readonly variables: readonly VariableLayer[];
   /** Those of blocks and tasks. */
-  readonly taskVariables: readonly Layer[];
-  readonly parameters: readonly Layer[];
+  readonly taskVariables: readonly VariableLayer[];
+  readonly parameters: readonly VariableLayer[];
 }
 
-export function variablesOf(walk: Walk, host: Host, play?: PlayVariables): Lookup {
+export function variablesOf(walk: PlaybookWalk, host: AnsibleHost, play?: PlayVariables): VariableLookup {
   const { sshHost } = host.machine;
   const own = walk.layersByHost.get(host.entry.name) ?? inventoryLayers(walk, host.entry);
   walk.layersByHost.set(host.entry.name, own);
   // Only a task has these without the inventory: `hostvars` lacks them.
-  const hostNames = ['ansible_host', 'ansible_ssh_host'].map((name): [string, Value] => {
+  const hostNames = ['ansible_host', 'ansible_ssh_host'].map((name): [string, JinjaValue] => {
     const isSet = play !== undefined || own.some((layer) => layer.get(name) !== undefined);
     return [name, isSet ? sshHost : new Undefined(`the undefined variable ${name}`)];
   });

@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
-import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
+import { type HostConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Doubt, TaskRun } from './hosts.ts';
 import { textOfLines } from './jinja/render.ts';
-import { attempt, dictOf, isYes, toText, type Value } from './jinja/values.ts';
+import { attempt, dictOf, isYes, type JinjaValue, toText } from './jinja/values.ts';
 import { isDebianPath, isPackagedPath } from './packagedConfigs.ts';
 
 const [READ, WRITE, ENTER] = [4, 2, 1];
@@ -58,7 +58,7 @@ export const pinnedVersionOf = (runs: readonly TaskRun[]): string | undefined =>
   runs.flatMap(packagesOf).findLast(({ version }) => version)?.version ?? undefined;
 
 /** Sentinel replaces its file with another from the same folder. */
-export function accessNeededBy({ kind, path, paths, allLines }: ConfigFile): Map<string, number> {
+export function accessNeededBy({ kind, path, paths, allLines }: HostConfigFile): Map<string, number> {
   const needs = new Map(paths.map((each) => [each, READ]));
   const [dir] = linesNamed(allLines, 'dir').slice(-1);
   if (kind === 'sentinel') needs.set(path, READ | WRITE).set(posix.dirname(path), WRITE | ENTER);
@@ -68,7 +68,7 @@ export function accessNeededBy({ kind, path, paths, allLines }: ConfigFile): Map
 }
 
 /** The permissions of `u`, `g` or `o` after a `mode`. None if that is not understood. */
-function permissionsAfter(old: number, mode: Value | undefined, who: string): number {
+function permissionsAfter(old: number, mode: JinjaValue | undefined, who: string): number {
   if (mode === undefined || mode === null || mode === '') return old;
   // The owner of a file in a checkout can read and write it. The rest depends on the umask.
   if (mode === 'preserve') return who === 'u' ? READ | WRITE : 0;
@@ -93,7 +93,7 @@ function permissionsAfter(old: number, mode: Value | undefined, who: string): nu
 }
 
 /** The node runs as the user of its unit, or else as that of the packages. What no task sets is assumed to suit it. */
-function accessDoubts(config: ConfigFile, runs: readonly TaskRun[]): Doubt[] {
+function accessDoubts(config: HostConfigFile, runs: readonly TaskRun[]): Doubt[] {
   const unit = [...config.machine.files]
     .map(([path, { lines }]) => (/\/systemd\//.test(path) ? textOfLines(lines) : ''))
     .find((text) => text.includes('ExecStart') && text.includes(config.path));
@@ -127,7 +127,7 @@ function accessDoubts(config: ConfigFile, runs: readonly TaskRun[]): Doubt[] {
 }
 
 /** Null if the task, which comes after the config is written, leaves the node able to run. */
-function laterDoubt(run: TaskRun, config: ConfigFile): string | null {
+function laterDoubt(run: TaskRun, config: HostConfigFile): string | null {
   const { paths, kind } = config;
   const needed = [...accessNeededBy(config).keys()];
   const isAbove = (path: string): boolean => needed.some((each) => `${each}/`.startsWith(`${path}/`));
@@ -147,7 +147,7 @@ function laterDoubt(run: TaskRun, config: ConfigFile): string | null {
 }
 
 /** `runs` are those that reach Redis on the host of the config. */
-export function installationDoubts(config: ConfigFile, runs: readonly TaskRun[]): Doubt[] {
+export function installationDoubts(config: HostConfigFile, runs: readonly TaskRun[]): Doubt[] {
   const { path, paths, kind, machine } = config;
   const doubts = accessDoubts(config, runs);
   const add = (run: TaskRun | undefined, text: string | null): void => {

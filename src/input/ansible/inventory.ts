@@ -3,8 +3,8 @@ import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countSteps, nested } from './jinja/limits.ts';
-import { type Dict, type Value, withRegex } from './jinja/values.ts';
-import { type ProjectFiles, refuse } from './projectFiles.ts';
+import { type Dict, type JinjaValue, withRegex } from './jinja/values.ts';
+import { type AnsibleFiles, refuse } from './projectFiles.ts';
 import { dictFromYaml, fromLiteral, unquote } from './variables.ts';
 
 const HOSTS_MAX = 2000;
@@ -17,7 +17,7 @@ export interface InventoryHost {
   readonly variables: Dict;
 }
 
-interface Group {
+interface InventoryGroup {
   readonly hosts: Set<string>;
   readonly children: Set<string>;
   readonly variables: Dict;
@@ -42,13 +42,13 @@ function* expandRanges(pattern: string): Generator<string> {
 
 export class Inventory {
   readonly hosts = new Map<string, InventoryHost>();
-  readonly groups = new Map<string, Group>();
+  readonly groups = new Map<string, InventoryGroup>();
   /** The lines for which Ansible rejects the inventory. */
   mistakes: { readonly at: Position; readonly text: string; readonly isVariable: boolean }[] = [];
   /** The groups that have a section for hosts or children, and so may be named elsewhere. */
   readonly declared = new Set(['all', 'ungrouped']);
 
-  group(name: string): Group {
+  group(name: string): InventoryGroup {
     if (!this.groups.has(name))
       this.groups.set(name, { hosts: new Set(), children: new Set(), variables: new Map() });
     return this.groups.get(name)!;
@@ -147,7 +147,7 @@ function shellWords(line: string): string[] {
     .map((word) => word.replace(/"(?:\\.|[^"\\])*"|'[^']*'|\\./g, plain));
 }
 
-function variableOf(assignment: string): [string, Value] {
+function variableOf(assignment: string): [string, JinjaValue] {
   const [key, value = ''] = assignment.split(/=(.*)/);
   return [key!.trim(), fromLiteral(value.trim())];
 }
@@ -226,7 +226,7 @@ export function inventoryFormatOf(text: string, isPart = false): 'ini' | 'yaml' 
   return (isPart || lines.length > 0) && lines.every(isValid) ? 'ini' : null;
 }
 
-export function readInventory(files: ProjectFiles, sources: readonly string[]): Inventory {
+export function readInventory(files: AnsibleFiles, sources: readonly string[]): Inventory {
   const inventory = new Inventory();
   const uses = new Map<string, Position>();
   for (const file of sources) {

@@ -10,37 +10,51 @@ import { configFilesOn } from './configFiles.ts';
 import { kindOfModule } from './coverage.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
 import {
+  type AnsibleHost,
+  type AnsibleMachine,
   gatherFacts,
-  type Host,
   type HostFile,
   hostNamed,
-  type Machine,
   omitFirewall,
   omitIncludedFile,
   omitTask,
   variablesIn,
 } from './hosts.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
-import { decideCondition, type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
+import {
+  decideCondition,
+  type RenderedLine,
+  renderLines,
+  type SourceFile,
+  textOfLines,
+} from './jinja/render.ts';
 import {
   areEqual,
   attempt,
   type Dict,
   dictOf,
   isYes,
+  type JinjaValue,
   LazyDict,
   OMITTED,
   placeholderFor,
   toText,
   Unknown,
   unsupported,
-  type Value,
   withRegex,
 } from './jinja/values.ts';
 import { existingFile } from './packagedConfigs.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
-import { argumentOf, findFile, keywordOf, lookupFor, mayConcernRedis, openFile, type Scope } from './task.ts';
-import type { Task } from './taskSyntax.ts';
+import {
+  argumentOf,
+  findFile,
+  keywordOf,
+  lookupFor,
+  mayConcernRedis,
+  openFile,
+  type TaskScope,
+} from './task.ts';
+import type { AnsibleTask } from './taskSyntax.ts';
 import { resolve, withoutPasswordPart } from './variables.ts';
 
 const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
@@ -51,7 +65,7 @@ const CONFIG_TEXT =
 
 const splitLines = memoizeText((text) => text.split('\n'));
 
-function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
+function argumentLines(task: AnsibleTask, scope: TaskScope, ...names: string[]): RenderedLine[] {
   const name = names.find((each) => task.args.has(each)) ?? names[0]!;
   const source = [task.args.get(name) ?? ''].flat().map(toText).join(' ');
   const { at } = child(task.body, name) ?? task.body;
@@ -65,13 +79,13 @@ function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
 }
 
 /** An unknown part of a path does not matter, as long as all tasks spell it alike. */
-const pathOf = (task: Task, scope: Scope, ...names: string[]): string =>
+const pathOf = (task: AnsibleTask, scope: TaskScope, ...names: string[]): string =>
   posix.normalize(textOfLines(argumentLines(task, scope, ...names)).trim());
 
-const linesOf = ({ file, text }: SourceFile): Line[] =>
+const linesOf = ({ file, text }: SourceFile): RenderedLine[] =>
   text.split('\n').map((each, index) => ({ text: each, at: { file, line: index + 1, column: 1 } }));
 
-function store({ condition }: Scope, { files }: Machine, path: string, file: HostFile): void {
+function store({ condition }: TaskScope, { files }: AnsibleMachine, path: string, file: HostFile): void {
   countSteps(file.lines.length / 10);
   countLength(textOfLines(file.lines).length);
   const old = files.get(path) ?? (file.isPackaged && existingFile(path, file.at));
@@ -81,7 +95,7 @@ function store({ condition }: Scope, { files }: Machine, path: string, file: Hos
   else files.set(path, { ...old, lines: eitherOf(file.lines, old.lines, condition.unknown) });
 }
 
-function contentOf(task: Task, scope: Scope, path: string): HostFile | undefined {
+function contentOf(task: AnsibleTask, scope: TaskScope, path: string): HostFile | undefined {
   if (task.args.has('content')) return { lines: argumentLines(task, scope, 'content'), at: task.at };
   const source = openFile(
     scope,
@@ -102,14 +116,14 @@ function contentOf(task: Task, scope: Scope, path: string): HostFile | undefined
   return { lines: renderLines(source.text, at, lookupFor(scope, task.at), open, options), at };
 }
 
-function destinationOf(task: Task, scope: Scope): string {
+function destinationOf(task: AnsibleTask, scope: TaskScope): string {
   const source = pathOf(task, scope, 'src');
   const dest = pathOf(task, scope, 'dest');
   const isFolder = dest.endsWith('/') || (source.endsWith('.conf') && posix.extname(dest) === '');
   return isFolder ? posix.join(dest, basename(source)) : dest;
 }
 
-function writeFile(task: Task, scope: Scope, machine: Machine): void {
+function writeFile(task: AnsibleTask, scope: TaskScope, machine: AnsibleMachine): void {
   const { at } = task;
   const path = destinationOf(task, scope);
   if (machine.files.has(path) && !isYes(attempt(() => argumentOf(task, scope, 'force')) || true)) return;
@@ -134,7 +148,7 @@ function writeFile(task: Task, scope: Scope, machine: Machine): void {
   }
 }
 
-function editFile(task: Task, scope: Scope, machine: Machine): void {
+function editFile(task: AnsibleTask, scope: TaskScope, machine: AnsibleMachine): void {
   const { at } = task;
   const path = pathOf(task, scope, 'path', 'dest', 'name', 'destfile');
   if (!machine.files.has(path) && !ABOUT_REDIS.test(path)) return;
@@ -163,13 +177,13 @@ function editFile(task: Task, scope: Scope, machine: Machine): void {
 }
 
 /** Under an unknown condition, a variable is unknown unless it keeps its value. */
-function certainValue({ at }: Task, scope: Scope, name: string, value: Value): Value {
+function certainValue({ at }: AnsibleTask, scope: TaskScope, name: string, value: JinjaValue): JinjaValue {
   if (scope.condition === undefined || attempt(() => areEqual(lookupFor(scope, at)(name), value)) === true)
     return value;
   return new Unknown(scope.condition.unknown.subject, name);
 }
 
-function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
+function setFacts(task: AnsibleTask, scope: TaskScope, hosts: readonly AnsibleHost[]): void {
   const lookup = lookupFor(scope, task.at);
   const facts = [...task.args].map(([key, written]) => {
     const name = toText(resolve(key, lookup));
@@ -180,7 +194,7 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
   for (const host of hosts) for (const [name, value] of facts) host.setFacts.set(name, value);
 }
 
-function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): void {
+function includeVariables(task: AnsibleTask, scope: TaskScope, hosts: readonly AnsibleHost[]): void {
   const { walk, roles } = scope;
   const found = attempt(() => {
     if (!task.args.has('dir'))
@@ -209,7 +223,7 @@ function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): voi
   }
 }
 
-function addToGroups(task: Task, scope: Scope): void {
+function addToGroups(task: AnsibleTask, scope: TaskScope): void {
   if (scope.condition !== undefined) throw scope.condition.unknown;
   const name = argumentOf(task, scope, 'name', 'hostname', 'host') || scope.host.entry.name;
   const variables =
@@ -221,7 +235,7 @@ function addToGroups(task: Task, scope: Scope): void {
   scope.walk.layersByHost.delete(name);
 }
 
-function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line[] {
+function commandLines(task: AnsibleTask, scope: TaskScope, machine: AnsibleMachine): readonly RenderedLine[] {
   if (/^redis/.test(task.module)) {
     const text = (...names: string[]): string => textOfLines(argumentLines(task, scope, ...names));
     if (text('command') === 'config' && text('name') === '') unsupported('arguments');
@@ -247,7 +261,7 @@ function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line
   return [...lines, ...(script?.[1].lines ?? [])];
 }
 
-function changeService(task: Task, scope: Scope, { services }: Machine): void {
+function changeService(task: AnsibleTask, scope: TaskScope, { services }: AnsibleMachine): void {
   const isMasked = task.args.has('masked') && isYes(argumentOf(task, scope, 'masked'));
   if (!isMasked && !task.args.has('state')) return;
   const isStarted = !isMasked && pathOf(task, scope, 'state') !== 'stopped';
@@ -258,7 +272,7 @@ function changeService(task: Task, scope: Scope, { services }: Machine): void {
 }
 
 /** For modules such as `get_url` and `unarchive`, whose content is not read. */
-function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
+function overwriteFile(task: AnsibleTask, scope: TaskScope, machine: AnsibleMachine): void {
   const dest = pathOf(task, scope, 'dest').replace(/\/$/, '');
   const url = task.args.has('url') ? pathOf(task, scope, 'url') : undefined;
   const mayReplace = (path: string): boolean =>
@@ -272,10 +286,10 @@ function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
 }
 
 /** A check whose result is unknown is assumed to pass. */
-function noteFailure({ module, args, at }: Task, scope: Scope): void {
+function noteFailure({ module, args, at }: AnsibleTask, scope: TaskScope): void {
   if (scope.condition !== undefined || attempt(() => isYes(keywordOf(scope, 'ignore_errors'))) === true)
     return;
-  const isFalse = (each: Value | undefined): boolean =>
+  const isFalse = (each: JinjaValue | undefined): boolean =>
     attempt(() => decideCondition(toText(each), lookupFor(scope, at))) === false;
   if (module === 'assert' && ![args.get('that')].flat().some(isFalse)) return;
   const text =
@@ -286,7 +300,7 @@ function noteFailure({ module, args, at }: Task, scope: Scope): void {
 const TARGET_ARGUMENT =
   /^(?:|argv|chdir|cmd|deb|dest|destfile|name|package|path|pkg|repo|service|src|unit|url)$/;
 
-export function recordRun(task: Task, scope: Scope, machine: Machine): void {
+export function recordRun(task: AnsibleTask, scope: TaskScope, machine: AnsibleMachine): void {
   const { module, at } = task;
   const kind = kindOfModule(module);
   if (kind === 'query') return;
@@ -314,7 +328,7 @@ export function recordRun(task: Task, scope: Scope, machine: Machine): void {
   scope.walk.runs.push({ ...run, target: target || path, condition: condition?.text ?? '' });
 }
 
-function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
+function apply(task: AnsibleTask, scope: TaskScope, hosts: readonly AnsibleHost[]): JinjaValue | undefined {
   const { module, at } = task;
   const { walk, condition } = scope;
   const delegate = keywordOf(scope, 'delegate_to');
@@ -361,15 +375,19 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
 }
 
 /** False of most tasks of a large project, whose conditions then need no evaluation. */
-export function mayMatter({ module, node }: Task): (host: Host) => boolean {
+export function mayMatter({ module, node }: AnsibleTask): (host: AnsibleHost) => boolean {
   if (ALWAYS_MATTERS.test(module) || FIREWALL_MODULE.test(module)) return () => true;
   const mayNameRedis = /\{\{|redis|valkey|sentinel/i.test(JSON.stringify(toPlain(node)));
   return ({ machine }) => mayNameRedis || machine.files.size > 0;
 }
 
 /** `hosts` get the variables that the task sets. Returns what is known of its result. */
-export function applyModule(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
-  const isGiven = (value: Value): boolean =>
+export function applyModule(
+  task: AnsibleTask,
+  scope: TaskScope,
+  hosts: readonly AnsibleHost[],
+): JinjaValue | undefined {
+  const isGiven = (value: JinjaValue): boolean =>
     typeof value !== 'string' ||
     !value.includes('omit') ||
     resolve(value, lookupFor(scope, task.at)) !== OMITTED;

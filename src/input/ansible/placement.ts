@@ -9,27 +9,34 @@ import { addressPlaceholder } from '../../domain/deployment/inventedValues.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { COPY_HINT } from '../waysOut.ts';
-import { type ConfigFile, directiveOf, linesNamed, machinesOf, wordsOf } from './configFiles.ts';
-import { isPlaceholder, type Machine } from './hosts.ts';
+import { directiveOf, type HostConfigFile, linesNamed, machinesOf, wordsOf } from './configFiles.ts';
+import { type AnsibleMachine, isPlaceholder } from './hosts.ts';
 import { hostsHint } from './project.ts';
 import { refuse } from './projectFiles.ts';
-import type { Rendering } from './renderProject.ts';
+import type { RenderedProject } from './renderProject.ts';
 import { unknownOf } from './unknownLines.ts';
 
-const labelOf = ({ label }: Machine): string =>
+const labelOf = ({ label }: AnsibleMachine): string =>
   label
     .replace(/[^\w-]+/g, '-')
     .replace(/^-|-$/g, '')
     .replace(/^(?=\d)/, 'host-');
 
-export function nodeNameOf({ machine, kind, port }: ConfigFile, configs: readonly ConfigFile[]): string {
+export function nodeNameOf(
+  { machine, kind, port }: HostConfigFile,
+  configs: readonly HostConfigFile[],
+): string {
   const isOnly = configs.filter((other) => other.machine === machine && other.kind === kind).length === 1;
   return [labelOf(machine), kind, ...(isOnly ? [] : [port])].join('-');
 }
 
 /** The addresses that only this machine has in such directives. */
-function ownAddresses(machine: Machine, configs: readonly ConfigFile[], directives: RegExp): string[] {
-  const addressesIn = ({ allLines }: ConfigFile): string[] =>
+function ownAddresses(
+  machine: AnsibleMachine,
+  configs: readonly HostConfigFile[],
+  directives: RegExp,
+): string[] {
+  const addressesIn = ({ allLines }: HostConfigFile): string[] =>
     allLines
       .filter((line) => directives.test(directiveOf(line)))
       .flatMap((line) => wordsOf(line).slice(directiveOf(line) === 'bind' ? 1 : -1));
@@ -42,7 +49,7 @@ function ownAddresses(machine: Machine, configs: readonly ConfigFile[], directiv
     .filter((each) => /^\w[\w.-]*$/.test(each) && !leadsBack(each) && !taken.includes(each));
 }
 
-function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<string>): void {
+function refuseUnknownMasters({ configs, walk }: RenderedProject, known: ReadonlySet<string>): void {
   const servers = configs.filter(({ kind }) => kind === 'redis');
   const master =
     servers.find(({ allLines }) => linesNamed(allLines, 'replicaof').length === 0) ?? servers[0]!;
@@ -80,7 +87,7 @@ function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<s
 }
 
 export function placeNodes(
-  rendering: Rendering,
+  rendering: RenderedProject,
   problems: Problems,
 ): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
   const { configs } = rendering;

@@ -4,19 +4,19 @@ import { dirname } from 'node:path';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { doubtAssumptions, type Omission, omitTask, type Walk } from './hosts.ts';
+import { doubtAssumptions, type Omission, omitTask, type PlaybookWalk } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition, withOwnSteps } from './jinja/limits.ts';
 import {
   attempt,
   type Dict,
   dictOf,
+  type JinjaValue,
   LazyDict,
   storedValue,
   toText,
   Unknown,
   unsupported,
-  type Value,
 } from './jinja/values.ts';
 import { isNeverRun, roleNameOf, runBatch, startPlay } from './plays.ts';
 import { findRole, hostsHint } from './project.ts';
@@ -25,7 +25,7 @@ import { mayConcernRedis } from './task.ts';
 import { dictFromYaml, fromYaml, lookupOf, resolve } from './variables.ts';
 
 /** `serial` is a number or a percentage of the hosts, or a list of them whose last one repeats. */
-function batchesOf(names: readonly string[], serial: Value): string[][] {
+function batchesOf(names: readonly string[], serial: JinjaValue): string[][] {
   const sizes = flatten([serial ?? 0]).map((each) => {
     const [, number, percent] = /^(-?\d+)(%?)$/.exec(toText(each)) ?? unsupported('a serial');
     return percent ? Math.max(1, Math.trunc((Number(number) / 100) * names.length)) : Number(number);
@@ -40,7 +40,7 @@ function batchesOf(names: readonly string[], serial: Value): string[][] {
 }
 
 /** `selected` gets the hosts of the play, before any task can stop the walk. */
-function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[], selected: string[]): void {
+function runPlay(walk: PlaybookWalk, node: YamlNode, imports: readonly YamlNode[], selected: string[]): void {
   const prompted: Dict = new Map(
     itemsOf(child(node, 'vars_prompt')).map((each) => [
       childText(each, 'name') ?? '',
@@ -85,7 +85,7 @@ export function omissionFor(error: InputError): Omission {
 }
 
 /** Marks the omissions of a play with its hosts, and with whether it leaves Redis alone. */
-function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void {
+function followPlay(walk: PlaybookWalk, node: YamlNode, imports: readonly YamlNode[]): void {
   const { project, omissions, usedFiles, playbookFolder } = walk;
   const [omissionCount, fileCount] = [omissions.length, usedFiles.size];
   const selected: string[] = [];
@@ -115,7 +115,7 @@ function followPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): v
 }
 
 /** `imports` are the entries that lead to this playbook. */
-export function runPlaybook(walk: Walk, file: string, imports: readonly YamlNode[] = []): void {
+export function runPlaybook(walk: PlaybookWalk, file: string, imports: readonly YamlNode[] = []): void {
   const { files } = walk.project;
   walk.usedFiles.add(file);
   for (const node of itemsOf(files.yamlOf(file)).filter((each) => !isNeverRun(each))) {

@@ -6,18 +6,18 @@ import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yam
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { kindOfModule } from './coverage.ts';
 import {
+  type AnsibleHost,
   gatherFacts,
-  type Host,
   hostNamed,
   omitIncludedFile,
+  type PlaybookWalk,
   unreadVariables,
   variablesAt,
   variablesIn,
-  type Walk,
 } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition, withOwnSteps } from './jinja/limits.ts';
-import { attempt, dictOf, isYes, toText, Unknown, type Value } from './jinja/values.ts';
+import { attempt, dictOf, isYes, type JinjaValue, toText, Unknown } from './jinja/values.ts';
 import { applyModule, mayMatter, recordRun } from './modules.ts';
 import { findRole } from './project.ts';
 import { ABOUT_REDIS, withYamlEndings } from './projectFiles.ts';
@@ -29,22 +29,22 @@ import {
   keywordOf,
   lookupFor,
   mayConcernRedis,
-  type Scope,
+  type TaskScope,
 } from './task.ts';
-import { parseTask, type Task } from './taskSyntax.ts';
-import { dictFromYaml, fromYaml, type Layer, merged, resolve, TaskResult } from './variables.ts';
+import { type AnsibleTask, parseTask } from './taskSyntax.ts';
+import { dictFromYaml, fromYaml, merged, resolve, TaskResult, type VariableLayer } from './variables.ts';
 
-interface Play {
-  readonly walk: Walk;
-  readonly handlers: Map<YamlNode, readonly Scope[]>;
-  readonly endedHosts: Set<Host>;
+interface AnsiblePlay {
+  readonly walk: PlaybookWalk;
+  readonly handlers: Map<YamlNode, readonly TaskScope[]>;
+  readonly endedHosts: Set<AnsibleHost>;
   /** For each role with its parameters, the hosts on which it has run a task. */
-  readonly roleHosts: Map<string, Set<Host>>;
+  readonly roleHosts: Map<string, Set<AnsibleHost>>;
   readonly exportedImports: Set<YamlNode>;
   hasEnded?: 'end_play' | 'end_batch';
   /** The defaults and variables of the play's roles, which all its tasks see. */
-  readonly defaults: Layer[];
-  readonly variables: Layer[];
+  readonly defaults: VariableLayer[];
+  readonly variables: VariableLayer[];
 }
 
 export function isNeverRun(node: YamlNode): boolean {
@@ -58,7 +58,7 @@ export const roleNameOf = (entry: YamlNode): string =>
   entry.kind === 'scalar' ? entry.text : (childText(entry, 'role') ?? childText(entry, 'name') ?? '');
 
 function roleFile(
-  { project, usedFiles }: Walk,
+  { project, usedFiles }: PlaybookWalk,
   role: string,
   part: string,
   name = 'main',
@@ -69,10 +69,10 @@ function roleFile(
   return project.files.yamlOf(file);
 }
 
-const dependenciesOf = (walk: Walk, role: string): readonly YamlNode[] =>
+const dependenciesOf = (walk: PlaybookWalk, role: string): readonly YamlNode[] =>
   itemsOf(child(roleFile(walk, role, 'meta'), 'dependencies')).filter(roleNameOf);
 
-function locateRole(scope: Scope, written: string, at: Position): string | undefined {
+function locateRole(scope: TaskScope, written: string, at: Position): string | undefined {
   const { walk, roles } = scope;
   countSteps(100);
   const rendered = resolve(written, lookupFor(scope, at));
@@ -89,7 +89,7 @@ function locateRole(scope: Scope, written: string, at: Position): string | undef
 }
 
 /** Those of the role's dependencies come first. */
-function roleLayers(scope: Scope, role: string, part: string): Layer[] {
+function roleLayers(scope: TaskScope, role: string, part: string): VariableLayer[] {
   const dependencies = dependenciesOf(scope.walk, role).flatMap(
     (entry) => locateRole(scope, roleNameOf(entry), entry.at) ?? [],
   );
@@ -99,13 +99,13 @@ function roleLayers(scope: Scope, role: string, part: string): Layer[] {
   ];
 }
 
-function exportRole(play: Play, scope: Scope, role: string): void {
+function exportRole(play: AnsiblePlay, scope: TaskScope, role: string): void {
   play.defaults.push(...roleLayers(scope, role, 'defaults'));
   play.variables.push(...roleLayers(scope, role, 'vars'));
 }
 
 /** The tasks that Ansible reads before the play starts, from blocks and imports with a fixed name. */
-function staticTasksIn(list: YamlNode | undefined, scope: Scope): Task[] {
+function staticTasksIn(list: YamlNode | undefined, scope: TaskScope): AnsibleTask[] {
   return itemsOf(list).flatMap((node) => {
     countSteps(5);
     const task = parseTask(node);
@@ -120,7 +120,7 @@ function staticTasksIn(list: YamlNode | undefined, scope: Scope): Task[] {
 }
 
 /** Earlier tasks see the variables of an imported role too. */
-function exportImports(play: Play, list: YamlNode | undefined, scope: Scope): void {
+function exportImports(play: AnsiblePlay, list: YamlNode | undefined, scope: TaskScope): void {
   for (const task of staticTasksIn(list, scope)) {
     const name = task.args.get('name');
     if (task.module !== 'import_role' || typeof name !== 'string' || name.includes('{{')) continue;
@@ -132,17 +132,23 @@ function exportImports(play: Play, list: YamlNode | undefined, scope: Scope): vo
   }
 }
 
-function addHandlers(play: Play, list: YamlNode | undefined, scopes: readonly Scope[]): void {
-  const inner = scopes.map((scope): Scope => ({ ...scope, isHandler: true }));
+function addHandlers(play: AnsiblePlay, list: YamlNode | undefined, scopes: readonly TaskScope[]): void {
+  const inner = scopes.map((scope): TaskScope => ({ ...scope, isHandler: true }));
   for (const node of [...itemsOf(list), ...staticTasksIn(list, scopes[0]!).map((task) => task.node)])
     play.handlers.set(node, inner);
 }
 
 /** `task` is the one that includes the role, and `entry` the item of `roles` or `dependencies`. */
-function runRole(play: Play, role: string, scopes: readonly Scope[], task?: Task, entry?: YamlNode): void {
+function runRole(
+  play: AnsiblePlay,
+  role: string,
+  scopes: readonly TaskScope[],
+  task?: AnsibleTask,
+  entry?: YamlNode,
+): void {
   const { walk } = play;
   const nameIn = (part: string): string => (task && argumentOf(task, scopes[0]!, `${part}_from`)) || 'main';
-  const layersIn = (part: string): Layer[] => [
+  const layersIn = (part: string): VariableLayer[] => [
     ...roleLayers(scopes[0]!, role, part),
     ...variablesAt(walk, join(role, part, nameIn(part)), true),
   ];
@@ -162,7 +168,7 @@ function runRole(play: Play, role: string, scopes: readonly Scope[], task?: Task
   runTasks(play, roleFile(walk, role, 'tasks', nameIn('tasks')), inner);
 }
 
-function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readonly Scope[]): void {
+function runRoleEntries(play: AnsiblePlay, entries: readonly YamlNode[], scopes: readonly TaskScope[]): void {
   for (const entry of entries.filter((each) => !isNeverRun(each))) {
     const role = locateRole(scopes[0]!, roleNameOf(entry), entry.at);
     if (role === undefined) continue;
@@ -189,7 +195,7 @@ function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readon
   }
 }
 
-function includedPathOf(task: Task, scope: Scope): string | undefined {
+function includedPathOf(task: AnsibleTask, scope: TaskScope): string | undefined {
   const { module, at, args } = task;
   if (module.endsWith('_role'))
     return locateRole(scope, toText(args.get('name') ?? args.get('role') ?? ''), at);
@@ -199,7 +205,7 @@ function includedPathOf(task: Task, scope: Scope): string | undefined {
   return undefined;
 }
 
-function runsOnce([first]: readonly Scope[]): boolean {
+function runsOnce([first]: readonly TaskScope[]): boolean {
   const isOnce = first && attempt(() => isYes(keywordOf(first, 'run_once')));
   if (isOnce instanceof Unknown)
     first!.walk.doubts.push({
@@ -210,13 +216,13 @@ function runsOnce([first]: readonly Scope[]): boolean {
   return isOnce === true;
 }
 
-function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
+function runInclude(play: AnsiblePlay, task: AnsibleTask, scopes: readonly TaskScope[]): void {
   const { module, node, args } = task;
   const isStatic = module.startsWith('import');
   const parameters = isStatic
     ? []
     : [dictFromYaml(child(node, 'vars')), ...(module === 'include' ? [args] : [])];
-  const batches = new Map<string, { path: string; scopes: Scope[] }>();
+  const batches = new Map<string, { path: string; scopes: TaskScope[] }>();
   for (const outer of !isStatic && runsOnce(scopes) ? scopes.slice(0, 1) : scopes)
     for (const [index, scope] of (isStatic ? [outer] : iterationsOf(task, outer)).entries()) {
       const path = includedPathOf(task, scope);
@@ -240,12 +246,12 @@ function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
   }
 }
 
-function renderedTextsAt(node: YamlNode, key: string, scope: Scope): string[] {
+function renderedTextsAt(node: YamlNode, key: string, scope: TaskScope): string[] {
   const values = itemsOf(child(node, key)).map((each) => resolve(fromYaml(each), lookupFor(scope, each.at)));
   return flatten(values).filter((each) => typeof each === 'string');
 }
 
-function runMeta(play: Play, task: Task, scopes: readonly Scope[]): void {
+function runMeta(play: AnsiblePlay, task: AnsibleTask, scopes: readonly TaskScope[]): void {
   const action = task.args.get('');
   const isForAll = action === 'end_play' || action === 'end_batch';
   const chosen = (isForAll ? scopes.slice(0, 1) : scopes).flatMap((scope) => iterationsOf(task, scope));
@@ -264,7 +270,7 @@ function runMeta(play: Play, task: Task, scopes: readonly Scope[]): void {
   }
 }
 
-function runModule(task: Task, scopes: readonly Scope[]): void {
+function runModule(task: AnsibleTask, scopes: readonly TaskScope[]): void {
   const { node } = task;
   const isOnce = runsOnce(scopes);
   const matters = mayMatter(task);
@@ -272,7 +278,7 @@ function runModule(task: Task, scopes: readonly Scope[]): void {
   const mayNotify = fromYaml(child(node, 'changed_when')) !== false;
   for (const outer of isOnce ? scopes.slice(0, 1) : scopes) {
     const hosts = (isOnce ? scopes : [outer]).map(({ host }) => host);
-    let result: Value | undefined;
+    let result: JinjaValue | undefined;
     const isFirstOfRole = outer.roleHosts?.has(outer.host) === false;
     const mayRun = matters(outer.host) || isFirstOfRole;
     for (const scope of mayRun ? withOwnSteps(() => iterationsOf(task, outer)) : []) {
@@ -288,7 +294,7 @@ function runModule(task: Task, scopes: readonly Scope[]): void {
   }
 }
 
-function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[]): void {
+function runTasks(play: AnsiblePlay, list: YamlNode | undefined, outer: readonly TaskScope[]): void {
   for (const node of itemsOf(list)) {
     setPosition(node.at);
     countSteps(10 + outer.length);
@@ -305,7 +311,7 @@ function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[
 }
 
 /** An entry of `vars_files` is a name or a list of alternatives. */
-function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
+function variablesOfEntry(scope: TaskScope, entry: YamlNode): VariableLayer {
   const { walk } = scope;
   const { at } = entry;
   const names = flatten([resolve(fromYaml(entry), lookupFor(scope, at))]);
@@ -330,15 +336,20 @@ function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
   return unreadVariables(walk, at, 'missing');
 }
 
-function withVariableFiles(scope: Scope, node: YamlNode): Scope {
+function withVariableFiles(scope: TaskScope, node: YamlNode): TaskScope {
   const variables = [...scope.variables];
   for (const entry of itemsOf(child(node, 'vars_files')))
     variables.push(variablesOfEntry({ ...scope, variables }, entry));
   return { ...scope, variables };
 }
 
-export function startPlay(walk: Walk, names: string[], batch = names, node?: YamlNode): [Play, Scope[]] {
-  const play: Play = {
+export function startPlay(
+  walk: PlaybookWalk,
+  names: string[],
+  batch = names,
+  node?: YamlNode,
+): [AnsiblePlay, TaskScope[]] {
+  const play: AnsiblePlay = {
     walk,
     handlers: new Map(),
     endedHosts: new Set(),
@@ -371,10 +382,10 @@ export function startPlay(walk: Walk, names: string[], batch = names, node?: Yam
   return [play, scopes];
 }
 
-function runHandlers(play: Play, on: readonly Scope[]): void {
+function runHandlers(play: AnsiblePlay, on: readonly TaskScope[]): void {
   const hosts = new Set(on.map(({ host }) => host));
   for (const [handler, scopes] of play.handlers) {
-    const isNotified = (scope: Scope): boolean =>
+    const isNotified = (scope: TaskScope): boolean =>
       hosts.has(scope.host) &&
       scope.host.notified.size > 0 &&
       ['name', 'listen'].some((key) =>
@@ -386,7 +397,7 @@ function runHandlers(play: Play, on: readonly Scope[]): void {
   for (const { notified } of hosts) notified.clear();
 }
 
-export function runBatch(play: Play, node: YamlNode, started: readonly Scope[]): void {
+export function runBatch(play: AnsiblePlay, node: YamlNode, started: readonly TaskScope[]): void {
   const scopes = started
     .map((scope) => withVariableFiles(scope, node))
     .map((scope) => ({ ...scope, variables: [...scope.variables, merged(play.variables)] }));
@@ -406,7 +417,7 @@ export function runBatch(play: Play, node: YamlNode, started: readonly Scope[]):
 }
 
 /** For a project without a playbook. */
-export function runRolesOnAllHosts(walk: Walk, roles: readonly string[]): void {
+export function runRolesOnAllHosts(walk: PlaybookWalk, roles: readonly string[]): void {
   const [play, scopes] = startPlay(walk, walk.inventory.membersOf('all'));
   for (const role of roles) exportRole(play, scopes[0]!, role);
   for (const role of roles) runRole(play, role, scopes);

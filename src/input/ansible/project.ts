@@ -8,9 +8,9 @@ import { listFolder, pathFrom, pathKind, requireText } from '../../util/parsing/
 import { isWithin } from '../../util/paths.ts';
 import { type Inventory, inventoryFormatOf, isGroupVariables, readInventory } from './inventory.ts';
 import { dictOf } from './jinja/values.ts';
-import { ABOUT_REDIS, ProjectFiles, refuse } from './projectFiles.ts';
+import { ABOUT_REDIS, AnsibleFiles, refuse } from './projectFiles.ts';
 
-interface Setting {
+interface AnsibleSetting {
   readonly name: string;
   readonly value: string;
   readonly at: Position;
@@ -18,7 +18,7 @@ interface Setting {
 
 export interface Project {
   readonly root: string;
-  readonly files: ProjectFiles;
+  readonly files: AnsibleFiles;
   readonly options: LoadOptions;
   readonly playbooks: readonly string[];
   /** Whether the user has named the playbooks, which then run in this order. */
@@ -33,7 +33,7 @@ export interface Project {
   readonly testInventory: string | undefined;
   readonly variableFiles: readonly string[];
   /** The options of `ansible.cfg`, each named with its section. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly AnsibleSetting[];
   /** All YAML files and templates, without their comments. */
   readonly text: string;
 }
@@ -57,7 +57,7 @@ function rootOfFile(file: string): string {
   return dirname(file);
 }
 
-function settingsIn(file: string, text: string): Setting[] {
+function settingsIn(file: string, text: string): AnsibleSetting[] {
   let section = 'defaults';
   return text.split('\n').flatMap((line, index) => {
     section = /^\[(.*)\]/.exec(line)?.[1] ?? section;
@@ -83,7 +83,7 @@ export function findProject(
   const besideNamed = named.flatMap((file) =>
     ['group_vars', 'host_vars'].map((name) => join(dirname(file), name)),
   );
-  const files = new ProjectFiles([root, ...named, ...besideNamed.filter((each) => !isWithin(each, root))]);
+  const files = new AnsibleFiles([root, ...named, ...besideNamed.filter((each) => !isWithin(each, root))]);
   const isPlaybookFile = (file: string): boolean => isPlaybook(files.textOf(file));
   const isInventory = (file: string): boolean =>
     inventoryFormatOf(files.textOf(file)) !== null && !file.endsWith('.json');

@@ -25,7 +25,7 @@ export function refuse(at: Position, reason: string, hint: string): never {
 export const withYamlEndings = (path: string): string[] =>
   ['.yml', '.yaml', '.json', ''].map((ending) => path + ending);
 
-export class ProjectFiles {
+export class AnsibleFiles {
   readonly #roots: readonly string[];
   readonly #texts = new Map<string, string>();
   readonly #documents = new Map<string, readonly YamlNode[]>();

@@ -18,14 +18,14 @@ import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
 import { BUSY_HINT, COPY_HINT } from '../waysOut.ts';
 import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
-import { type ConfigFile, pathsMatching, wordsOf } from './configFiles.ts';
+import { type HostConfigFile, pathsMatching, wordsOf } from './configFiles.ts';
 import { LimitError, TimeLimitError, withLimits } from './jinja/limits.ts';
 import { textOfLines } from './jinja/render.ts';
 import { attempt, Unknown } from './jinja/values.ts';
 import { nodeNameOf, placeNodes } from './placement.ts';
 import { findProject, type Project } from './project.ts';
 import { refuse, wayToGive } from './projectFiles.ts';
-import { type Rendering, renderProject } from './renderProject.ts';
+import { type RenderedProject, renderProject } from './renderProject.ts';
 import { knownLinesFor, unknownPasswordsIn } from './unknownLines.ts';
 
 export interface AnsibleDeployment {
@@ -34,7 +34,7 @@ export interface AnsibleDeployment {
   readonly usedFiles: readonly string[];
 }
 
-function viewOf(config: ConfigFile, knownLines: ReturnType<typeof knownLinesFor>): FileView {
+function viewOf(config: HostConfigFile, knownLines: ReturnType<typeof knownLinesFor>): FileView {
   const { machine } = config;
   return {
     expand: (pattern) => pathsMatching(machine, pattern),
@@ -65,7 +65,7 @@ function reportUnusedSettings({ options, text, root }: Project): Problems {
 }
 
 /** The note comes first on a short screen, where the version alone must not displace the cause of a WARN. */
-function noteSources({ walk, playbooks, inventoryFiles }: Rendering, problems: Problems): void {
+function noteSources({ walk, playbooks, inventoryFiles }: RenderedProject, problems: Problems): void {
   const at = fileStart(playbooks[0] ?? walk.project.root);
   const sources = formatList([...playbooks, ...inventoryFiles]);
   if (walk.project.playbooks.some((file) => !walk.usedFiles.has(file)))
@@ -77,7 +77,7 @@ function noteSources({ walk, playbooks, inventoryFiles }: Rendering, problems: P
     addNote(problems, at, 'the configs are rendered as by ansible-core 2.20', { rule: CHOICE_RULE });
 }
 
-function draftOf(rendering: Rendering): DeploymentDraft {
+function draftOf(rendering: RenderedProject): DeploymentDraft {
   const { walk, configs } = rendering;
   const { root, options } = walk.project;
   const problems = reportUnusedSettings(walk.project);
@@ -93,7 +93,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
       problems,
     );
   const nodesOf = <Draft extends RedisDraft | SentinelDraft>(
-    kind: ConfigFile['kind'],
+    kind: HostConfigFile['kind'],
     read: (...args: Parameters<typeof readRedis>) => Draft,
   ): Draft[] =>
     configs
@@ -121,7 +121,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   return { ...draft, problems: [...uniqueDiagnostics(problems)] };
 }
 
-export function renderWithinLimits(project: Project): Rendering {
+export function renderWithinLimits(project: Project): RenderedProject {
   const at = fileStart(project.root);
   try {
     const rendering = withLimits(at, () => attempt(() => renderProject(project)));

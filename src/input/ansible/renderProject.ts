@@ -6,12 +6,19 @@ import { fileStart } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { COPY_HINT } from '../waysOut.ts';
 import { readStartArguments } from './commands.ts';
-import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
+import { configFilesOn, directiveOf, type HostConfigFile, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
-import { doubtAssumptions, type Omission, omitTask, type System, variablesIn, type Walk } from './hosts.ts';
+import {
+  doubtAssumptions,
+  type Omission,
+  omitTask,
+  type PlaybookWalk,
+  type System,
+  variablesIn,
+} from './hosts.ts';
 import { isGroupVariables } from './inventory.ts';
 import { noteMistake, takeAssumptions } from './jinja/assumptions.ts';
-import { Unknown, unknownIn, type Value } from './jinja/values.ts';
+import { type JinjaValue, Unknown, unknownIn } from './jinja/values.ts';
 import { omissionFor, runPlaybook } from './playbooks.ts';
 import { runRolesOnAllHosts } from './plays.ts';
 import { hostsHint, inventoryOf, type Project } from './project.ts';
@@ -19,11 +26,11 @@ import { ABOUT_REDIS, refuse } from './projectFiles.ts';
 import { judgeRuns } from './taskRuns.ts';
 import { fromLiteral, lookupOf } from './variables.ts';
 
-export interface Rendering {
-  readonly walk: Walk;
+export interface RenderedProject {
+  readonly walk: PlaybookWalk;
   readonly playbooks: readonly string[];
   readonly inventoryFiles: readonly string[];
-  readonly configs: readonly ConfigFile[];
+  readonly configs: readonly HostConfigFile[];
 }
 
 const SYSTEMS: readonly System[] = [
@@ -33,7 +40,7 @@ const SYSTEMS: readonly System[] = [
   { os_family: 'RedHat', distribution: 'RedHat', pkg_mgr: 'dnf' },
 ];
 
-const typedSetting = (text: string): Value =>
+const typedSetting = (text: string): JinjaValue =>
   /^(?:true|false)$/.test(text) ? text === 'true' : fromLiteral(text);
 
 function renderOn(
@@ -41,7 +48,7 @@ function renderOn(
   project: Project,
   inventoryFiles: readonly string[],
   playbooks: readonly string[],
-): Rendering {
+): RenderedProject {
   const { root, roles, options, variableFiles } = project;
   const withHosts = inventoryFiles.find((file) => !isGroupVariables(project.files.textOf(file)));
   // Those of a rendering that has failed.
@@ -49,7 +56,7 @@ function renderOn(
   const inventory = inventoryOf(project, inventoryFiles);
   for (const { at, text } of inventory.mistakes)
     noteMistake(at, `this line ${text}, so Ansible rejects the inventory`);
-  const walk: Walk = {
+  const walk: PlaybookWalk = {
     project,
     system,
     inventory,
@@ -86,17 +93,17 @@ function renderOn(
 }
 
 /** A play on the control node may set variables for all hosts. */
-function mayReachNodes({ hosts, item }: Omission, { configs }: Rendering): boolean {
+function mayReachNodes({ hosts, item }: Omission, { configs }: RenderedProject): boolean {
   if (hosts === undefined || (hosts.includes('localhost') && item !== 'firewall')) return true;
   return configs.some(({ machine }) => hosts.some((name) => machine.names.has(name)));
 }
 
 /** Whether its play is about Redis, and has hosts with nodes or may set up those that are missing. */
-const isOnCluster = (omission: Omission, rendering: Rendering): boolean =>
+const isOnCluster = (omission: Omission, rendering: RenderedProject): boolean =>
   !omission.isAside && (mayReachNodes(omission, rendering) || !hasBothKinds(rendering));
 
 /** A play on other hosts stops nothing, and is dropped unless it mentions Redis. */
-function withOwnOmissions(rendering: Rendering): Rendering {
+function withOwnOmissions(rendering: RenderedProject): RenderedProject {
   const kept = rendering.walk.omissions
     .filter((each) => mayReachNodes(each, rendering) || (!each.isAside && each.item !== 'firewall'))
     .filter(
@@ -112,21 +119,21 @@ function render(
   project: Project,
   inventoryFiles: readonly string[],
   playbooks: readonly string[],
-): Rendering {
+): RenderedProject {
   const first = renderOn(SYSTEMS[0]!, project, inventoryFiles, playbooks);
   if (!first.walk.usesSystem) return first;
   const given = lookupOf(first.walk.extraVariables);
   const systems = SYSTEMS.filter((system) =>
     Object.entries(system).every(([name, value]) => (given(`ansible_${name}`) ?? value) === value),
   );
-  const missingIn = ({ walk }: Rendering): number =>
+  const missingIn = ({ walk }: RenderedProject): number =>
     walk.omissions.filter(({ item }) => item === 'ansible-file').length +
     walk.doubts.filter(({ stopsAnsible }) => stopsAnsible).length;
-  const bySupport = (a: Rendering, b: Rendering): number =>
+  const bySupport = (a: RenderedProject, b: RenderedProject): number =>
     missingIn(a) - missingIn(b) || wholeCount(b) - wholeCount(a);
   const [best, ...others] = (systems.length > 0 ? systems : [{}])
     .map((system) => (system === SYSTEMS[0] ? first : renderOn(system, project, inventoryFiles, playbooks)))
-    .sort(bySupport) as [Rendering, ...Rendering[]];
+    .sort(bySupport) as [RenderedProject, ...RenderedProject[]];
   for (const { walk, configs } of others.filter((other) => bySupport(best, other) === 0)) {
     const fact =
       walk.system.os_family === best.walk.system.os_family ? 'ansible_distribution' : 'ansible_os_family';
@@ -147,14 +154,14 @@ function render(
 }
 
 /** The number of configs whose path and template are known. */
-const wholeCount = ({ configs }: Rendering): number =>
+const wholeCount = ({ configs }: RenderedProject): number =>
   configs.filter(
     ({ path, isPartial, allLines }) =>
       !isPartial && !unknownIn(path) && allLines.every((line) => directiveOf(line) !== '?'),
   ).length;
-const hasBothKinds = ({ configs }: Rendering): boolean =>
+const hasBothKinds = ({ configs }: RenderedProject): boolean =>
   new Set(configs.filter(({ isPartial }) => !isPartial).map(({ kind }) => kind)).size === 2;
-const contentOf = ({ configs }: Rendering): string =>
+const contentOf = ({ configs }: RenderedProject): string =>
   JSON.stringify(configs.map(({ machine, allLines }) => [machine.label, allLines.map(({ text }) => text)]));
 
 function refuseChoice(kind: string, files: readonly string[], suggested = files[0]!): never {
@@ -166,8 +173,8 @@ function refuseChoice(kind: string, files: readonly string[], suggested = files[
 }
 
 /** Another playbook is not checked if it sets up a firewall, or gives one of these config files a line that it lacks. */
-function withOthersNamed(chosen: Rendering, all: readonly Rendering[]): Rendering {
-  const changesFile = ({ machine, path, allLines }: ConfigFile): boolean => {
+function withOthersNamed(chosen: RenderedProject, all: readonly RenderedProject[]): RenderedProject {
+  const changesFile = ({ machine, path, allLines }: HostConfigFile): boolean => {
     const own = chosen.configs.find((each) => each.machine.label === machine.label && each.path === path);
     const texts = new Set(own?.allLines.map(({ text }) => text));
     return own !== undefined && allLines.some(({ text, isAssumed }) => !isAssumed && !texts.has(text));
@@ -184,7 +191,7 @@ function withOthersNamed(chosen: Rendering, all: readonly Rendering[]): Renderin
 }
 
 /** Takes the playbook that sets up the whole cluster, or else all that set up a part. */
-function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): Rendering {
+function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): RenderedProject {
   if (project.hasChosenPlaybooks || project.playbooks.length <= 1)
     return render(project, inventoryFiles, project.playbooks);
   const errors: InputError[] = [];
@@ -201,7 +208,7 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
     (each) => !all.some((other) => other !== each && other.walk.usedFiles.has(each.playbooks[0]!)),
   );
   const writing = outermost.filter(({ configs }) => configs.length > 0);
-  const nodesOf = ({ configs }: Rendering): string[] =>
+  const nodesOf = ({ configs }: RenderedProject): string[] =>
     configs.filter(({ isPartial }) => !isPartial).map(({ machine, port }) => `${machine.label} ${port}`);
   const nodes = writing.flatMap(nodesOf);
   const overlaps = new Set(nodes).size < nodes.length;
@@ -225,12 +232,12 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
 }
 
 /** Of several inventories that may have nodes, the refusal suggests one with Sentinels. */
-function renderOnlyInventory(project: Project): Rendering {
+function renderOnlyInventory(project: Project): RenderedProject {
   const { inventories } = project;
   if (inventories.length <= 1) return renderPlaybooks(project, inventories[0] ?? []);
   const withNodes: (readonly string[])[] = [];
   let withSentinels: readonly string[] | undefined;
-  let rendering: Rendering | null = null;
+  let rendering: RenderedProject | null = null;
   for (const files of inventories) {
     // With a choice certain, and one to suggest, the rest need no rendering.
     const isDecided = withSentinels !== undefined && withNodes.length > 1;
@@ -249,7 +256,7 @@ function renderOnlyInventory(project: Project): Rendering {
   return rendering ?? renderPlaybooks(project, withNodes[0] ?? inventories[0]!);
 }
 
-export function renderProject(project: Project): Rendering {
+export function renderProject(project: Project): RenderedProject {
   const { root, playbooks } = project;
   if (project.settings.some(({ name, value }) => name === 'defaults.hash_behaviour' && value === 'merge'))
     refuse(fileStart(root), 'ansible.cfg sets hash_behaviour = merge', COPY_HINT);

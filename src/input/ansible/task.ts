@@ -4,7 +4,13 @@ import { basename, dirname, join, relative, resolve as resolvePath } from 'node:
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathFrom, readText } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { type Condition, type Host, type PlayVariables, variablesOf, type Walk } from './hosts.ts';
+import {
+  type AnsibleHost,
+  type PlaybookWalk,
+  type PlayVariables,
+  type TaskCondition,
+  variablesOf,
+} from './hosts.ts';
 import { applyFilter, flatten } from './jinja/builtins.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { decideCondition, renderValue, type SourceFile } from './jinja/render.ts';
@@ -14,24 +20,24 @@ import {
   type Dict,
   dictOf,
   isTrue,
+  type JinjaValue,
   known,
   LazyDict,
-  type Lookup,
   OMITTED,
   storedValue,
   toList,
   toText,
   Unknown,
   unsupported,
-  type Value,
+  type VariableLookup,
 } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
-import type { Task } from './taskSyntax.ts';
+import type { AnsibleTask } from './taskSyntax.ts';
 import { dictFromYaml, fromYaml, isEncrypted, pairsIn, resolve, splitWords } from './variables.ts';
 
-export interface Scope extends PlayVariables {
-  readonly walk: Walk;
-  readonly host: Host;
+export interface TaskScope extends PlayVariables {
+  readonly walk: PlaybookWalk;
+  readonly host: AnsibleHost;
   /** The folders of the enclosing roles, innermost first. */
   readonly roles: readonly string[];
   /** The `when` of enclosing blocks and imports, which each task evaluates anew. */
@@ -39,10 +45,10 @@ export interface Scope extends PlayVariables {
   /** The task, and the play, roles, imports and blocks whose keywords it inherits. Outermost first. */
   readonly owners: readonly YamlNode[];
   /** The hosts on which the innermost role has run a task. */
-  readonly roleHosts?: Set<Host>;
+  readonly roleHosts?: Set<AnsibleHost>;
   readonly isHandler?: true;
   /** Set if it is unknown whether the tasks run. */
-  readonly condition?: Condition | undefined;
+  readonly condition?: TaskCondition | undefined;
 }
 
 /** Lookups that may give each host another value. */
@@ -50,7 +56,7 @@ const DRAWS_ANEW = /^\S*\b(?:pipe|lines|url|random\w*|password \/dev\/null)\b/;
 
 /** Searches as Ansible does. `part` is the usual subfolder, such as `templates`. */
 export function findFile(
-  { walk, roles }: Scope,
+  { walk, roles }: TaskScope,
   from: Position,
   part: string,
   name: string,
@@ -67,7 +73,7 @@ export function findFile(
   return file;
 }
 
-export function openFile(scope: Scope, from: Position, part: string, name: string): SourceFile {
+export function openFile(scope: TaskScope, from: Position, part: string, name: string): SourceFile {
   const file = findFile(scope, from, part, name);
   // A lookup may be given a password in place of its file.
   const subject = /^[\w./~-]+\.[a-z]\w{0,5}$/.test(name) ? `the file ${name}` : 'a file';
@@ -87,7 +93,7 @@ export function openFile(scope: Scope, from: Position, part: string, name: strin
   return opened;
 }
 
-function firstFound(terms: Value[], scope: Scope, at: Position): Value[] {
+function firstFound(terms: JinjaValue[], scope: TaskScope, at: Position): JinjaValue[] {
   for (const term of flatten(terms)) {
     const spec = term instanceof Map ? term : dictOf({ files: term });
     for (const folder of flatten([spec.get('paths') ?? '.']))
@@ -104,7 +110,7 @@ function firstFound(terms: Value[], scope: Scope, at: Position): Value[] {
   return [];
 }
 
-function sequence(term: string): Value[] {
+function sequence(term: string): JinjaValue[] {
   const { start = '1', end, count, ...others } = Object.fromEntries(pairsIn(splitWords(term)));
   const length = Number(count ?? Number(end) - Number(start) + 1);
   if (Number.isNaN(length) || Object.keys(others).length > 0) unsupported('a sequence');
@@ -112,7 +118,7 @@ function sequence(term: string): Value[] {
   return Array.from({ length }, (_, index) => String(Number(start) + index));
 }
 
-function unknownLookup(name: string, terms: Value[], { project }: Walk): Unknown {
+function unknownLookup(name: string, terms: JinjaValue[], { project }: PlaybookWalk): Unknown {
   const subject = `the lookup ${name}, which is not run`;
   const call = attempt(() => [name, ...terms].map(toText).join(' '));
   if (call instanceof Unknown || DRAWS_ANEW.test(call)) return new Unknown(subject);
@@ -122,12 +128,12 @@ function unknownLookup(name: string, terms: Value[], { project }: Walk): Unknown
 /** Any other lookup, such as `pipe` or `env`, gives an unknown value. */
 function runLookup(
   name: string,
-  terms: Value[],
-  scope: Scope,
+  terms: JinjaValue[],
+  scope: TaskScope,
   at: Position,
-  lookup: Lookup,
+  lookup: VariableLookup,
   named: Dict = new Map(),
-): Value[] {
+): JinjaValue[] {
   switch (name.split('.').at(-1)) {
     case 'list':
       return terms;
@@ -154,7 +160,7 @@ function runLookup(
   }
 }
 
-export function lookupFor(scope: Scope, at: Position): Lookup {
+export function lookupFor(scope: TaskScope, at: Position): VariableLookup {
   countSteps(4);
   const query: Callable = ([name, ...terms], named) => {
     if (named.has('default') || named.has('template_vars')) unsupported('an argument of a lookup');
@@ -167,7 +173,7 @@ export function lookupFor(scope: Scope, at: Position): Lookup {
     return results.every((each) => typeof each === 'string') ? results.join(',') : results;
   };
   const functions = dictOf({ query, q: query, lookup: single, vars: new LazyDict((name) => lookup(name)) });
-  const lookup: Lookup = variablesOf(scope.walk, scope.host, {
+  const lookup: VariableLookup = variablesOf(scope.walk, scope.host, {
     ...scope,
     defaults: [functions, ...scope.defaults],
   });
@@ -175,7 +181,7 @@ export function lookupFor(scope: Scope, at: Position): Lookup {
 }
 
 /** Adds the `vars` and `when` of a task, block or role. */
-export function enter(scope: Scope, node: YamlNode): Scope {
+export function enter(scope: TaskScope, node: YamlNode): TaskScope {
   return {
     ...scope,
     owners: [...scope.owners, node],
@@ -185,14 +191,14 @@ export function enter(scope: Scope, node: YamlNode): Scope {
 }
 
 /** The rendered value of a keyword that tasks inherit. */
-export function keywordOf(scope: Scope, name: string): Value | undefined {
+export function keywordOf(scope: TaskScope, name: string): JinjaValue | undefined {
   const node = scope.owners.map((owner) => child(owner, name)).findLast(Boolean);
   const value = node && resolve(fromYaml(node), lookupFor(scope, node.at));
   return value === OMITTED ? undefined : value;
 }
 
 /** Empty if a condition is false. */
-function withConditionsDecided(scope: Scope): Scope[] {
+function withConditionsDecided(scope: TaskScope): TaskScope[] {
   let { condition } = scope;
   for (const node of scope.when) {
     const text = toText(fromYaml(node) ?? true);
@@ -205,7 +211,7 @@ function withConditionsDecided(scope: Scope): Scope[] {
 }
 
 /** One scope for each time that the task may run. */
-export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
+export function iterationsOf({ node, at }: AnsibleTask, scope: TaskScope): TaskScope[] {
   const [key, loop] = entriesOf(node).find(([name]) => /^(?:loop$|with_)/.test(name)) ?? [];
   if (loop === undefined) return withConditionsDecided(scope);
   const lookup = lookupFor(scope, at);
@@ -230,14 +236,14 @@ export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
 }
 
 /** The rendered argument with one of the names. Empty if there is none. */
-export function argumentOf({ args, at }: Task, scope: Scope, ...names: string[]): string {
+export function argumentOf({ args, at }: AnsibleTask, scope: TaskScope, ...names: string[]): string {
   const name = names.find((each) => args.has(each));
   const value = name === undefined ? null : resolve(args.get(name)!, lookupFor(scope, at));
   return value === OMITTED ? '' : toText(value ?? '');
 }
 
 /** False within a role for something else. */
-export function mayConcernRedis({ walk, roles: [role] }: Pick<Scope, 'walk' | 'roles'>): boolean {
+export function mayConcernRedis({ walk, roles: [role] }: Pick<TaskScope, 'walk' | 'roles'>): boolean {
   if (role === undefined) return true;
   const texts = ['tasks', 'defaults']
     .flatMap((part) => walk.project.files.filesAt(join(role, part)))

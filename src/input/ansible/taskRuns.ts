@@ -6,9 +6,9 @@ import { isLoopback } from '../../../models/network/address.ts';
 import type { RenderedTask } from '../../domain/deployment/deploymentDraft.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
-import type { ConfigFile } from './configFiles.ts';
+import type { HostConfigFile } from './configFiles.ts';
 import { coverageOf, doubtAbout } from './coverage.ts';
-import type { Doubt, Machine, TaskRun, Walk } from './hosts.ts';
+import type { AnsibleMachine, Doubt, PlaybookWalk, TaskRun } from './hosts.ts';
 import {
   accessNeededBy,
   asFileRuns,
@@ -100,7 +100,7 @@ function summaryOf(run: TaskRun, configPaths: readonly string[], root: string): 
 }
 
 /** `own` are the configs of the machine, which gets the version of its package. */
-function judgeMachine(walk: Walk, machine: Machine, own: readonly ConfigFile[]): void {
+function judgeMachine(walk: PlaybookWalk, machine: AnsibleMachine, own: readonly HostConfigFile[]): void {
   const configPaths = own.flatMap(({ paths }) => paths);
   const needed = own.flatMap((config) => [...accessNeededBy(config).keys()]);
   const reaches = (run: TaskRun): boolean => {
@@ -128,7 +128,7 @@ function judgeMachine(walk: Walk, machine: Machine, own: readonly ConfigFile[]):
 }
 
 /** Adds to the doubts and the summaries of the walk. */
-export function judgeRuns(walk: Walk, configs: readonly ConfigFile[]): void {
+export function judgeRuns(walk: PlaybookWalk, configs: readonly HostConfigFile[]): void {
   for (const machine of new Set(configs.map((config) => config.machine))) {
     const own = configs.filter((config) => config.machine === machine);
     withOwnSteps(() => judgeMachine(walk, machine, own));

@@ -5,7 +5,7 @@ import { coverageOf, kindOfModule } from './coverage.ts';
 import type { Dict } from './jinja/values.ts';
 import { dictFromYaml, pairsIn, splitWords } from './variables.ts';
 
-export interface Task {
+export interface AnsibleTask {
   readonly node: YamlNode;
   readonly at: Position;
   /** Without its collection. */
@@ -19,7 +19,7 @@ const isKeyword = (name: string): boolean =>
   name !== 'action' &&
   (/^(?:static|always_run)$/.test(name) || (!name.includes('.') && coverageOf(name) !== undefined));
 
-export function parseTask(node: YamlNode): Task | undefined {
+export function parseTask(node: YamlNode): AnsibleTask | undefined {
   const others = entriesOf(node).filter(([name]) => !isKeyword(name) || name === 'block');
   const [key, entry] =
     others.find(([name]) => kindOfModule(name.split('.').at(-1)!) !== 'other') ?? others[0] ?? [];

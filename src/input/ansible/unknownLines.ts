@@ -9,8 +9,8 @@ import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { firstOfEach } from '../../util/sorted.ts';
-import { type ConfigFile, directiveOf, wordsOf } from './configFiles.ts';
-import type { Line } from './jinja/render.ts';
+import { directiveOf, type HostConfigFile, wordsOf } from './configFiles.ts';
+import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS, RECURSIVE_SOURCE, type Unknown, unknownIn } from './jinja/values.ts';
 import { refuse, wayToGive } from './projectFiles.ts';
 import { splitWords, unquote } from './variables.ts';
@@ -32,7 +32,7 @@ const ASSUMED_VALUES: ReadonlyMap<string, string> = new Map([
   ['resolve-hostnames', 'yes'],
 ]);
 
-function hasUnknownPassword(line: Line): boolean {
+function hasUnknownPassword(line: RenderedLine): boolean {
   const directive = directiveOf(line);
   const words = wordsOf(line);
   const isPassword = (word: string, index: number): boolean =>
@@ -46,7 +46,7 @@ function hasUnknownPassword(line: Line): boolean {
 }
 
 /** An unknown password may equal any other, so it takes the value of a known one. */
-function standInFor(lines: readonly Line[], problems: Problems): string {
+function standInFor(lines: readonly RenderedLine[], problems: Problems): string {
   const unknown = lines.filter(hasUnknownPassword);
   const known = lines
     .filter((line) => PASSWORD_DIRECTIVE.test(directiveOf(line)) && !unknownIn(line.text))
@@ -67,23 +67,23 @@ function standInFor(lines: readonly Line[], problems: Problems): string {
   return known ?? STAND_IN;
 }
 
-function withStandIn({ text }: Line, standIn: string): string {
+function withStandIn({ text }: RenderedLine, standIn: string): string {
   const needsQuotes = /\s/.test(standIn) && !/["']/.test(text);
   return text.replace(PLACEHOLDERS, () => (needsQuotes ? `"${standIn}"` : standIn));
 }
 
-export function unknownPasswordsIn(configs: readonly ConfigFile[]): Map<string, Position> {
+export function unknownPasswordsIn(configs: readonly HostConfigFile[]): Map<string, Position> {
   const lines = configs.flatMap(({ allLines }) => allLines).filter(hasUnknownPassword);
   return new Map(lines.toReversed().map(({ text, at }) => [unknownIn(text)!.sourceId ?? '', at]));
 }
 
-export function unknownOf(line: Line): Unknown | undefined {
+export function unknownOf(line: RenderedLine): Unknown | undefined {
   if (line.dependsOn !== undefined) return line.dependsOn;
   return hasUnknownPassword(line) ? undefined : unknownIn(line.text);
 }
 
 /** @throws InputError if there is no cluster to simulate without the directive. */
-function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
+function reportUnknown(line: RenderedLine, unknown: Unknown, problems: Problems): void {
   const name = directiveOf(line);
   const coverage = (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
   const reason = `${coverage === undefined ? 'the config' : name} depends on ${unknown.subject}`;
@@ -114,7 +114,7 @@ function assumedOutputLimits(words: readonly string[], isCertain: boolean): stri
     : first;
 }
 
-function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
+function assumedLinesFor(line: RenderedLine, { machine }: HostConfigFile): RenderedLine[] {
   const directive = directiveOf(line);
   const server = parseServerName(machine.version ?? '') ?? undefined;
   if (directive === 'resolve-hostnames' && resolvesHostnamesOnce(server)) return [];
@@ -128,9 +128,9 @@ function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
 
 /** Returns a function that gives the known ones among some lines of a config. */
 export function knownLinesFor(
-  configs: readonly ConfigFile[],
+  configs: readonly HostConfigFile[],
   problems: Problems,
-): (lines: readonly Line[], config: ConfigFile) => Line[] {
+): (lines: readonly RenderedLine[], config: HostConfigFile) => RenderedLine[] {
   const all = configs.flatMap(({ allLines }) => allLines);
   const standIn = standInFor(all, problems);
   for (const line of firstOfEach(all.filter(unknownOf), directiveOf))

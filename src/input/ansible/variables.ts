@@ -11,25 +11,25 @@ import {
   type Dict,
   Float,
   fromPlainText,
+  type JinjaValue,
   keyIn,
-  type Lookup,
   placeholderFor,
   RECURSIVE_SOURCE,
   storedValue,
   Undefined,
   Unknown,
   unknownIn,
-  type Value,
+  type VariableLookup,
 } from './jinja/values.ts';
 
-export interface Layer {
-  readonly get: Lookup;
+export interface VariableLayer {
+  readonly get: VariableLookup;
 }
 
 export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 
-function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): Value {
+function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): JinjaValue {
   if (isEncrypted(text)) return storedValue('an encrypted value', text);
   if (tag === '!unsafe') return `{% raw %}${text}{% endraw %}`;
   if (tag?.endsWith(':str')) return text;
@@ -41,7 +41,7 @@ function scalarValue({ value, text, at, textColumn, folded, tag }: YamlScalar): 
   return text;
 }
 
-export function fromYaml(node: YamlNode | undefined): Value {
+export function fromYaml(node: YamlNode | undefined): JinjaValue {
   countSteps();
   if (node === undefined) return null;
   if (node.kind === 'scalar') return scalarValue(node);
@@ -64,7 +64,7 @@ export function dictFromYaml(node: YamlNode | undefined): Dict {
 }
 
 /** Types a value of an INI inventory, which is a Python literal or else text. */
-export function fromLiteral(text: string): Value {
+export function fromLiteral(text: string): JinjaValue {
   const tokens =
     text.match(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|#.*|[-+\w.]+|\S/g)?.filter((each) => each[0] !== '#') ??
     [];
@@ -90,7 +90,7 @@ export function pairsIn(words: readonly string[]): [string, string][] {
 }
 
 /** Braces within a password make a part of it look like a variable. */
-export function withoutPasswordPart(name: string, value: Value, written: Value): Value {
+export function withoutPasswordPart(name: string, value: JinjaValue, written: JinjaValue): JinjaValue {
   if (!SECRET_NAME.test(name) || !(value instanceof Unknown)) return value;
   if (typeof written !== 'string' || /^\{[{%].*[%}]\}$/s.test(written.trim())) return value;
   if (value instanceof Undefined) return new Undefined(`an undefined variable in ${name}`, name);
@@ -98,7 +98,7 @@ export function withoutPasswordPart(name: string, value: Value, written: Value):
 }
 
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
-function withSecretHandled(name: string, value: Value, written: Value): Value {
+function withSecretHandled(name: string, value: JinjaValue, written: JinjaValue): JinjaValue {
   if (!SECRET_NAME.test(name)) return value;
   if (value instanceof Undefined) return withoutPasswordPart(name, value, written);
   if (value instanceof Unknown)
@@ -109,7 +109,7 @@ function withSecretHandled(name: string, value: Value, written: Value): Value {
 }
 
 /** Renders all texts in a value. */
-export function resolve(value: Value, lookup: Lookup): Value {
+export function resolve(value: JinjaValue, lookup: VariableLookup): JinjaValue {
   countSteps();
   if (typeof value === 'string') return attempt(() => nested(() => renderValue(value, lookup)));
   if (Array.isArray(value)) return value.map((each) => resolve(each, lookup));
@@ -120,13 +120,13 @@ export function resolve(value: Value, lookup: Lookup): Value {
 }
 
 /** A later layer overrides an earlier one. */
-export const merged = (layers: readonly Layer[]): Layer => ({
+export const merged = (layers: readonly VariableLayer[]): VariableLayer => ({
   get: (name) => layers.findLast((layer) => layer.get(name) !== undefined)?.get(name),
 });
 
-export function lookupOf(layers: readonly Layer[]): Lookup {
+export function lookupOf(layers: readonly VariableLayer[]): VariableLookup {
   const resolved: Dict = new Map();
-  const lookup: Lookup = (name) => {
+  const lookup: VariableLookup = (name) => {
     if (resolved.has(name)) return resolved.get(name);
     const written = merged(layers).get(name);
     if (written === undefined) return undefined;

@@ -90,7 +90,7 @@ export function reportAofEdit(container: Container, at: Position, problems: Prob
     );
 }
 
-interface StartedProject {
+interface ProjectWithSenders {
   readonly instances: readonly ServiceInstance[];
   readonly builds: ImageBuilds;
   readonly origins: ReadonlyMap<string, NodeOrigin>;
@@ -102,7 +102,7 @@ interface StartedProject {
 }
 
 export function reportCommandingServices(
-  { instances, builds, origins, members, failed, senders }: StartedProject,
+  { instances, builds, origins, members, failed, senders }: ProjectWithSenders,
   problems: Problems,
 ): void {
   const servers = [...origins.values()].map(({ instance }) => instance);

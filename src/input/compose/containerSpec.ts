@@ -8,7 +8,7 @@ import type {
   ContainerPlacement,
   ServiceDependency,
 } from '../../platforms/containers/container.ts';
-import type { FileEntry, Layer, Mount } from '../../platforms/containers/containerFiles.ts';
+import type { FileEntry, FileLayer, Mount } from '../../platforms/containers/containerFiles.ts';
 import { type Image, runStepsText } from '../../platforms/containers/images/image.ts';
 import { buildImage } from '../../platforms/containers/images/imageLayer.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
@@ -29,7 +29,7 @@ export function containerArgs({ service }: ServiceInstance, image: Image): reado
 }
 
 /** The files that Docker creates in every container. */
-function dockerManagedFiles(hostname: string, address: string): Layer {
+function dockerManagedFiles(hostname: string, address: string): FileLayer {
   const file = (text: string): FileEntry => ({ kind: 'file', text, executable: false, origin: null });
   return new Map([
     ['/dev/null', file('')],
@@ -39,7 +39,7 @@ function dockerManagedFiles(hostname: string, address: string): Layer {
 }
 
 /** Docker creates a missing `working_dir`, with its parents. */
-function workingFolders({ workingFolder }: ComposeService): Layer {
+function workingFolders({ workingFolder }: ComposeService): FileLayer {
   const parts = (workingFolder ?? '').split('/').filter((part) => part !== '');
   return new Map(
     parts.map((_, index) => [`/${parts.slice(0, index + 1).join('/')}`, { kind: 'folder', isNew: false }]),

@@ -5,7 +5,7 @@
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { ComposeProject } from './composeProject.ts';
-import type { PlacedNode } from './networkWiring.ts';
+import type { NetworkedNode } from './networkWiring.ts';
 import { type ContainerAddress, type ServiceInstance, subnetsOf } from './serviceInstances.ts';
 
 /**
@@ -40,7 +40,10 @@ function prefixOf(address: string): string {
 
 type AddressMapping = (address: ContainerAddress) => ContainerAddress;
 
-function withAddresses(placed: readonly PlacedNode[], mapAddress: AddressMapping): readonly PlacedNode[] {
+function withAddresses(
+  placed: readonly NetworkedNode[],
+  mapAddress: AddressMapping,
+): readonly NetworkedNode[] {
   const changed = new Map<ServiceInstance, ServiceInstance>();
   return placed.map((each) => {
     const instance = changed.get(each.instance) ?? {
@@ -60,7 +63,7 @@ function withAddresses(placed: readonly PlacedNode[], mapAddress: AddressMapping
  */
 function intendedSubnetMapping(
   project: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   hosts: ReadonlySet<string>,
   problems: Problems,
 ): AddressMapping {
@@ -104,11 +107,11 @@ function intendedSubnetMapping(
  * depend on the order of a concurrent start.
  */
 function withIntendedMasterAddress(
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   assigned: readonly ContainerAddress[],
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
-): readonly PlacedNode[] {
+): readonly NetworkedNode[] {
   const masters = redis.filter(({ node }) => node.config.replicaof === null).map(({ node }) => node.name);
   const addressOf = (instance: ServiceInstance | undefined) => [...(instance?.addresses.values() ?? [])][0];
   const master = addressOf(placed.find(({ node }) => node === masters[0])?.instance);
@@ -133,12 +136,12 @@ function withIntendedMasterAddress(
  */
 export function withIntendedAddresses(
   project: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   instances: readonly ServiceInstance[],
   { redis, sentinels }: { redis: readonly RedisDraft[]; sentinels: readonly SentinelDraft[] },
   hosts: ReadonlySet<string>,
   problems: Problems,
-): readonly PlacedNode[] {
+): readonly NetworkedNode[] {
   const mapAddress = intendedSubnetMapping(project, placed, hosts, problems);
   const assigned = instances.flatMap(({ addresses }) => [...addresses.values()].slice(0, 1)).map(mapAddress);
   return withIntendedMasterAddress(withAddresses(placed, mapAddress), assigned, redis, sentinels);

@@ -16,8 +16,8 @@ import { isForSwarm } from './parser/swarm.ts';
 import { dataPathOf } from './serverToNode.ts';
 import { isOverwrittenByJob } from './setupJobs.ts';
 
-type Dependencies = NonNullable<ComposeLifecycle['dependsOn']>;
-type Origins = ReadonlyMap<string, NodeOrigin>;
+type DependsOn = NonNullable<ComposeLifecycle['dependsOn']>;
+type NodeOrigins = ReadonlyMap<string, NodeOrigin>;
 
 /** Returns the path of a server's config file inside its container. Null if it has none. */
 export function configPathOf({ server }: NodeOrigin): string | null {
@@ -27,7 +27,7 @@ export function configPathOf({ server }: NodeOrigin): string | null {
 }
 
 /** `findUnmetDependencies` names the health checks for which no state stands. */
-function awaitedStateOf(origin: NodeOrigin): Dependencies[string] {
+function awaitedStateOf(origin: NodeOrigin): DependsOn[string] {
   const state = healthyStateOf(origin);
   return state === 'master' || state === 'replica' ? state : 'running';
 }
@@ -35,11 +35,11 @@ function awaitedStateOf(origin: NodeOrigin): Dependencies[string] {
 function dependenciesOf(
   service: ComposeService,
   services: readonly ComposeService[],
-  origins: Origins,
+  origins: NodeOrigins,
   namesOf: (service: ComposeService) => readonly string[],
-): Dependencies {
+): DependsOn {
   const reached = new Set([service]);
-  const states: Record<string, Dependencies[string]> = {};
+  const states: Record<string, DependsOn[string]> = {};
   for (const each of reached)
     for (const other of services.filter(({ name }) => namesOf(each).includes(name))) {
       const { yaml } = each;
@@ -61,7 +61,7 @@ const needsManualStart = ({ restart, yaml }: ComposeService): boolean =>
 
 export function withLifecycle<Draft extends RedisDraft | SentinelDraft>(
   draft: Draft,
-  origins: Origins,
+  origins: NodeOrigins,
   services: readonly ComposeService[],
 ): Draft {
   const { node } = draft;

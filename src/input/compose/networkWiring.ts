@@ -14,14 +14,14 @@ import { ipToNumber, isInSubnet, numberToIp } from './parser/subnets.ts';
 import { HOST_NETWORK, type ServiceInstance, startOrder, subnetsOf } from './serviceInstances.ts';
 
 /** A node and the container that it runs in. */
-export interface PlacedNode extends Listener {
+export interface NetworkedNode extends Listener {
   readonly node: string;
   readonly instance: ServiceInstance;
   /** The address that the node announces. Null if none is configured. */
   readonly announced: string | null;
 }
 
-function sharedMachines(placed: readonly PlacedNode[]): Wiring['shared'] {
+function sharedMachines(placed: readonly NetworkedNode[]): Wiring['shared'] {
   const machines = new Map<string, string[]>();
   for (const { node, instance } of placed) {
     const machine = instance.sharesWith ?? instance.name;
@@ -36,17 +36,17 @@ function sharedMachines(placed: readonly PlacedNode[]): Wiring['shared'] {
  */
 function publishedEndpoints(
   hosts: readonly string[],
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
 ): Pick<Wiring, 'published' | 'publishedTls'> {
   const publishedTls: string[] = [];
   const published = new Map<string, string>();
   // The first node to claim a port keeps it.
-  const claim = (endpoint: string, { node, port }: PlacedNode, target: number) => {
+  const claim = (endpoint: string, { node, port }: NetworkedNode, target: number) => {
     if (published.has(endpoint)) return;
     published.set(endpoint, node);
     if (target !== port) publishedTls.push(endpoint);
   };
-  const claimPorts = (node: PlacedNode, candidates: readonly string[]) => {
+  const claimPorts = (node: NetworkedNode, candidates: readonly string[]) => {
     const { instance } = node;
     if (instance.sharesWith === HOST_NETWORK)
       for (const port of portsOf(node)) for (const host of candidates) claim(`${host}:${port}`, node, port);
@@ -72,7 +72,7 @@ function publishedEndpoints(
 /** Services without a node count too, because one may be a proxy. */
 function localhostPortsOf(
   project: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
 ): Pick<Wiring, 'localhostPorts'> {
   const localhostPorts = new Map<number, { host: string; port: number }>();
   const claim = (published: number, host: string, port: number) => {
@@ -94,7 +94,7 @@ function networkNamesOf({ addresses }: ServiceInstance): readonly string[] {
   return [...addresses.keys()].map((name) => (name === HOST_NETWORK ? `project_${name}` : name));
 }
 
-function networksOf(placed: readonly PlacedNode[]): Wiring['networks'] {
+function networksOf(placed: readonly NetworkedNode[]): Wiring['networks'] {
   const byNode = placed.map(
     ({ node, instance }) =>
       [node, instance.sharesWith === HOST_NETWORK ? [HOST_NETWORK] : networkNamesOf(instance)] as const,
@@ -107,7 +107,7 @@ function networksOf(placed: readonly PlacedNode[]): Wiring['networks'] {
  * Maps hostnames to nodes. A hostname shared by two services resolves to the first, although Docker's DNS has
  * no fixed order.
  */
-function aliasesOf(placed: readonly PlacedNode[], problems: Problems): Map<string, string> {
+function aliasesOf(placed: readonly NetworkedNode[], problems: Problems): Map<string, string> {
   const aliases = new Map<string, string>();
   const nodes = new Set(placed.map(({ node }) => node));
   for (const { node, instance } of placed) {
@@ -146,7 +146,7 @@ function isHardCoded(address: string, files: readonly string[]): boolean {
  * hard-coded addresses that depend on start order.
  */
 function addressesOf(
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   hosts: ReadonlySet<string>,
   aliases: Map<string, string>,
   files: readonly string[],
@@ -179,7 +179,10 @@ function addressesOf(
   return addresses;
 }
 
-function inventedAddressesOf(placed: readonly PlacedNode[], written: readonly string[]): Map<string, string> {
+function inventedAddressesOf(
+  placed: readonly NetworkedNode[],
+  written: readonly string[],
+): Map<string, string> {
   return new Map(
     placed.flatMap(({ instance: { name, addresses } }) =>
       [...addresses.values()]
@@ -197,7 +200,7 @@ function inventedAddressesOf(placed: readonly PlacedNode[], written: readonly st
  */
 function dynamicAddressesOf(
   project: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   known: ReadonlyMap<string, string>,
 ): Pick<Wiring, 'dynamicAddresses'> {
   const sizeOf = (network: string) => placed.filter(({ instance }) => instance.addresses.has(network)).length;
@@ -208,7 +211,7 @@ function dynamicAddressesOf(
   const dynamicAddresses = new Map<string, string[][]>();
   for (const [network, members] of byNetwork) {
     if (network === undefined || project.networks.get(network)?.isOverlay) continue;
-    const numberOf = ({ instance }: PlacedNode) => ipToNumber(instance.addresses.get(network)!.address);
+    const numberOf = ({ instance }: NetworkedNode) => ipToNumber(instance.addresses.get(network)!.address);
     const order = startOrder(project.services).flatMap((services) => {
       const nodes = members
         .filter(({ instance }) => services.some(({ name }) => name === instance.service.name))
@@ -244,7 +247,7 @@ function isMistypedService(host: string, serviceNames: ReadonlySet<string>): boo
 function isUnassignedAddress(
   host: string,
   { networks }: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   gateway: string,
 ): boolean {
   const prefix = /^\d+\.\d+\.\d+\.(?=\d+$)/.exec(host)?.[0];
@@ -273,7 +276,7 @@ function isInExplicitSubnet(
  */
 export function wiringOf(
   project: ComposeProject,
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
   hosts: ReadonlySet<string>,
   files: readonly string[],
   problems: Problems,

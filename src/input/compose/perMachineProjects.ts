@@ -5,7 +5,7 @@
 
 import { basename, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
@@ -20,8 +20,6 @@ import { findDefaultComposeFile } from './parser/findFiles.ts';
 import { merge } from './parser/merge.ts';
 import { hasBridgedNodes, mastersOf, mayBeOneHost, onPublishedPort } from './publishedMachines.ts';
 import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
-
-type Draft = RedisDraft | SentinelDraft;
 
 /** With more subfolders than this, the folder is treated as a collection of projects, not as one cluster. */
 const MACHINES_MAX = 12;
@@ -49,11 +47,11 @@ export function findMachineFiles(folder: string, mark: RegExp = MACHINE_MARKS[0]
   return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
 }
 
-function nodesOf({ nodes: { redis, sentinels } }: ComposeDeployment): readonly Draft[] {
+function nodesOf({ nodes: { redis, sentinels } }: ComposeDeployment): readonly NodeDraft[] {
   return [...redis, ...sentinels];
 }
 
-const publishedNodesOf = (machine: ComposeDeployment, problems: Problems): readonly Draft[] =>
+const publishedNodesOf = (machine: ComposeDeployment, problems: Problems): readonly NodeDraft[] =>
   nodesOf(machine).map((draft) =>
     onPublishedPort(draft, machine.nodes.origins.get(draft.node.name)!, problems),
   );
@@ -112,12 +110,12 @@ function uniqueNamer(
  * Renames a node. An image that announces its own address was started with the stand-in for the Docker host's,
  * which is dropped so that the node announces the address of its machine.
  */
-function onMachine({ node, places }: Draft, name: string): Draft {
+function onMachine({ node, places }: NodeDraft, name: string): NodeDraft {
   const key = node.kind === 'redis' ? 'replicaAnnounceIp' : 'announceIp';
   const announced = node.kind === 'redis' ? node.config.replicaAnnounceIp : node.config.announceIp;
   const config =
     announced === HOST_GATEWAY ? { ...node.config, [key]: node.kind === 'redis' ? '' : null } : node.config;
-  return { node: { ...node, name, config }, places } as Draft;
+  return { node: { ...node, name, config }, places } as NodeDraft;
 }
 
 const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;

@@ -5,19 +5,17 @@
 
 import { isLoopback } from '../../../models/network/address.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
 import { HOST_NETWORK } from './serviceInstances.ts';
-
-type Draft = RedisDraft | SentinelDraft;
 
 export const isBridged = ({ instance }: NodeOrigin): boolean => instance.sharesWith !== HOST_NETWORK;
 
 export const hasBridgedNodes = ({ nodes }: ComposeDeployment): boolean =>
   [...nodes.origins.values()].some(isBridged);
 
-export function mastersOf({ node }: Draft): readonly { readonly host: string; readonly port: number }[] {
+export function mastersOf({ node }: NodeDraft): readonly { readonly host: string; readonly port: number }[] {
   return node.kind === 'sentinel'
     ? node.config.masters
     : node.config.replicaof
@@ -35,7 +33,7 @@ export function mayBeOneHost({ nodes: { redis, sentinels, origins } }: ComposeDe
   return !(redis.length > 1 && sentinels.length > 1) && !masters.some(({ host }) => local.includes(host));
 }
 
-function publishedPortOf({ node }: Draft, { instance }: NodeOrigin): number | null {
+function publishedPortOf({ node }: NodeDraft, { instance }: NodeOrigin): number | null {
   const isPublic = (address: string | null): boolean => address === null || !isLoopback(address);
   return (
     instance.service.ports.find(({ target, address }) => target === node.config.port && isPublic(address))
@@ -44,7 +42,7 @@ function publishedPortOf({ node }: Draft, { instance }: NodeOrigin): number | nu
 }
 
 /** Why other hosts cannot reach the node as they would on the host's network. Null if they can. */
-function obstacleOf(draft: Draft, port: number | null): string | null {
+function obstacleOf(draft: NodeDraft, port: number | null): string | null {
   const { node } = draft;
   const announcedPort = node.kind === 'redis' ? node.config.replicaAnnouncePort : node.config.announcePort;
   if (port === null) return 'publishes no fixed port that other hosts can reach';
@@ -58,7 +56,7 @@ function obstacleOf(draft: Draft, port: number | null): string | null {
 }
 
 /** The node as the other hosts see it. */
-export function onPublishedPort(draft: Draft, origin: NodeOrigin, problems: Problems): Draft {
+export function onPublishedPort(draft: NodeDraft, origin: NodeOrigin, problems: Problems): NodeDraft {
   if (!isBridged(origin)) return draft;
   const { node, places } = draft;
   const port = publishedPortOf(draft, origin);
@@ -70,5 +68,8 @@ export function onPublishedPort(draft: Draft, origin: NodeOrigin, problems: Prob
       'nat',
       `${node.name} ${obstacle}, but is simulated as if it had network_mode: host`,
     );
-  return { node: { ...node, config: { ...node.config, port: port ?? node.config.port } }, places } as Draft;
+  return {
+    node: { ...node, config: { ...node.config, port: port ?? node.config.port } },
+    places,
+  } as NodeDraft;
 }

@@ -33,7 +33,7 @@ import { withIntendedAddresses } from './intendedAddresses.ts';
 import { intendedServers } from './intendedServers.ts';
 import { withLifecycle } from './lifecycles.ts';
 import { mayStartServer } from './mayStartServer.ts';
-import { type PlacedNode, wiringOf } from './networkWiring.ts';
+import { type NetworkedNode, wiringOf } from './networkWiring.ts';
 import { findGlobalMode } from './parser/countAndStopGrace.ts';
 import { reportPortConflicts } from './portConflicts.ts';
 import { referencedHosts } from './referencedHosts.ts';
@@ -86,7 +86,7 @@ interface CollectedNodes {
   readonly origins: Map<string, NodeOrigin>;
   readonly failed: string[];
   readonly unread: string[];
-  readonly placed: PlacedNode[];
+  readonly placed: NetworkedNode[];
   readonly reports: ContainerReport[];
 }
 

@@ -9,7 +9,7 @@ import type { ComposeInvocation, ComposeNetwork, ComposeProject, ComposeService 
 import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
 import { checkCycles } from './parser/dependencyCycles.ts';
-import { findProjectFiles, type ProjectFiles } from './parser/findFiles.ts';
+import { type ComposeFiles, findProjectFiles } from './parser/findFiles.ts';
 import { loadFiles } from './parser/loadModel.ts';
 import { createLoadState, type LoadState, parseFile } from './parser/loadSingleFile.ts';
 import { readNetwork } from './parser/networks.ts';
@@ -51,7 +51,7 @@ function projectName(
  * The variables from `.env` plus those that Compose sets. The process environment is ignored, so that a run
  * depends only on files.
  */
-function variablesOf({ files, variables }: ProjectFiles, folder: string, state: LoadState): Variables {
+function variablesOf({ files, variables }: ComposeFiles, folder: string, state: LoadState): Variables {
   const builtIn = new Map([
     ['PWD', resolve(folder)],
     ['COMPOSE_PROJECT_NAME', projectName(files, folder, variables, state)],
@@ -159,7 +159,7 @@ function withSiblings(main: ComposeInvocation, siblingFiles: readonly string[]):
 const isError = ({ severity }: Diagnostic) => severity === 'error';
 
 function readFiles(
-  projectFiles: ProjectFiles,
+  projectFiles: ComposeFiles,
   options: ProjectOptions,
   problems: Problems,
 ): ComposeProject | null {

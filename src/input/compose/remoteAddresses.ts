@@ -1,6 +1,6 @@
 /** Finds configured addresses that belong to a machine other than the Docker host. */
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { PlacedNode } from './networkWiring.ts';
+import type { NetworkedNode } from './networkWiring.ts';
 
 export const PRIVATE_ADDRESS = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 /** Matches the gateway of a default Docker network, through which containers reach the host. */
@@ -18,7 +18,7 @@ const MISTYPED = /^172\.0\.0\.\d+$/;
 export function findRemoteAddresses(
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
-  placed: readonly PlacedNode[],
+  placed: readonly NetworkedNode[],
 ): ReadonlySet<string> {
   const containerAddresses = new Set(
     placed.flatMap(({ instance }) => [...instance.addresses.values()].map(({ address }) => address)),

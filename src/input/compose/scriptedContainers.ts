@@ -27,7 +27,7 @@ import { child } from '../../util/parsing/yamlTree.ts';
 import { isTrue } from './parser/yamlNodes.ts';
 import type { NodeOrigin } from './readNodes.ts';
 
-type Entries = (readonly [path: string, entry: FileEntry])[];
+type FilesByPath = (readonly [path: string, entry: FileEntry])[];
 
 /** Files that a restart may read although the first start did not, as a replica's template may be. */
 const START_FILE = /\.(?:conf|sh|acl|tmpl|tpl|template)\b/;
@@ -45,7 +45,7 @@ function scriptOf(container: Container, { files }: StartedServer): string | null
 }
 
 /** Reads the local files that a start may need. The others are stored empty, so that no unrelated text is copied. */
-function entryReader(started: ContainerFiles, script: string): (path: string) => Entries {
+function entryReader(started: ContainerFiles, script: string): (path: string) => FilesByPath {
   const files = { ...started, read: new Set<string>() };
   return (path) => {
     try {
@@ -63,7 +63,11 @@ function entryReader(started: ContainerFiles, script: string): (path: string) =>
 }
 
 /** The entries of a mount, breadth first, and whatever the first start wrote or read there. */
-function mountedEntries(files: ContainerFiles, mount: Mount, read: (path: string) => Entries): Entries {
+function mountedEntries(
+  files: ContainerFiles,
+  mount: Mount,
+  read: (path: string) => FilesByPath,
+): FilesByPath {
   const paths = [mount.target];
   for (let next = 0; next < paths.length && paths.length < MAX_ENTRIES; next++) {
     const folder = paths[next]!;
@@ -84,11 +88,15 @@ function mountedEntries(files: ContainerFiles, mount: Mount, read: (path: string
 }
 
 /** Each container gets its own copy of a volume, as its node has its own disk. */
-function volumeOf(container: string, mount: Mount, entries: Entries): { volume: Volume; mount: VolumeMount } {
+function volumeOf(
+  container: string,
+  mount: Mount,
+  entries: FilesByPath,
+): { volume: Volume; mount: VolumeMount } {
   const { target, readOnly, isInMemory, at } = mount;
   const isFile = entries.some(([path, { kind }]) => path === target && kind === 'file');
   const root = isFile ? posix.dirname(target) : target;
-  const inside: Entries = entries.flatMap(([path, entry]) =>
+  const inside: FilesByPath = entries.flatMap(([path, entry]) =>
     path === root ? [] : [[posix.relative(root, path), entry]],
   );
   const name = `${container}:${target}`;

@@ -7,7 +7,7 @@ import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ConfLine, FileView } from '../../domain/deployment/config/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/config/confFile.ts';
-import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import { type AnyConfig, applyConfigChanges } from '../../domain/deployment/config/configChanges.ts';
 import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
 import type { FileMount, RedisNode, ServerResources } from '../../domain/deployment/deployment.ts';
@@ -101,7 +101,7 @@ function linesOf(source: ServerSource, call: ServerCommandLine, problems: Proble
 }
 
 /** Applies the settings that scripts have changed with commands. */
-function withSentSettings<Config extends ServerConfig>(config: Config, { sent }: StartedServer): Config {
+function withSentSettings<Config extends AnyConfig>(config: Config, { sent }: StartedServer): Config {
   return sent === undefined ? config : applyConfigChanges(config, sent.before, sent.after);
 }
 

@@ -5,7 +5,7 @@ import { startContainers } from '../../platforms/containers/start.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 
 /** `why` completes "depends_on waits for db to be healthy, but …". */
-export type Outcome = 'met' | 'unknown' | { readonly why: string };
+export type DependencyOutcome = 'met' | 'unknown' | { readonly why: string };
 
 /** Enough for replicas to sync, and for Sentinels to find them and each other. */
 const SETTLING_S = 30;
@@ -28,7 +28,7 @@ export function runBeside(
   return startContainers(copies).at(-1)!;
 }
 
-export function outcomeOfRun({ failure, skipped = [] }: StartResult, subject: string): Outcome {
+export function outcomeOfRun({ failure, skipped = [] }: StartResult, subject: string): DependencyOutcome {
   if (failure?.why === 'ended' && failure.status === 0)
     return skipped.every(({ query }) => query !== undefined) ? 'met' : 'unknown';
   if (skipped.length > 0) return 'unknown';

@@ -12,9 +12,9 @@ import { healthyStateOf, isServerOrigin } from './healthyStates.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';
 import { type ImageBuilds, imageOf } from './serviceImages.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
-import { type Outcome, outcomeOfRun, runBeside } from './trialCommands.ts';
+import { type DependencyOutcome, outcomeOfRun, runBeside } from './trialCommands.ts';
 
-interface StartedProject {
+interface ProjectWithContainers {
   readonly instances: readonly ServiceInstance[];
   readonly containers: readonly Container[];
   readonly origins: ReadonlyMap<string, NodeOrigin>;
@@ -41,7 +41,7 @@ function conditionsOf(name: string, instances: readonly ServiceInstance[]) {
 function runIn(
   container: Container,
   words: readonly string[],
-  { containers, instances }: StartedProject,
+  { containers, instances }: ProjectWithContainers,
 ): StartResult {
   const { placement } = container;
   const running = containers.filter((each) =>
@@ -50,7 +50,7 @@ function runIn(
   return runBeside(container, words, running);
 }
 
-function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Outcome {
+function outcomeOf(name: string, isHealth: boolean, project: ProjectWithContainers): DependencyOutcome {
   const { instances, origins, builds } = project;
   const instance = instances.find(({ service }) => service.name === name);
   // The user has excluded the service, or scaled it to 0.
@@ -91,7 +91,7 @@ function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Ou
 function doubtAfterFailover(
   service: string,
   waiting: NodeOrigin,
-  { origins }: StartedProject,
+  { origins }: ProjectWithContainers,
 ): string | null {
   const states = [...origins.values()]
     .filter(({ instance }) => instance.service.name === service)
@@ -102,8 +102,11 @@ function doubtAfterFailover(
     : null;
 }
 
-export function findUnmetDependencies(project: StartedProject, problems: Problems): readonly BlockedStart[] {
-  const outcomes = new Map<string, Outcome>();
+export function findUnmetDependencies(
+  project: ProjectWithContainers,
+  problems: Problems,
+): readonly BlockedStart[] {
+  const outcomes = new Map<string, DependencyOutcome>();
   const doubted = new Set<string>();
   return [...project.origins].flatMap(([node, origin]) => {
     for (const { service, isHealth, at } of conditionsOf(origin.instance.service.name, project.instances)) {

@@ -11,7 +11,7 @@ import { type Dependencies, projectDependencies } from './dependencies/projectDe
 import { newestIn, versionIn } from './dependencies/versionRange.ts';
 import type { NodeOrigin } from './readNodes.ts';
 
-type Usage = Omit<UsedLibrary, 'service'>;
+type LibraryUsage = Omit<UsedLibrary, 'service'>;
 
 const firstRange = (names: readonly string[], { rangeOf }: Dependencies) =>
   names.map(rangeOf).find((range) => range !== '') ?? '';
@@ -34,7 +34,7 @@ function frameworkIn({ frameworks = {} }: LibraryProfile, project: Dependencies,
     );
 }
 
-function usageOf(library: string, profile: LibraryProfile, project: Dependencies): Usage[] {
+function usageOf(library: string, profile: LibraryProfile, project: Dependencies): LibraryUsage[] {
   const { packages } = profile;
   const isDirect = packages.some(project.has);
   const found = frameworkIn(profile, project, isDirect);
@@ -51,7 +51,7 @@ function usageOf(library: string, profile: LibraryProfile, project: Dependencies
   ];
 }
 
-function usagesIn(folder: string): Usage[] {
+function usagesIn(folder: string): LibraryUsage[] {
   const dependenciesIn = projectDependencies(folder);
   return Object.entries(PROFILES).flatMap(([library, profile]) =>
     usageOf(library, profile, dependenciesIn(profile.ecosystem)),

@@ -47,7 +47,7 @@ export interface ConfMachine {
   readonly nodes: ConfNode[];
 }
 
-export interface Placement {
+export interface ConfPlacement {
   readonly machines: readonly ConfMachine[];
   /** Maps additional hostnames and addresses to node names. */
   readonly aliases: ReadonlyMap<string, string>;
@@ -252,7 +252,7 @@ export function placeNodes(
   hosts: Hosts,
   folder: string,
   problems: Problems,
-): Placement {
+): ConfPlacement {
   checkNames(hosts, nodes, folder, problems);
   const machines = nodes.map((node) => ({
     host: hosts.get(node.name) ?? hosts.get(node.folder) ?? node.address,

@@ -1,6 +1,6 @@
 /** Turns the HAProxy containers of a Compose project or of manifests into the proxies of a deployment. */
 
-import type { HostPort } from '../../domain/deployment/addressResolution.ts';
+import type { HostPort } from '../../../models/network/address.ts';
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { type HaproxyProgram, type NodeFinder, readFrontends } from '../../domain/haproxy/readFrontends.ts';

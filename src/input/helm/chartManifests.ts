@@ -25,13 +25,13 @@ import {
 } from './chartValues.ts';
 import { toNode } from './helmYaml.ts';
 
-type Container = 'replica' | 'sentinel';
+type ChartContainer = 'replica' | 'sentinel';
 
 const LABELS = { app: 'chart' };
 /** The hooks leave this much of the grace period for the shutdown. */
 const SHUTDOWN_S = 10;
 
-function portOf(values: ChartValues, container: Container): number {
+function portOf(values: ChartValues, container: ChartContainer): number {
   return Number(
     textAt(
       values,
@@ -40,7 +40,7 @@ function portOf(values: ChartValues, container: Container): number {
   );
 }
 
-function probesOf(values: ChartValues, container: Container): Record<string, YamlNode> {
+function probesOf(values: ChartValues, container: ChartContainer): Record<string, YamlNode> {
   const entries = ['startupProbe', 'livenessProbe', 'readinessProbe'].flatMap((name) => {
     const path = `${container}.${name}`;
     if (!isOn(values, `${path}.enabled`)) return [];
@@ -90,7 +90,7 @@ const PRESET_MEMORY: Readonly<Record<string, number>> = {
 };
 
 /** `resources` replaces the preset. */
-function resourcesOf(values: ChartValues, container: Container): YamlNode | undefined {
+function resourcesOf(values: ChartValues, container: ChartContainer): YamlNode | undefined {
   const own = valueAt(values, `${container}.resources`);
   const path = `${container}.resourcesPreset`;
   const mebibytes = lookUp(PRESET_MEMORY, textAt(values, path));
@@ -103,7 +103,7 @@ function resourcesOf(values: ChartValues, container: Container): YamlNode | unde
 
 function storeOf(
   values: ChartValues,
-  container: Container,
+  container: ChartContainer,
   name: string,
 ): { isClaim: boolean; source: YamlNode } {
   const pathOf = (key: string) => `${container}.persistence.${key}`;
@@ -118,7 +118,7 @@ function storeOf(
   return { isClaim, source: toNode(source, positionOf(values, pathOf('enabled'))) };
 }
 
-function containerOf(values: ChartValues, container: Container, pods: readonly string[]): unknown {
+function containerOf(values: ChartValues, container: ChartContainer, pods: readonly string[]): unknown {
   const role = container === 'sentinel' ? container : 'server';
   const mount = (name: string, path: string) =>
     toNode({ name, mountPath: `/${name}` }, positionOf(values, path));

@@ -6,7 +6,7 @@ import { pathKind, requireText } from '../../util/parsing/readFiles.ts';
 import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import { mapping } from '../compose/parser/yamlNodes.ts';
-import { type Field, field, isTrueAt, listAt, textAt } from '../kubernetes/fields.ts';
+import { field, isTrueAt, listAt, type ManifestField, textAt } from '../kubernetes/fields.ts';
 import { findManifests, type ManifestFile } from '../kubernetes/manifestFiles.ts';
 import { type KubernetesObject, parseManifests } from '../kubernetes/objects.ts';
 import { enablesSentinel } from './chartDetection.ts';
@@ -17,21 +17,21 @@ export interface Release {
   readonly chart: string;
   /** The address of the chart's repository, or else its name in Flux. */
   readonly repository: string;
-  readonly version: Field;
+  readonly version: ManifestField;
   readonly values: YamlNode;
   /** The sources of values that were not found. */
   readonly missing: readonly string[];
 }
 
-type Layer = YamlNode | string;
+type ValuesLayer = YamlNode | string;
 
 /** A block's values keep their lines in the file. */
-function parseBlock(node: Field): readonly Layer[] {
+function parseBlock(node: ManifestField): readonly ValuesLayer[] {
   if (node?.kind !== 'scalar') return node === undefined ? [] : [typed(node)];
   return parseValues('\n'.repeat(node.at.line) + node.text, node.at.file);
 }
 
-function parseValues(text: string, file: string): readonly Layer[] {
+function parseValues(text: string, file: string): readonly ValuesLayer[] {
   const problems: Problems = [];
   const roots = readGoYaml(text, file, problems);
   return roots.length === 0 && problems.length > 0
@@ -43,7 +43,7 @@ const nested = (path: string, value: YamlNode): YamlNode =>
   path.split('.').reduceRight((inner, key) => mapping({ [key]: inner }, value.at), value);
 
 /** As with `--set`. Its large integers are printed in full, like text. */
-function setting(path: string, value: Field, isText = false): Layer {
+function setting(path: string, value: ManifestField, isText = false): ValuesLayer {
   if (value?.kind !== 'scalar' || /[[\\]/.test(path)) return `the value of ${path}`;
   if (isText) return nested(path, { ...value, value: value.text });
   if (/^\{.*\}$/.test(value.text)) return nested(path, toNode(value.text.slice(1, -1).split(','), value.at));
@@ -52,8 +52,8 @@ function setting(path: string, value: Field, isText = false): Layer {
 }
 
 /** In Flux, the release's own values override those that it refers to, unless these have a `targetPath`. */
-function fluxLayers(spec: Field, objects: readonly KubernetesObject[]): readonly Layer[] {
-  const layersOf = (entry: YamlNode): readonly Layer[] => {
+function fluxLayers(spec: ManifestField, objects: readonly KubernetesObject[]): readonly ValuesLayer[] {
+  const layersOf = (entry: YamlNode): readonly ValuesLayer[] => {
     const [kind, name, path] = ['kind', 'name', 'targetPath'].map((key) => textAt(entry, key));
     const { root } = objects.find((each) => each.kind === kind && each.name === name) ?? {};
     const key = textAt(entry, 'valuesKey') ?? 'values.yaml';
@@ -76,7 +76,7 @@ function fluxLayers(spec: Field, objects: readonly KubernetesObject[]): readonly
 }
 
 /** `$values/` is the root of a repository, which is taken to be a folder above the Application. */
-function valuesFile(name: string, { file }: Position): readonly Layer[] {
+function valuesFile(name: string, { file }: Position): readonly ValuesLayer[] {
   const relative = /^\$[\w-]+\/(.*)/.exec(name)?.[1];
   for (let folder = dirname(file); relative !== undefined; folder = join(folder, '..')) {
     const path = join(folder, relative);
@@ -86,7 +86,7 @@ function valuesFile(name: string, { file }: Position): readonly Layer[] {
   return name === 'values.yaml' ? [] : [`the file ${name}`];
 }
 
-function argoLayers(helm: Field): readonly Layer[] {
+function argoLayers(helm: ManifestField): readonly ValuesLayer[] {
   return [
     ...listAt(helm, 'valueFiles').flatMap((each) => valuesFile(textAt(each) ?? '', each.at)),
     ...parseBlock(field(helm, 'valuesObject') ?? field(helm, 'values')),
@@ -101,8 +101,8 @@ function releasesOf(object: KubernetesObject, objects: readonly KubernetesObject
   const release = (
     chart: string | undefined,
     repository = '',
-    version: Field,
-    layers: () => readonly Layer[],
+    version: ManifestField,
+    layers: () => readonly ValuesLayer[],
   ) => {
     if (chart === undefined || !/redis|valkey/.test(chart)) return [];
     const all = layers();

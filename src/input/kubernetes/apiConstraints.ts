@@ -1,10 +1,10 @@
 /** What the API server demands of an object beyond the types of its fields. */
 
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { type Field, field, labelsAt, listAt, matchesSelector, textAt } from './fields.ts';
+import { field, labelsAt, listAt, type ManifestField, matchesSelector, textAt } from './fields.ts';
 import { parseMilliQuantity } from './resources.ts';
 
-export interface Violation {
+export interface ConstraintViolation {
   readonly node: YamlNode;
   readonly reason: string;
   readonly hint: string;
@@ -16,10 +16,10 @@ const PORT_NAME_MAX = 15;
 const PORT_FIELDS = ['port', 'targetPort', 'nodePort', 'containerPort', 'hostPort'];
 const DNS_LABEL = /^(?!-)[a-z\d-]{0,63}(?<!-)$/;
 
-const violation = (node: Field | false, reason: string, hint: string): Violation[] =>
+const violation = (node: ManifestField | false, reason: string, hint: string): ConstraintViolation[] =>
   node ? [{ node, reason, hint }] : [];
 
-function oneHandler(node: YamlNode): Violation[] {
+function oneHandler(node: YamlNode): ConstraintViolation[] {
   const count = HANDLERS.filter((key) => field(node, key) !== undefined).length;
   return violation(
     count !== 1 && node,
@@ -29,7 +29,7 @@ function oneHandler(node: YamlNode): Violation[] {
 }
 
 /** Ports may repeat a number with another protocol or host address. */
-function repeated(items: readonly YamlNode[], what: string, key = 'name'): Violation[] {
+function repeated(items: readonly YamlNode[], what: string, key = 'name'): ConstraintViolation[] {
   const scopeOf = (item: YamlNode) =>
     key === 'name' ? '' : `${textAt(item, 'protocol') ?? 'TCP'} ${textAt(item, 'hostIP') ?? ''}`;
   const values = items.map((item) => `${textAt(item, key)} ${scopeOf(item)}`);
@@ -42,7 +42,7 @@ function repeated(items: readonly YamlNode[], what: string, key = 'name'): Viola
   );
 }
 
-function invalidNames(items: readonly YamlNode[], what: string): Violation[] {
+function invalidNames(items: readonly YamlNode[], what: string): ConstraintViolation[] {
   return [
     ...repeated(items, what),
     ...items.flatMap((item) =>
@@ -55,7 +55,7 @@ function invalidNames(items: readonly YamlNode[], what: string): Violation[] {
   ];
 }
 
-function invalidPorts(ports: readonly YamlNode[]): Violation[] {
+function invalidPorts(ports: readonly YamlNode[]): ConstraintViolation[] {
   const numbers = ports.flatMap((port) => PORT_FIELDS.map((key) => field(port, key)));
   return [
     ...invalidNames(ports, 'ports'),
@@ -69,7 +69,7 @@ function invalidPorts(ports: readonly YamlNode[]): Violation[] {
   ];
 }
 
-function workload(root: YamlNode): Violation[] {
+function workload(root: YamlNode): ConstraintViolation[] {
   const [spec, selector] = [field(root, 'spec'), field(root, 'spec', 'selector')];
   // The beta versions took the template's labels.
   if (selector === undefined)
@@ -85,7 +85,7 @@ function workload(root: YamlNode): Violation[] {
   );
 }
 
-function podSpec(spec: YamlNode): Violation[] {
+function podSpec(spec: YamlNode): ConstraintViolation[] {
   const initContainers = listAt(spec, 'initContainers');
   return [
     ...invalidNames([...initContainers, ...listAt(spec, 'containers')], 'containers'),
@@ -110,7 +110,7 @@ function podSpec(spec: YamlNode): Violation[] {
   ];
 }
 
-function container(node: YamlNode): Violation[] {
+function container(node: YamlNode): ConstraintViolation[] {
   return [
     ...['startupProbe', 'livenessProbe'].flatMap((key) => {
       const threshold = field(node, key, 'successThreshold');
@@ -137,8 +137,8 @@ function container(node: YamlNode): Violation[] {
   ];
 }
 
-function resources(node: YamlNode): Violation[] {
-  const amountOf = (value: Field) => parseMilliQuantity(textAt(value) ?? '0');
+function resources(node: YamlNode): ConstraintViolation[] {
+  const amountOf = (value: ManifestField) => parseMilliQuantity(textAt(value) ?? '0');
   return [...entriesOf(field(node, 'limits')), ...entriesOf(field(node, 'requests'))].flatMap(
     ([name, { value }]) => {
       const [amount, limit] = [amountOf(value), amountOf(field(node, 'limits', name) ?? value)];
@@ -153,7 +153,7 @@ function resources(node: YamlNode): Violation[] {
   );
 }
 
-function serviceSpec(spec: YamlNode): Violation[] {
+function serviceSpec(spec: YamlNode): ConstraintViolation[] {
   const ports = listAt(spec, 'ports');
   const isHeadless = textAt(spec, 'clusterIP') === 'None';
   const type = textAt(spec, 'type') ?? '';
@@ -175,7 +175,7 @@ function serviceSpec(spec: YamlNode): Violation[] {
 }
 
 /** By the types of `apiFields.ts`. */
-const CONSTRAINTS: Readonly<Record<string, (node: YamlNode) => Violation[]>> = {
+const CONSTRAINTS: Readonly<Record<string, (node: YamlNode) => ConstraintViolation[]>> = {
   StatefulSet: workload,
   Deployment: workload,
   PodSpec: podSpec,
@@ -198,6 +198,6 @@ const CONSTRAINTS: Readonly<Record<string, (node: YamlNode) => Violation[]>> = {
     ),
 };
 
-export function violationsOf(type: string, node: YamlNode): readonly Violation[] {
+export function violationsOf(type: string, node: YamlNode): readonly ConstraintViolation[] {
   return CONSTRAINTS[type]?.(node) ?? [];
 }

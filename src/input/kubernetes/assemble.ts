@@ -10,8 +10,8 @@ import {
   type Workload,
   type Zones,
 } from '../../domain/deployment/platforms/kubernetes.ts';
-import type { Layer } from '../../platforms/containers/containerFiles.ts';
-import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { FileLayer } from '../../platforms/containers/containerFiles.ts';
+import { hostsIn, type PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../platforms/containers/storedFiles.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -115,7 +115,7 @@ function workloadOf(pods: readonly StartedPod[], zones: Zones | undefined, probl
   };
 }
 
-function withContents(volume: Volume, contents: Layer | undefined): Volume {
+function withContents(volume: Volume, contents: FileLayer | undefined): Volume {
   if (contents === undefined) return volume;
   const entries = [...contents].map(([path, entry]) => [path.slice(1), entry] as const);
   const folders = entries.flatMap(([path, { kind }]) => (kind === 'folder' ? path : []));
@@ -147,7 +147,7 @@ function containerSetupOf(pods: readonly StartedPod[]): ContainerSetup {
 /** The names and addresses of the first start. A Service stands for the first of its pods. */
 function addressingOf(
   all: readonly StartedPod[],
-  network: PodNetwork,
+  network: PodAddressing,
   { objects }: Manifests,
 ): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
   const statedIps = objects.map(({ root }) => textAt(root, 'spec', 'clusterIP'));
@@ -214,7 +214,7 @@ function withoutRepeats(problems: Problems): Problems {
 export function assembleDraft(
   file: string,
   started: readonly StartedPod[],
-  network: PodNetwork,
+  network: PodAddressing,
   manifests: Manifests,
   earlier: Problems,
 ): DeploymentDraft {

@@ -11,7 +11,7 @@ import { field, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
 import { isRiskyValue } from './riskyValues.ts';
 
-interface Walk {
+interface FieldWalk {
   readonly object: KubernetesObject;
   readonly manifests: Manifests;
   /** Containers and volumes that play no part in the simulation. */
@@ -43,7 +43,7 @@ const REMOVED_VERSIONS: ReadonlyMap<string, readonly [release: string, current: 
 ]);
 
 /** The simulation goes on, as it does for a Compose file whose meaning is clear. */
-function refuse({ object, problems }: Walk, at: Position, reason: string, hint: string): void {
+function refuse({ object, problems }: FieldWalk, at: Position, reason: string, hint: string): void {
   addWarning(problems, at, `Kubernetes refuses the ${object.kind} ${object.name}, because ${reason}`, {
     hint,
     rule: INVALID_MANIFEST_RULE,
@@ -58,7 +58,7 @@ function scalarTypeOf({ value, text, at }: YamlScalar, { lines }: Manifests): st
 }
 
 /** Never quotes a value, which may be a password. */
-function checkScalar(walk: Walk, name: string, node: YamlNode, type: string): void {
+function checkScalar(walk: FieldWalk, name: string, node: YamlNode, type: string): void {
   if (node.kind !== 'scalar') {
     refuse(
       walk,
@@ -86,7 +86,7 @@ function checkScalar(walk: Walk, name: string, node: YamlNode, type: string): vo
 }
 
 function checkValue(
-  walk: Walk,
+  walk: FieldWalk,
   name: string,
   node: YamlNode,
   { type, shape }: ApiField,
@@ -124,7 +124,7 @@ function intendedField(name: string, ancestors: Ancestors): readonly [ApiField, 
 }
 
 function reportUnknownField(
-  { object, problems }: Walk,
+  { object, problems }: FieldWalk,
   name: string,
   at: Position,
   ancestors: Ancestors,
@@ -142,7 +142,7 @@ function reportUnknownField(
   );
 }
 
-function checkMapping(outer: Walk, node: YamlNode, ancestors: Ancestors): void {
+function checkMapping(outer: FieldWalk, node: YamlNode, ancestors: Ancestors): void {
   const type = ancestors.at(-1)!;
   const fields = API_FIELDS.get(type)!;
   const { object, leftOut, problems } = outer;
@@ -186,7 +186,7 @@ export function checkFields(
   manifests: Manifests,
   leftOut: ReadonlySet<YamlNode>,
   problems: Problems,
-  dataVolumes: Walk['dataVolumes'] = new Set(),
+  dataVolumes: FieldWalk['dataVolumes'] = new Set(),
 ): void {
   const { kind, name, root } = object;
   const version = textAt(root, 'apiVersion') ?? '';

@@ -14,7 +14,7 @@ import { entriesOf, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { rememberPasswords, rememberPasswordsIn, rememberValue } from '../../util/text/knownPasswords.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { isPasswordKey } from './expectedKeys.ts';
-import { type Field, field, isTrueAt, textAt } from './fields.ts';
+import { field, isTrueAt, type ManifestField, textAt } from './fields.ts';
 import { findObject, type KubernetesObject, type Manifests } from './objects.ts';
 
 export type DataKind = 'ConfigMap' | 'Secret';
@@ -78,7 +78,7 @@ const SETTINGS_FILE = /\.(?:conf|acl|sh|cfg|env)$/;
 /** `reference` has the object's name under `nameKey`. `keys` are those that the pod is known to need. */
 export function referencedData(
   kind: DataKind,
-  reference: Field,
+  reference: ManifestField,
   keys: readonly string[],
   { manifests, namespace, problems, expectedKeys }: ReadContext,
   nameKey = 'name',

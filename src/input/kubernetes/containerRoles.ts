@@ -1,5 +1,5 @@
 /** Decides what each container of a pod is for, and so whether it is simulated. */
-import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { resolveInvocation } from '../../platforms/containers/programs.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { referencedTexts, SERVER_MENTION } from '../compose/mayStartServer.ts';
@@ -35,7 +35,7 @@ function runsWrittenScript({ definition: { command, mounts } }: PlannedContainer
   );
 }
 
-export function roleOf(planned: PlannedContainer, network: PodNetwork): ContainerRole {
+export function roleOf(planned: PlannedContainer, network: PodAddressing): ContainerRole {
   const { image, isInit, definition, problems } = planned;
   const container = emulatedContainer(planned, network);
   const step = resolveInvocation(container, container.call);

@@ -2,28 +2,33 @@
 import { posix } from 'node:path';
 import { POD_ADDRESS, type StoredFile } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Container, ServiceDependency } from '../../platforms/containers/container.ts';
-import type { ContainerFiles, FileEntry, Layer, Mount } from '../../platforms/containers/containerFiles.ts';
+import type {
+  ContainerFiles,
+  FileEntry,
+  FileLayer,
+  Mount,
+} from '../../platforms/containers/containerFiles.ts';
 import { buildImage } from '../../platforms/containers/images/imageLayer.ts';
-import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { hostsIn, type PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { resolveInvocation } from '../../platforms/containers/programs.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 import { isTrueAt, listAt, scalarsAt, textAt } from './fields.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
 
-function addFile(layer: Layer, path: string, file: StoredFile): void {
+function addFile(layer: FileLayer, path: string, file: StoredFile): void {
   const folder: FileEntry = { kind: 'folder', isNew: false };
   for (let parent = posix.dirname(path); !layer.has(parent) && parent !== '/'; parent = posix.dirname(parent))
     layer.set(parent, folder);
   layer.set(path, { kind: 'file', ...file, origin: null });
 }
 
-function fullNameOf({ label, hostname, workload }: PlannedPod, { clusterDomain }: PodNetwork): string {
+function fullNameOf({ label, hostname, workload }: PlannedPod, { clusterDomain }: PodAddressing): string {
   return label === null ? hostname : `${label}.${workload.namespace}.svc.${clusterDomain}`;
 }
 
 /** The entries of the pod's /etc/hosts, which resolve even before the pod is ready. */
-export function ownHostsOf(pod: PlannedPod, network: PodNetwork): ReadonlyMap<string, readonly string[]> {
+export function ownHostsOf(pod: PlannedPod, network: PodAddressing): ReadonlyMap<string, readonly string[]> {
   return new Map([
     [fullNameOf(pod, network), [pod.address]],
     [pod.hostname, [pod.address]],
@@ -76,7 +81,7 @@ function filesOf(
 
 export function emulatedContainer(
   planned: PlannedContainer,
-  network: PodNetwork,
+  network: PodAddressing,
   needs: readonly ServiceDependency[] = [],
 ): Container {
   const { pod, definition, image, isInit, checks, volumes } = planned;

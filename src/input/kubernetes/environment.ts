@@ -5,7 +5,7 @@ import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { rememberValue } from '../../util/text/knownPasswords.ts';
 import { type ReadContext, referencedData } from './configData.ts';
 import { expectedVariables } from './expectedKeys.ts';
-import { type Field, field, labelsAt, listAt, textAt } from './fields.ts';
+import { field, labelsAt, listAt, type ManifestField, textAt } from './fields.ts';
 import { findObject } from './objects.ts';
 import { addressIn, type PlannedPod } from './pods.ts';
 import { resourceField } from './resources.ts';
@@ -72,7 +72,7 @@ const KINDS = [
 ] as const;
 
 function valueFrom(
-  source: Field,
+  source: ManifestField,
   container: YamlNode,
   pod: PlannedPod,
   context: ReadContext,

@@ -3,34 +3,34 @@ import { quotedArgument } from '../../domain/deployment/config/refusedLine.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 
-export type Field = YamlNode | undefined;
-export type Labels = ReadonlyMap<string, string>;
+export type ManifestField = YamlNode | undefined;
+export type ObjectLabels = ReadonlyMap<string, string>;
 
-export function field(node: Field, ...keys: readonly string[]): Field {
+export function field(node: ManifestField, ...keys: readonly string[]): ManifestField {
   const found = keys.reduce(child, node);
   return found?.kind === 'scalar' && found.value === null ? undefined : found;
 }
 
-export function textAt(node: Field, ...keys: readonly string[]): string | undefined {
+export function textAt(node: ManifestField, ...keys: readonly string[]): string | undefined {
   const found = field(node, ...keys);
   return found?.kind === 'scalar' ? found.text : undefined;
 }
 
-export function listAt(node: Field, ...keys: readonly string[]): readonly YamlNode[] {
+export function listAt(node: ManifestField, ...keys: readonly string[]): readonly YamlNode[] {
   return itemsOf(field(node, ...keys)).filter((item) => field(item) !== undefined);
 }
 
-export function scalarsAt(node: Field, ...keys: readonly string[]): readonly YamlScalar[] {
+export function scalarsAt(node: ManifestField, ...keys: readonly string[]): readonly YamlScalar[] {
   return listAt(node, ...keys).filter((item) => item.kind === 'scalar');
 }
 
 /** Kubernetes reads YAML 1.1, in which `yes` and `on` are true as well. */
-export function isTrueAt(node: Field, ...keys: readonly string[]): boolean {
+export function isTrueAt(node: ManifestField, ...keys: readonly string[]): boolean {
   return /^(?:true|yes|on)$/i.test(textAt(node, ...keys) ?? '');
 }
 
 /** A whole number that is not negative. A leading zero makes it octal, as in YAML 1.1. */
-export function countAt(node: Field, key: string, fallback: number, problems: Problems): number {
+export function countAt(node: ManifestField, key: string, fallback: number, problems: Problems): number {
   const found = field(node, key);
   if (found === undefined) return fallback;
   const text = textAt(found) ?? '';
@@ -43,16 +43,16 @@ export function countAt(node: Field, key: string, fallback: number, problems: Pr
   return fallback;
 }
 
-export function labelsAt(node: Field, ...keys: readonly string[]): Labels {
+export function labelsAt(node: ManifestField, ...keys: readonly string[]): ObjectLabels {
   return new Map(entriesOf(field(node, ...keys)).map(([name, { value }]) => [name, textAt(value) ?? '']));
 }
 
-export function hasLabels(labels: Labels, wanted: Labels): boolean {
+export function hasLabels(labels: ObjectLabels, wanted: ObjectLabels): boolean {
   return [...wanted].every(([name, value]) => labels.get(name) === value);
 }
 
 /** Evaluates a label selector with `matchLabels` and `matchExpressions`. A missing one matches nothing. */
-export function matchesSelector(selector: Field, labels: Labels): boolean {
+export function matchesSelector(selector: ManifestField, labels: ObjectLabels): boolean {
   const holds = (expression: YamlNode) => {
     const value = labels.get(textAt(expression, 'key') ?? '');
     const operator = textAt(expression, 'operator');
@@ -68,7 +68,7 @@ export function matchesSelector(selector: Field, labels: Labels): boolean {
 }
 
 /** All scalars below a node. */
-export function scalarsBelow(node: Field): readonly YamlScalar[] {
+export function scalarsBelow(node: ManifestField): readonly YamlScalar[] {
   if (node === undefined) return [];
   if (node.kind === 'scalar') return [node];
   const children = node.kind === 'list' ? node.items : entriesOf(node).map(([, { value }]) => value);

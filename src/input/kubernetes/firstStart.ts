@@ -5,7 +5,7 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deployme
 import type { ServiceDependency, StartedServer, StartResult } from '../../platforms/containers/container.ts';
 import { reportUncheckedVariables } from '../../platforms/containers/images/variableCoverage.ts';
 import { LineOrigins, type SourceLine } from '../../platforms/containers/lineOrigins.ts';
-import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { startContainers } from '../../platforms/containers/start.ts';
 import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
@@ -126,7 +126,7 @@ function readPod(
   pod: PlannedPod,
   containers: readonly SimulatedContainer[],
   starts: ReadonlyMap<SimulatedContainer, StartResult>,
-  network: PodNetwork,
+  network: PodAddressing,
   manifests: Manifests,
 ): StartedPod {
   const problems = containers.flatMap((container) => container.problems);
@@ -178,7 +178,7 @@ function readPod(
 /** The workloads in `first` become ready before the others are created. Without any, all are created at once. */
 export function startPods(
   containers: readonly SimulatedContainer[],
-  network: PodNetwork,
+  network: PodAddressing,
   manifests: Manifests,
   first: ReadonlySet<KubernetesObject>,
 ): readonly StartedPod[] {

@@ -1,14 +1,14 @@
 /** Checks where the hosts in `replicaof` and `sentinel monitor` lines lead in the cluster. */
 import { leadsBack } from '../../../models/network/address.ts';
 import type { Service } from '../../domain/deployment/platforms/kubernetes.ts';
-import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { hostsIn, type PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { ownHostsOf } from './emulatedContainer.ts';
 import type { StartedPod } from './firstStart.ts';
-import { explainUnknownName, type UnknownName } from './unknownNames.ts';
+import { explainUnknownName, type UnknownNameAdvice } from './unknownNames.ts';
 
 /** The Service that a host stands for as a whole, unlike the name of one of its pods. */
-function serviceAt(host: string, namespace: string, network: PodNetwork): Service | undefined {
+function serviceAt(host: string, namespace: string, network: PodAddressing): Service | undefined {
   const [address = host] = hostsIn(namespace, network, () => 'ready').get(host) ?? [];
   return network.services.find(({ name, clusterIp }) =>
     clusterIp === null ? host.split('.')[0] === name : clusterIp === address,
@@ -18,10 +18,10 @@ function serviceAt(host: string, namespace: string, network: PodNetwork): Servic
 /** Warns of hosts that lead to several pods. Returns those that lead to none, by `NODE HOST`. */
 export function checkHostnames(
   pods: readonly StartedPod[],
-  network: PodNetwork,
+  network: PodAddressing,
   problems: Problems,
-): ReadonlyMap<string, UnknownName> {
-  const unknown = new Map<string, UnknownName>();
+): ReadonlyMap<string, UnknownNameAdvice> {
+  const unknown = new Map<string, UnknownNameAdvice>();
   for (const { pod, nodes } of pods) {
     const { namespace } = pod.workload;
     for (const { node, places } of nodes.map(({ draft }) => draft)) {

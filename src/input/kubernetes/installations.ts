@@ -1,7 +1,7 @@
 /** Finds the workloads that belong together, because manifests may hold several Redis installations. */
 
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
-import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { field, scalarsBelow } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
@@ -44,7 +44,7 @@ function mentions(
   from: KubernetesObject,
   to: KubernetesObject,
   pods: readonly StartedPod[],
-  { services }: PodNetwork,
+  { services }: PodAddressing,
 ): boolean {
   const targets = pods.filter(({ pod }) => pod.workload === to).map(({ pod }) => pod.name);
   const names = services
@@ -74,7 +74,7 @@ export interface Installation {
 export function findInstallations(
   draft: DeploymentDraft,
   pods: readonly StartedPod[],
-  network: PodNetwork,
+  network: PodAddressing,
 ): readonly Installation[] {
   const nodes = pods.flatMap(({ pod, nodes: own }) =>
     own.map(({ draft: { node } }) => ({ node, workload: pod.workload })),

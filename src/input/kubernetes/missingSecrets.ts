@@ -19,7 +19,7 @@ import {
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { AssumedSecret } from './objects.ts';
 
-interface Login {
+interface MissingLogin {
   readonly user: string;
   readonly password: string;
   /** The nodes that may be asked, and that need a password. */
@@ -29,7 +29,7 @@ interface Login {
 const hasPlaceholder = (value: unknown) =>
   [MISSING_SECRET_VALUE, sha256(MISSING_SECRET_VALUE)].some((text) => JSON.stringify(value).includes(text));
 
-function loginsOf({ redis, sentinels }: DeploymentDraft): Login[] {
+function loginsOf({ redis, sentinels }: DeploymentDraft): MissingLogin[] {
   const [servers, peers] = [redis, sentinels].map((drafts) =>
     drafts.map(({ node }) => node.config).filter((config) => !needsNoAuth(config) || config.users.length > 0),
   );
@@ -61,7 +61,7 @@ function expectedBy(
 }
 
 /** The logins that a node refuses only because one side has the placeholder. */
-function refusedLogins(draft: DeploymentDraft): Login[] {
+function refusedLogins(draft: DeploymentDraft): MissingLogin[] {
   return loginsOf(draft).flatMap(({ user, password, targets }) => {
     const refusing = targets.filter((target) => {
       const { passwords, digests } = expectedBy(target, user);

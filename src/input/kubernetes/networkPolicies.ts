@@ -5,12 +5,12 @@ import type { BlockedTraffic, Service } from '../../domain/deployment/platforms/
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import {
-  type Field,
   field,
-  type Labels,
   labelsAt,
   listAt,
+  type ManifestField,
   matchesSelector,
+  type ObjectLabels,
   scalarsAt,
   scalarsBelow,
   textAt,
@@ -20,10 +20,10 @@ import { isWorkload, type KubernetesObject, type Manifests, wordsOf } from './ob
 import { podSpecOf, runningContainersOf, templateLabelsOf } from './pods.ts';
 import { portNumber } from './services.ts';
 
-interface Peer {
+interface PolicyPeer {
   readonly name: string;
   readonly namespace: string;
-  readonly labels: Labels;
+  readonly labels: ObjectLabels;
   readonly workload?: KubernetesObject;
 }
 
@@ -33,7 +33,7 @@ type Direction = 'ingress' | 'egress';
 const [NO, UNKNOWN, YES] = [0, 1, 2];
 const answer = (holds: boolean): number => (holds ? YES : NO);
 
-const DNS: Peer = { name: 'DNS', namespace: 'kube-system', labels: new Map([['k8s-app', 'kube-dns']]) };
+const DNS: PolicyPeer = { name: 'DNS', namespace: 'kube-system', labels: new Map([['k8s-app', 'kube-dns']]) };
 const DNS_PORT = 53;
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 
@@ -45,12 +45,16 @@ export function isNetworkPolicy({ kind, root }: KubernetesObject): boolean {
   );
 }
 
-export function policySelects({ root }: KubernetesObject, labels: Labels): boolean {
+export function policySelects({ root }: KubernetesObject, labels: ObjectLabels): boolean {
   const selector = field(root, 'spec', 'podSelector');
   return selector === undefined || matchesSelector(selector, labels);
 }
 
-function policiesOn(pod: Peer, direction: Direction, { objects }: Manifests): readonly KubernetesObject[] {
+function policiesOn(
+  pod: PolicyPeer,
+  direction: Direction,
+  { objects }: Manifests,
+): readonly KubernetesObject[] {
   return objects.filter((policy) => {
     if (!isNetworkPolicy(policy) || policy.namespace !== pod.namespace || !policySelects(policy, pod.labels))
       return false;
@@ -60,7 +64,11 @@ function policiesOn(pod: Peer, direction: Direction, { objects }: Manifests): re
   });
 }
 
-function matchesNamespace(selector: YamlNode, { namespace, workload }: Peer, { objects }: Manifests): number {
+function matchesNamespace(
+  selector: YamlNode,
+  { namespace, workload }: PolicyPeer,
+  { objects }: Manifests,
+): number {
   const object = objects.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
   const labels = new Map([...labelsAt(object?.root, 'metadata', 'labels'), [NAME_LABEL, namespace]]);
   if (matchesSelector(selector, labels)) return YES;
@@ -77,7 +85,7 @@ function matchesNamespace(selector: YamlNode, { namespace, workload }: Peer, { o
   return isNameOpen || (object === undefined && keys.some((key) => key !== NAME_LABEL)) ? UNKNOWN : NO;
 }
 
-function matchesPeer(entry: YamlNode, peer: Peer, namespace: string, manifests: Manifests): number {
+function matchesPeer(entry: YamlNode, peer: PolicyPeer, namespace: string, manifests: Manifests): number {
   const [block, namespaces, pods] = ['ipBlock', 'namespaceSelector', 'podSelector'].map((key) =>
     field(entry, key),
   );
@@ -99,9 +107,9 @@ function matchesPeer(entry: YamlNode, peer: Peer, namespace: string, manifests: 
 function entriesFor(
   policies: readonly KubernetesObject[],
   direction: Direction,
-  to: Peer,
+  to: PolicyPeer,
   port: number,
-): readonly Field[] {
+): readonly ManifestField[] {
   const covers = (entry: YamlNode) => {
     if ((textAt(entry, 'protocol') ?? 'TCP') !== (to === DNS ? 'UDP' : 'TCP')) return false;
     const text = textAt(entry, 'port');
@@ -114,13 +122,13 @@ function entriesFor(
     .flatMap(({ root }) => listAt(root, 'spec', direction))
     .filter((rule) => listAt(rule, 'ports').length === 0 || listAt(rule, 'ports').some(covers))
     .map((rule) => listAt(rule, direction === 'ingress' ? 'from' : 'to'))
-    .flatMap((entries): readonly Field[] => (entries.length === 0 ? [undefined] : entries));
+    .flatMap((entries): readonly ManifestField[] => (entries.length === 0 ? [undefined] : entries));
 }
 
 /** Undefined if both ends allow the connection. */
 function findObstacle(
-  from: Peer,
-  to: Peer,
+  from: PolicyPeer,
+  to: PolicyPeer,
   port: number,
   manifests: Manifests,
 ): { readonly policy: KubernetesObject; readonly allowed: number } | undefined {
@@ -143,10 +151,10 @@ function findObstacle(
 
 /** The other workloads that name a Service of the pods. */
 function applicationsOf(
-  pods: readonly Peer[],
+  pods: readonly PolicyPeer[],
   services: readonly Service[],
   manifests: Manifests,
-): readonly Peer[] {
+): readonly PolicyPeer[] {
   return manifests.objects
     .filter((object) => isWorkload(object) && !pods.some(({ workload }) => workload === object))
     .filter((object) =>
@@ -183,7 +191,7 @@ export function readBlockedTraffic(
   const applications = applicationsOf(pods, services, manifests);
   const blocked: BlockedTraffic[] = [];
   const doubts = new Map<KubernetesObject, string>();
-  const connect = (from: Peer, to: Peer, port: number, isNeeded: boolean) => {
+  const connect = (from: PolicyPeer, to: PolicyPeer, port: number, isNeeded: boolean) => {
     const { policy, allowed } = findObstacle(from, to, port, manifests) ?? {};
     if (policy === undefined) return;
     if (allowed === NO && !applications.includes(from))
@@ -196,7 +204,7 @@ export function readBlockedTraffic(
       });
     else if (isNeeded) doubts.set(policy, `may keep ${from.name} from port ${port} of ${to.name}`);
   };
-  const mayExcludeApplications = (entry: Field) =>
+  const mayExcludeApplications = (entry: ManifestField) =>
     field(entry, 'ipBlock') !== undefined ||
     (field(entry, 'namespaceSelector') === undefined &&
       scalarsBelow(field(entry, 'podSelector')).length > 0 &&

@@ -5,7 +5,16 @@ import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deploy
 import type { Problems } from '../../util/parsing/problems.ts';
 import { entriesOf } from '../../util/parsing/yamlTree.ts';
 import { mayChangeRedis } from '../compose/jobCommands.ts';
-import { type Field, field, hasLabels, isTrueAt, labelsAt, listAt, scalarsBelow, textAt } from './fields.ts';
+import {
+  field,
+  hasLabels,
+  isTrueAt,
+  labelsAt,
+  listAt,
+  type ManifestField,
+  scalarsBelow,
+  textAt,
+} from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
 import { isNetworkPolicy } from './networkPolicies.ts';
 import { type KubernetesObject, type Manifests, wordsOf } from './objects.ts';
@@ -47,7 +56,7 @@ const COMMAND_KEYS = ['command', 'args'];
 /** The address of a server may come from a Secret, or from the variables of a Service. */
 const VARIABLE_ADDRESS = /\s-[hu] +["']?\$|\b(?:environ|getenv|process\.env)\b/;
 
-interface Scope {
+interface ManifestScope {
   readonly started: readonly StartedPod[];
   readonly pods: readonly PlannedPod[];
   readonly manifests: Manifests;
@@ -55,13 +64,16 @@ interface Scope {
   readonly names: readonly string[];
 }
 
-function selectorsBelow(node: Field): readonly Field[] {
+function selectorsBelow(node: ManifestField): readonly ManifestField[] {
   return entriesOf(node).flatMap(([key, { value }]) =>
     /^(?:pod|endpoint|workload)?selector$/i.test(key) ? [value] : selectorsBelow(value),
   );
 }
 
-function touchesPods({ kind, name, namespace, root }: KubernetesObject, { pods, names }: Scope): boolean {
+function touchesPods(
+  { kind, name, namespace, root }: KubernetesObject,
+  { pods, names }: ManifestScope,
+): boolean {
   const namespaces = pods.map(({ workload }) => workload.namespace);
   const body = entriesOf(root).filter(([key]) => !['apiVersion', 'kind', 'metadata', 'status'].includes(key));
   const words = new Set(body.flatMap(([, { value }]) => [...wordsOf(value)]));
@@ -93,7 +105,7 @@ function touchesPods({ kind, name, namespace, root }: KubernetesObject, { pods, 
     )
   )
     return true;
-  const selectsAll = (selector: Field) =>
+  const selectsAll = (selector: ManifestField) =>
     scalarsBelow(selector).every(({ text }) => ['all()', ...namespaces].includes(text));
   const selectors = selectorsBelow(field(root, 'spec'));
   return selectors.length > 0
@@ -102,7 +114,7 @@ function touchesPods({ kind, name, namespace, root }: KubernetesObject, { pods, 
 }
 
 /** One line for each value, and for each command with its arguments. */
-function linesOf(node: Field): string[] {
+function linesOf(node: ManifestField): string[] {
   if (node?.kind === 'scalar') return [node.text];
   if (node?.kind === 'list') return node.items.flatMap(linesOf);
   const words = COMMAND_KEYS.flatMap((key) => scalarsBelow(field(node, key))).map(({ text }) => text);
@@ -113,7 +125,7 @@ function linesOf(node: Field): string[] {
 }
 
 /** The names of the ConfigMaps and Secrets that it mounts or takes variables from, among other words. */
-export function sourcesBelow(node: Field): string[] {
+export function sourcesBelow(node: ManifestField): string[] {
   if (node?.kind === 'list') return node.items.flatMap(sourcesBelow);
   return entriesOf(node).flatMap(([key, { value }]) =>
     /^(?:configMap|secret)/.test(key) ? scalarsBelow(value).map(({ text }) => text) : sourcesBelow(value),
@@ -121,7 +133,7 @@ export function sourcesBelow(node: Field): string[] {
 }
 
 /** A workload that only reads from Redis, or uses it through a library, is an application. */
-function sendsCommands(spec: Field, { manifests, names }: Scope): boolean {
+function sendsCommands(spec: ManifestField, { manifests, names }: ManifestScope): boolean {
   const sources = sourcesBelow(spec);
   const scripts = manifests.objects
     .filter(({ kind, name }) => ['ConfigMap', 'Secret'].includes(kind) && sources.includes(name))
@@ -160,7 +172,7 @@ function violatesLevel(level: string | undefined, { spec }: PlannedPod): boolean
   });
 }
 
-function namespaceMatters({ name, root }: KubernetesObject, { pods }: Scope): boolean {
+function namespaceMatters({ name, root }: KubernetesObject, { pods }: ManifestScope): boolean {
   const metadata = field(root, 'metadata');
   const level = textAt(metadata, 'labels', 'pod-security.kubernetes.io/enforce');
   return pods.some(
@@ -173,7 +185,7 @@ function namespaceMatters({ name, root }: KubernetesObject, { pods }: Scope): bo
 }
 
 /** The simulated application may reach the pods by their own names, so no run needs to use this Service. */
-function serviceRisk(service: KubernetesObject, { started, pods, manifests }: Scope): string | null {
+function serviceRisk(service: KubernetesObject, { started, pods, manifests }: ManifestScope): string | null {
   const { root, namespace } = service;
   const ports = listAt(root, 'spec', 'ports').filter((each) => /^2?6379$/.test(textAt(each, 'port') ?? ''));
   if (ports.length === 0 || pods.every(({ workload }) => workload.namespace !== namespace)) return null;
@@ -214,7 +226,7 @@ const isOwned = ({ root }: KubernetesObject): boolean =>
   listAt(root, 'metadata', 'ownerReferences').length > 0;
 
 /** Helm creates a hook outside the release. Only one that precedes the install and then stays is like any object. */
-function isTransientHook(object: KubernetesObject, { pods }: Scope): boolean {
+function isTransientHook(object: KubernetesObject, { pods }: ManifestScope): boolean {
   const annotations = labelsAt(object.root, 'metadata', 'annotations');
   const hook = annotations.get('helm.sh/hook');
   if (hook === undefined || hook.includes('test') || KIND_COVERAGE.get(object.kind)?.class !== 'simulated')
@@ -229,7 +241,7 @@ function isTransientHook(object: KubernetesObject, { pods }: Scope): boolean {
   return isUsed && (isDeleted || !hook.includes('pre-install'));
 }
 
-function riskOf(object: KubernetesObject, scope: Scope): string | null {
+function riskOf(object: KubernetesObject, scope: ManifestScope): string | null {
   const { kind, root } = object;
   if (kind === 'Service') return serviceRisk(object, scope);
   const spec = [

@@ -2,7 +2,7 @@
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { type Field, field, listAt, matchesSelector, scalarsAt, textAt } from './fields.ts';
+import { field, listAt, type ManifestField, matchesSelector, scalarsAt, textAt } from './fields.ts';
 import type { PlannedPod } from './pods.ts';
 
 type Pinning = Workload['pinning'];
@@ -13,10 +13,10 @@ export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /** The values of a node label that a pod accepts, and the field that says so. Undefined if it names none. */
 export function acceptedValues(
-  spec: Field,
+  spec: ManifestField,
   label: string,
 ):
-  | { readonly field: string; readonly values: readonly string[]; readonly node: NonNullable<Field> }
+  | { readonly field: string; readonly values: readonly string[]; readonly node: NonNullable<ManifestField> }
   | undefined {
   const isHost = label === HOSTNAME_LABEL;
   const path = isHost && textAt(spec, 'nodeName') ? ['nodeName'] : ['nodeSelector', label];

@@ -7,7 +7,7 @@ import type { PodAddress } from '../../platforms/containers/podNetwork.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import { countAt, type Field, field, type Labels, labelsAt, listAt, textAt } from './fields.ts';
+import { countAt, field, labelsAt, listAt, type ManifestField, type ObjectLabels, textAt } from './fields.ts';
 import type { KubernetesObject } from './objects.ts';
 
 export interface PlannedPod extends PodAddress {
@@ -16,23 +16,23 @@ export interface PlannedPod extends PodAddress {
   /** Its position among the workload's pods. */
   readonly index: number;
   readonly hostname: string;
-  readonly labels: Labels;
+  readonly labels: ObjectLabels;
   /** The name of its Kubernetes node. */
   readonly host: string;
   readonly pinning?: Workload['pinning'];
-  readonly spec: Field;
+  readonly spec: ManifestField;
 }
 
-export function podSpecOf({ root }: KubernetesObject): Field {
+export function podSpecOf({ root }: KubernetesObject): ManifestField {
   return field(root, 'spec', 'template', 'spec');
 }
 
-export function templateLabelsOf({ root }: KubernetesObject): Labels {
+export function templateLabelsOf({ root }: KubernetesObject): ObjectLabels {
   return labelsAt(root, 'spec', 'template', 'metadata', 'labels');
 }
 
 /** The containers that keep running: the ordinary ones, and then the native sidecars. */
-export function runningContainersOf(spec: Field): readonly YamlNode[] {
+export function runningContainersOf(spec: ManifestField): readonly YamlNode[] {
   const sidecars = listAt(spec, 'initContainers').filter(
     (each) => textAt(each, 'restartPolicy') === 'Always',
   );

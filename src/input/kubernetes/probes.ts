@@ -3,14 +3,14 @@ import type { Handler, Hook, PodContainer, Probe } from '../../domain/deployment
 import type { Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { expandVariables } from './environment.ts';
-import { countAt, type Field, field, listAt, scalarsAt, textAt } from './fields.ts';
+import { countAt, field, listAt, type ManifestField, scalarsAt, textAt } from './fields.ts';
 import { portNumber } from './services.ts';
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 const HOOKS = ['postStart', 'preStop'] as const;
 
 function handlerOf(
-  node: Field,
+  node: ManifestField,
   container: YamlNode,
   expand: (word: string) => string,
   problems: Problems,
@@ -45,7 +45,7 @@ function probeOf(node: YamlNode, container: YamlNode, problems: Problems): Omit<
 }
 
 export function readProbesAndHooks(container: YamlNode, problems: Problems): Omit<PodContainer, 'container'> {
-  const present = (parent: Field, keys: readonly string[]) =>
+  const present = (parent: ManifestField, keys: readonly string[]) =>
     entriesOf(parent).filter(([key, { value }]) => keys.includes(key) && entriesOf(value).length > 0);
   return Object.fromEntries([
     ...present(container, PROBES).map(([key, { keyAt, value }]): [string, Probe] => [

@@ -3,7 +3,7 @@
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import {
   addError,
   addNote,
@@ -43,14 +43,14 @@ import { checkUsedObjects } from './usedObjects.ts';
 interface Started {
   readonly draft: DeploymentDraft;
   readonly pods: readonly StartedPod[];
-  readonly network: PodNetwork;
+  readonly network: PodAddressing;
 }
 
 function planContainers(
   pods: readonly PlannedPod[],
   manifests: Manifests,
   problems: Problems,
-): { readonly network: PodNetwork; readonly containers: readonly SimulatedContainer[] } {
+): { readonly network: PodAddressing; readonly containers: readonly SimulatedContainer[] } {
   const network = {
     clusterDomain: manifests.clusterDomain,
     services: readServices(manifests, pods, problems),

@@ -1,7 +1,7 @@
 /** The resources of containers, as the downward API shows them. */
 import { addError, addWarning, CHOICE_RULE, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import { type Field, field, listAt, textAt } from './fields.ts';
+import { field, listAt, type ManifestField, textAt } from './fields.ts';
 import type { PlannedPod } from './pods.ts';
 
 const QUANTITY = /^\+?(\d+\.?\d*|\.\d+)(?:([KMGTPE])i|([numkMGTPE])|[eE]([-+]?\d{1,2}))?$/;
@@ -26,7 +26,7 @@ export function parseMilliQuantity(text: string): number | null {
 /** The value of a `resourceFieldRef`. `own` is the container that it means if it names none. */
 export function resourceField(
   reference: YamlNode,
-  own: Field,
+  own: ManifestField,
   { spec }: PlannedPod,
   problems: Problems,
 ): string {
@@ -45,7 +45,7 @@ export function resourceField(
     });
     return '';
   }
-  const amountIn = (owner: Field, key: string) =>
+  const amountIn = (owner: ManifestField, key: string) =>
     parseMilliQuantity(textAt(owner, 'resources', key, resource) ?? '');
   // A missing request is set to the limit.
   let amount = amountIn(container, section) ?? amountIn(container, 'limits') ?? 0;

@@ -4,11 +4,11 @@ import { imageFromName } from '../../platforms/containers/images/knownImages.ts'
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { SHARED_VOLUMES } from './apiFields.ts';
 import {
-  type Field,
   field,
   isTrueAt,
   labelsAt,
   listAt,
+  type ManifestField,
   matchesSelector,
   scalarsBelow,
   textAt,
@@ -30,7 +30,7 @@ interface FieldUse {
 
 type IsRisky = (use: FieldUse) => boolean;
 
-const mentions = (node: Field, pattern: RegExp): boolean =>
+const mentions = (node: ManifestField, pattern: RegExp): boolean =>
   scalarsBelow(node).some(({ text }) => pattern.test(text));
 const ifMentions =
   (pattern: RegExp): IsRisky =>
@@ -40,7 +40,7 @@ const unless =
   (harmless: RegExp): IsRisky =>
   ({ value }) =>
     !mentions(value, harmless);
-const isDefined = ({ objects }: Manifests, kind: string, name: Field): boolean =>
+const isDefined = ({ objects }: Manifests, kind: string, name: ManifestField): boolean =>
   objects.some((each) => each.kind === kind && each.name === textAt(name));
 const unlessDefined =
   (kind: string, builtIn: RegExp): IsRisky =>
@@ -71,7 +71,7 @@ export function isForController(key: string, value: string, section: 'labels' | 
     : section === 'annotations' && isForUnknownTool(key);
 }
 
-export function addressesController(metadata: Field, section: 'labels' | 'annotations'): boolean {
+export function addressesController(metadata: ManifestField, section: 'labels' | 'annotations'): boolean {
   return [...labelsAt(metadata, section)].some(([key, value]) => isForController(key, value, section));
 }
 
@@ -86,9 +86,11 @@ const NODE_CAPACITY: Readonly<Record<string, number>> = {
   storage: Infinity,
 };
 
-const amountOf = (node: Field): number => (parseMilliQuantity(textAt(node) ?? '') ?? Number.NaN) / 1000;
-const isAtMost = (node: Field, least: number): boolean => amountOf(node) > 0 && amountOf(node) <= least;
-const exceedsNode = (amounts: Field, overrides?: Field): boolean =>
+const amountOf = (node: ManifestField): number =>
+  (parseMilliQuantity(textAt(node) ?? '') ?? Number.NaN) / 1000;
+const isAtMost = (node: ManifestField, least: number): boolean =>
+  amountOf(node) > 0 && amountOf(node) <= least;
+const exceedsNode = (amounts: ManifestField, overrides?: ManifestField): boolean =>
   entriesOf(amounts).some(
     ([name, { value }]) =>
       field(overrides, name) === undefined && amountOf(value) > (NODE_CAPACITY[name] ?? 0),

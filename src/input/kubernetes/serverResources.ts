@@ -1,13 +1,13 @@
 /** The limits on a server in a pod: those of its container, and of the volume with its data. */
 import { posix } from 'node:path';
 import type { ServerResources, SizeLimit } from '../../domain/deployment/deployment.ts';
-import { type Field, field, textAt } from './fields.ts';
+import { field, type ManifestField, textAt } from './fields.ts';
 import type { Manifests } from './objects.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
 import { parseMilliQuantity } from './resources.ts';
 
-function lowestOf(...quantities: readonly Field[]): SizeLimit | undefined {
+function lowestOf(...quantities: readonly ManifestField[]): SizeLimit | undefined {
   const limits = quantities.flatMap((node) => {
     const bytes = Math.ceil((parseMilliQuantity(textAt(node) ?? '') ?? 0) / 1000);
     return bytes > 0 ? { bytes, at: node!.at } : [];
@@ -15,7 +15,7 @@ function lowestOf(...quantities: readonly Field[]): SizeLimit | undefined {
   return limits.sort((a, b) => a.bytes - b.bytes)[0];
 }
 
-function claimedSize(source: Field, { workload }: PlannedPod, { objects }: Manifests): Field {
+function claimedSize(source: ManifestField, { workload }: PlannedPod, { objects }: Manifests): ManifestField {
   const claimName = textAt(source, 'persistentVolumeClaim', 'claimName');
   const named = objects.find(
     ({ kind, name, namespace }) =>
@@ -35,7 +35,7 @@ export function serverResourcesOf(
     .filter(({ target }) => `${dataPath}/`.startsWith(posix.join(target, '/')))
     .sort((a, b) => b.target.length - a.target.length);
   const data = volumes.find(({ volume }) => volume.name === mount?.volume);
-  const limitOn = (owner: Field, resource: string) => field(owner, 'resources', 'limits', resource);
+  const limitOn = (owner: ManifestField, resource: string) => field(owner, 'resources', 'limits', resource);
   const sizeLimit = field(data?.source, 'emptyDir', 'sizeLimit');
   const isInMemory = data?.volume.isInMemory;
   const memoryLimit = lowestOf(limitOn(yaml, 'memory'), limitOn(pod.spec, 'memory'));

@@ -3,7 +3,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ManifestFile } from './manifestFiles.ts';
 
-interface NumberedLine {
+interface ManifestLine {
   readonly text: string;
   readonly line: number;
 }
@@ -19,7 +19,7 @@ export class SourceLines {
   }
 
   /** The line that is `offset` lines below a node's position. */
-  lineAt(at: Position, offset = 0): NumberedLine | undefined {
+  lineAt(at: Position, offset = 0): ManifestLine | undefined {
     const [file, start] = this.#rendered.get(at) ?? [
       this.files.find((each) => each.file === at.file),
       at.line,

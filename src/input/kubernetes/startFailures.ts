@@ -9,7 +9,7 @@ import type {
   StartResult,
 } from '../../platforms/containers/container.ts';
 import { entryOf } from '../../platforms/containers/containerFiles.ts';
-import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { NO_BASH } from '../../platforms/containers/programs.ts';
 import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
 import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
@@ -82,7 +82,7 @@ export function reportMissingConfig(
 function describeAwaited(
   awaited: AwaitedServer,
   { definition, pod }: PlannedContainer,
-  network: PodNetwork,
+  network: PodAddressing,
 ): { readonly text: string; readonly hint: string } {
   const { host, port, why } = awaited;
   if (why !== 'unknown')
@@ -125,7 +125,7 @@ export function limitsOf(container: PlannedContainer, { failure, skipped = [] }:
 function reportExit(
   container: PlannedContainer,
   { status, message, awaited }: Extract<StartFailure, { why: 'ended' }>,
-  network: PodNetwork,
+  network: PodAddressing,
   problems: Problems,
 ): void {
   const query =
@@ -142,7 +142,7 @@ function reportExit(
 export function reportFailedStart(
   container: PlannedContainer,
   { failure, servers }: StartResult,
-  network: PodNetwork,
+  network: PodAddressing,
   problems: Problems,
 ): void {
   const { isInit, commandAt: at } = container;

@@ -1,9 +1,9 @@
 /** Explains why a hostname has no record in the cluster's DNS. */
 import { isNumeric } from '../../../models/network/address.ts';
-import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { hostsIn, type PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
-export interface UnknownName {
+export interface UnknownNameAdvice {
   readonly why: string;
   readonly hint: string;
 }
@@ -11,8 +11,8 @@ export interface UnknownName {
 function explainPodName(
   pod: string,
   rest: readonly string[],
-  { pods, services }: PodNetwork,
-): UnknownName | null {
+  { pods, services }: PodAddressing,
+): UnknownNameAdvice | null {
   const subdomain = pods.get(pod)!.label?.split('.').at(-1);
   const [wanted] = rest;
   const selecting = services.filter((each) => each.pods.includes(pod));
@@ -46,7 +46,11 @@ function explainPodName(
 }
 
 /** Null if the name resolves in `namespace` once all pods are ready. */
-export function explainUnknownName(host: string, namespace: string, network: PodNetwork): UnknownName | null {
+export function explainUnknownName(
+  host: string,
+  namespace: string,
+  network: PodAddressing,
+): UnknownNameAdvice | null {
   const hosts = hostsIn(namespace, network, () => 'ready');
   if (hosts.has(host.toLowerCase())) return null;
   if (isNumeric(host)) {

@@ -7,7 +7,7 @@ import type { YamlNode, YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { type DataKind, type ReadContext, referencedData } from './configData.ts';
 import { expandVariables, podField } from './environment.ts';
 import { expectedFiles } from './expectedKeys.ts';
-import { countAt, type Field, field, isTrueAt, listAt, textAt } from './fields.ts';
+import { countAt, field, isTrueAt, listAt, type ManifestField, textAt } from './fields.ts';
 import type { PlannedPod } from './pods.ts';
 import { resourceField } from './resources.ts';
 
@@ -29,7 +29,7 @@ const DEFAULT_MODE = 0o644;
 
 function dataFiles(
   kind: DataKind,
-  source: Field,
+  source: ManifestField,
   mode: number,
   context: ReadContext,
 ): readonly ProjectedFile[] {

@@ -8,7 +8,7 @@ import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
-import { type Field, field, listAt, matchesSelector, scalarsAt, textAt } from './fields.ts';
+import { field, listAt, type ManifestField, matchesSelector, scalarsAt, textAt } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
 import { acceptedValues, isTakenName, PREFERRED, REQUIRED } from './pinning.ts';
 import type { PlannedPod } from './pods.ts';
@@ -24,7 +24,8 @@ import {
 const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ASSUMED_ZONES = 3;
 
-export const isAboutZones = (term: Field): boolean => ZONE_LABELS.includes(textAt(term, 'topologyKey') ?? '');
+export const isAboutZones = (term: ManifestField): boolean =>
+  ZONE_LABELS.includes(textAt(term, 'topologyKey') ?? '');
 
 interface StatedWorkload extends Omit<ZonedWorkload, 'zones'> {
   readonly members: readonly PlannedPod[];
@@ -35,7 +36,7 @@ interface StatedWorkload extends Omit<ZonedWorkload, 'zones'> {
 /** Each workload has its own value of these, which no manifest shows. */
 const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash'];
 
-function selects(term: Field, own: PlannedPod, other: PlannedPod): boolean {
+function selects(term: ManifestField, own: PlannedPod, other: PlannedPod): boolean {
   const isShared = ({ text: key }: YamlScalar): boolean =>
     REVISION_LABELS.includes(key)
       ? other === own
@@ -54,7 +55,7 @@ function rulesOf(
   own: PlannedPod,
   firsts: readonly PlannedPod[],
 ): Pick<StatedWorkload, 'rules' | 'isPreferred'> {
-  const read = (kind: ZoneRule['kind'], terms: readonly Field[], isPreferred = false): ZoneRule[] =>
+  const read = (kind: ZoneRule['kind'], terms: readonly ManifestField[], isPreferred = false): ZoneRule[] =>
     terms.filter(isAboutZones).flatMap((term) => {
       const selected = firsts.flatMap((other, index) => (selects(term, own, other) ? index : []));
       if (selected.length === 0 || (kind === 'spread' && !selected.includes(firsts.indexOf(own)))) return [];

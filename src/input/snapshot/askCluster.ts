@@ -1,12 +1,11 @@
 /** Asks one Sentinel, and then every node that a reply names. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { leadsBack } from '../../../models/network/address.ts';
+import { type HostPort, leadsBack } from '../../../models/network/address.ts';
 import { withNames } from '../../domain/causes/cause.ts';
 import { START_MONITORING, stepsText } from '../../domain/causes/manualRepairs.ts';
 import {
   addressIn,
-  type Endpoint,
   type Fields,
   formatEndpoint,
   hasFlag,
@@ -23,7 +22,7 @@ import { EnvironmentError } from '../../util/environmentError.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { capitalizeAdvice, formatNumber } from '../../util/text/format.ts';
 import { type AskedNode, askNode } from './askNode.ts';
-import { type ConnectionOptions, mappedEndpoint } from './connectionOptions.ts';
+import { mappedEndpoint, type SnapshotConnectionOptions } from './connectionOptions.ts';
 import { measureWorkload } from './measureWorkload.ts';
 
 const PARALLEL_CONNECTIONS = 32;
@@ -32,15 +31,15 @@ const LAG_MS = 1000;
 /** After a restart, Sentinel learns the new run ID with its next INFO. */
 const SETTLED_UPTIME_SEC = 30;
 
-interface Mention {
+interface AddressMention {
   readonly address: string;
   readonly kind: 'sentinel' | 'server';
   /** The Sentinel's entry, if a Sentinel named it. */
   readonly entry?: Fields;
 }
 
-function mentionsBy(node: NodeState): Mention[] {
-  const mention = (kind: Mention['kind']) => (entry: Fields | null) => {
+function mentionsBy(node: NodeState): AddressMention[] {
+  const mention = (kind: AddressMention['kind']) => (entry: Fields | null) => {
     const address = addressIn(entry);
     return entry === null || address === null || entry.port === '0' ? [] : [{ address, kind, entry }];
   };
@@ -65,7 +64,7 @@ const failed = (kind: AskedNode['kind'], failure: string): AskedNode => ({
 });
 
 /** Null for a loopback address of a remote cluster, which here would lead to an unrelated local process. */
-function routeTo(address: string, options: ConnectionOptions): Endpoint | null {
+function routeTo(address: string, options: SnapshotConnectionOptions): HostPort | null {
   const endpoint = parseEndpoint(address)!;
   return (
     mappedEndpoint(endpoint, options) ??
@@ -76,7 +75,7 @@ function routeTo(address: string, options: ConnectionOptions): Endpoint | null {
 /** Behind port forwarding, or at an address that was reused, another process can answer. */
 function isStranger(
   { kind, info, masters, errors }: AskedNode,
-  { kind: expected, entry }: Mention,
+  { kind: expected, entry }: AddressMention,
   names: ReadonlySet<string>,
 ): boolean {
   if (kind !== expected) return true;
@@ -91,9 +90,9 @@ function isStranger(
 }
 
 async function visit(
-  mention: Mention,
+  mention: AddressMention,
   names: ReadonlySet<string>,
-  options: ConnectionOptions,
+  options: SnapshotConnectionOptions,
 ): Promise<AskedNode> {
   const { address, kind } = mention;
   const route = routeTo(address, options);
@@ -153,7 +152,7 @@ function checkStart({ failure, kind, info, masters, errors }: AskedNode, address
  * Takes a snapshot. It has no passwords. A node that gives no reply has a `failure`.
  * @throws EnvironmentError if the first Sentinel cannot be asked.
  */
-export async function askCluster(options: ConnectionOptions): Promise<LiveState> {
+export async function askCluster(options: SnapshotConnectionOptions): Promise<LiveState> {
   const takenAt = new Date().toISOString().replace(/\.\d+/, '');
   const start = formatEndpoint(options.start);
   // A loopback address in the URL is already the end of a tunnel.
@@ -198,7 +197,7 @@ export async function askCluster(options: ConnectionOptions): Promise<LiveState>
 }
 
 /** Whether another Sentinel's entry stands for the first Sentinel, whose own address is not known yet. */
-function isEntryOf(first: NodeState, { address, kind, entry }: Mention): boolean {
+function isEntryOf(first: NodeState, { address, kind, entry }: AddressMention): boolean {
   if (kind !== 'sentinel' || first.addresses.length > 0) return false;
   if (first.info.sentinel_id !== undefined) return first.info.sentinel_id === entry?.runid;
   // Before Redis 6.2 a Sentinel does not tell its ID, but it is the only running one that it does not list.
@@ -206,7 +205,7 @@ function isEntryOf(first: NodeState, { address, kind, entry }: Mention): boolean
 }
 
 /** One process can have several addresses. */
-function addNode(nodes: NodeState[], answer: AskedNode, mention: Mention): void {
+function addNode(nodes: NodeState[], answer: AskedNode, mention: AddressMention): void {
   const { address } = mention;
   const index = nodes.findIndex((node, place) =>
     answer.failure === undefined
@@ -217,12 +216,15 @@ function addNode(nodes: NodeState[], answer: AskedNode, mention: Mention): void 
   else nodes[index] = { ...nodes[index]!, addresses: [...nodes[index]!.addresses, address] };
 }
 
-async function askInfo({ addresses }: NodeState, options: ConnectionOptions): Promise<Fields> {
+async function askInfo({ addresses }: NodeState, options: SnapshotConnectionOptions): Promise<Fields> {
   return (await askNode(routeTo(addresses[0]!, options)!, 'server', options, true)).info;
 }
 
 /** Nodes are not asked at one instant, so a replica that seems behind is asked again. */
-async function withLag(nodes: readonly NodeState[], options: ConnectionOptions): Promise<NodeState[]> {
+async function withLag(
+  nodes: readonly NodeState[],
+  options: SnapshotConnectionOptions,
+): Promise<NodeState[]> {
   const lackingBytes = (info: Fields) => {
     const master = nodes.find(
       (each) =>

@@ -1,10 +1,11 @@
 /** Asks one real node about itself. Every command that `snapshot` sends is in this file. */
+
+import type { HostPort } from '../../../models/network/address.ts';
 import {
-  type Endpoint,
   type ErrorReply,
   type Fields,
   isAtLeast,
-  type MonitoredMaster,
+  type MasterReport,
   type NodeState,
 } from '../../domain/liveState/liveState.ts';
 import {
@@ -22,7 +23,7 @@ import {
 import { LIMITS } from '../../util/limits.ts';
 import { maskPasswords, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { type Send, withConnection } from './connection.ts';
-import type { ConnectionOptions } from './connectionOptions.ts';
+import type { SnapshotConnectionOptions } from './connectionOptions.ts';
 
 /** Its `config` still has the passwords. */
 export type AskedNode = Omit<NodeState, 'name' | 'addresses'>;
@@ -74,7 +75,7 @@ function configOf(reply: unknown): Fields {
 /** Sends a command. Null if it is refused. */
 type Ask = (...command: string[]) => Promise<unknown>;
 
-async function askSentinel(ask: Ask, info: Fields): Promise<MonitoredMaster[]> {
+async function askSentinel(ask: Ask, info: Fields): Promise<MasterReport[]> {
   const all = await ask('SENTINEL', 'MASTERS');
   const masters = all === null ? mastersInInfo(info) : entriesOf(all, LIMITS.masters);
   const listReplicas = isAtLeast(info, 5, 0) ? 'REPLICAS' : 'SLAVES';
@@ -132,7 +133,7 @@ async function askLogs(
 /** A node without a password refuses AUTH and still answers, so a failed login counts only if INFO fails too. */
 async function readInfo(
   send: Send,
-  { user, password }: ConnectionOptions['logins']['server'],
+  { user, password }: SnapshotConnectionOptions['logins']['server'],
 ): Promise<Record<string, string>> {
   const login =
     user === '' && password === '' ? null : await send('AUTH', ...(user === '' ? [] : [user]), password);
@@ -147,9 +148,9 @@ async function readInfo(
 
 /** `kind` selects the login. With `onlyInfo`, nothing else is asked. */
 export async function askNode(
-  endpoint: Endpoint,
+  endpoint: HostPort,
   kind: 'sentinel' | 'server',
-  options: ConnectionOptions,
+  options: SnapshotConnectionOptions,
   onlyInfo = false,
 ): Promise<AskedNode> {
   let answer: AskedNode = { kind, info: {}, config: null, masters: [], errors: [] };

@@ -1,9 +1,9 @@
 /** One connection to a real node, with limits on its time and on the size of its replies. */
 import { createClient, ErrorReply } from '@redis/client';
-import type { Endpoint } from '../../domain/liveState/liveState.ts';
+import type { HostPort } from '../../../models/network/address.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { formatExactMs } from '../../util/text/format.ts';
-import type { ConnectionOptions } from './connectionOptions.ts';
+import type { SnapshotConnectionOptions } from './connectionOptions.ts';
 
 /** Sends a command. An error reply is a result; a broken connection rejects. */
 export type Send = (
@@ -35,8 +35,8 @@ function failureText(error: unknown): string {
 
 /** Connects, calls `talk`, and disconnects. Returns why that failed, or null. */
 export async function withConnection(
-  { host, port }: Endpoint,
-  { tls, timeoutMs }: ConnectionOptions,
+  { host, port }: HostPort,
+  { tls, timeoutMs }: SnapshotConnectionOptions,
   talk: (send: Send) => Promise<void>,
 ): Promise<string | null> {
   const controller = new AbortController();

@@ -1,19 +1,21 @@
 /** Where and how `snapshot` connects: the URL, the logins and the address mapping. */
-import { type Endpoint, formatEndpoint, parseEndpoint } from '../../domain/liveState/liveState.ts';
+
+import type { HostPort } from '../../../models/network/address.ts';
+import { formatEndpoint, parseEndpoint } from '../../domain/liveState/liveState.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { percentDecoded } from '../../util/text/passwordSyntax.ts';
 
 const SENTINEL_PORT = 26_379;
 
-export interface Login {
+export interface SnapshotLogin {
   /** Empty for the default user. */
   readonly user: string;
   readonly password: string;
 }
 
-export interface ClusterUrl extends Endpoint {
+export interface ClusterUrl extends HostPort {
   readonly isTls: boolean;
-  readonly login: Login;
+  readonly login: SnapshotLogin;
 }
 
 /** The contents of PEM files, and the name to expect in the certificates. */
@@ -24,9 +26,9 @@ export interface TlsOptions {
   readonly servername?: string;
 }
 
-export interface ConnectionOptions {
-  readonly start: Endpoint;
-  readonly logins: Readonly<Record<'sentinel' | 'server', Login>>;
+export interface SnapshotConnectionOptions {
+  readonly start: HostPort;
+  readonly logins: Readonly<Record<'sentinel' | 'server', SnapshotLogin>>;
   /** Null for plain TCP. */
   readonly tls: TlsOptions | null;
   /** Maps an address or a host that the cluster names to the one to connect to. */
@@ -59,7 +61,7 @@ export function parseClusterUrl(text: string): ClusterUrl | null {
 export function loginsFrom(
   { login }: ClusterUrl,
   environment: Readonly<Record<string, string | undefined>>,
-): ConnectionOptions['logins'] {
+): SnapshotConnectionOptions['logins'] {
   const ownLogin = (prefix: string) => ({
     user: environment[`${prefix}_USER`] ?? '',
     password: environment[`${prefix}_PASSWORD`] ?? '',
@@ -74,7 +76,10 @@ export function loginsFrom(
 }
 
 /** Null if `addressMap` has neither the address nor its host. */
-export function mappedEndpoint(endpoint: Endpoint, { addressMap }: ConnectionOptions): Endpoint | null {
+export function mappedEndpoint(
+  endpoint: HostPort,
+  { addressMap }: SnapshotConnectionOptions,
+): HostPort | null {
   const target = addressMap.get(formatEndpoint(endpoint)) ?? addressMap.get(endpoint.host);
   return target === undefined ? null : (parseEndpoint(target) ?? { host: target, port: endpoint.port });
 }

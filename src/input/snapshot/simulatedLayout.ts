@@ -1,9 +1,8 @@
 /** Decides which nodes of a snapshot a simulation has, and how they are connected. It starts from a settled cluster. */
 import { isIPv4, isIPv6 } from 'node:net';
-import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
+import { type HostPort, LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import {
   addressIn,
-  type Endpoint,
   type Fields,
   hasFlag,
   type LiveState,
@@ -15,7 +14,7 @@ import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 
 /** The nodes of one master name. */
-export interface Group {
+export interface SnapshotGroup {
   readonly name: string;
   readonly master: NodeState;
   readonly replicas: readonly NodeState[];
@@ -23,13 +22,13 @@ export interface Group {
   readonly monitors: ReadonlyMap<NodeState, { readonly entry: Fields; readonly absent: readonly Fields[] }>;
 }
 
-export interface Layout {
-  readonly groups: readonly Group[];
+export interface SnapshotLayout {
+  readonly groups: readonly SnapshotGroup[];
   /** The server that each replica follows. */
   readonly upstreams: ReadonlyMap<NodeState, NodeState>;
-  readonly endpointOf: (node: NodeState) => Endpoint;
+  readonly endpointOf: (node: NodeState) => HostPort;
   /** An unused address for a Sentinel that the simulation lacks. */
-  readonly absentEndpointOf: (entry: Fields) => Endpoint;
+  readonly absentEndpointOf: (entry: Fields) => HostPort;
   /** The entries that Sentinels have for a node. */
   readonly entriesOf: (node: NodeState) => readonly Fields[];
   readonly assumptions: readonly string[];
@@ -37,7 +36,7 @@ export interface Layout {
 
 const namesOf = (nodes: readonly NodeState[]) => formatList(nodes.map(({ name }) => name));
 
-export function layoutOf({ nodes }: LiveState): Layout {
+export function layoutOf({ nodes }: LiveState): SnapshotLayout {
   const byAddress = new Map(
     nodes.flatMap((node) => node.addresses.map((address) => [address, node] as const)),
   );
@@ -66,7 +65,7 @@ export function layoutOf({ nodes }: LiveState): Layout {
       views.filter(({ master }) => nodeOf(master)?.kind === 'server'),
       ({ name }) => name,
     ),
-  ].map(([name, own]): Group => {
+  ].map(([name, own]): SnapshotGroup => {
     const votes = [...groupBy(own, ({ master }) => nodeOf(master)!)].sort(
       (a, b) => b[1].length - a[1].length,
     );

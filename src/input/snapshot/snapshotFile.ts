@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { Snapshot } from '../../domain/liveState/snapshot.ts';
+import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { parseJsonOrNull } from '../../util/parsing/jsonOrNull.ts';
 import { addError, fileStart, type Problems, toInputError } from '../../util/parsing/problems.ts';
@@ -65,7 +65,7 @@ function snapshotSchema() {
   });
 }
 
-export function snapshotJson({ takenAt, assumptions, workload, files, nodes }: Snapshot): string {
+export function snapshotJson({ takenAt, assumptions, workload, files, nodes }: LiveSnapshot): string {
   return `${JSON.stringify({ schema: SCHEMA, takenAt, assumptions, workload, files, nodes }, null, 2)}\n`;
 }
 
@@ -73,7 +73,7 @@ export function snapshotJson({ takenAt, assumptions, workload, files, nodes }: S
  * Null if the folder is no snapshot. Another program's `snapshot.json` does not make it one.
  * @throws InputError if the file is damaged.
  */
-export function readSnapshot(folder: string): Snapshot | null {
+export function readSnapshot(folder: string): LiveSnapshot | null {
   const file = join(folder, SNAPSHOT_FILE);
   const opened = pathKind(file) === 'file' ? readText(file, LIMITS.resultFileBytes) : null;
   if (opened === null || 'error' in opened || !/"schema"\s*:\s*"sentinelsim\/snapshot\//.test(opened.text))

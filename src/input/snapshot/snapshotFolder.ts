@@ -14,18 +14,18 @@ import {
   versionOf,
 } from '../../domain/liveState/liveState.ts';
 import { SENTINEL_SETTINGS, SERVER_SETTINGS } from '../../domain/liveState/replyFields.ts';
-import { RESTARTS_UNSEEN, type Snapshot, type SnapshotFile } from '../../domain/liveState/snapshot.ts';
+import { type LiveSnapshot, RESTARTS_UNSEEN, type SnapshotFile } from '../../domain/liveState/snapshot.ts';
 import { writeError } from '../../util/environmentError.ts';
 import { assertWritableFolder, makeFolder } from '../../util/files/folders.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
 import { listFolder } from '../../util/parsing/readFiles.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
-import { type Layout, layoutOf } from './simulatedLayout.ts';
+import { layoutOf, type SnapshotLayout } from './simulatedLayout.ts';
 import { readSnapshot, SNAPSHOT_FILE, snapshotJson } from './snapshotFile.ts';
 
 export interface SnapshotFolder {
-  readonly snapshot: Snapshot;
+  readonly snapshot: LiveSnapshot;
   /** The text of each config file, by its name with `.conf`. */
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -45,14 +45,14 @@ function settingLines(settings: Fields): string[] {
 }
 
 /** The server whose settings stand in for those of a server that did not tell its own. */
-function modelOf(node: NodeState, { groups }: Layout): NodeState | undefined {
+function modelOf(node: NodeState, { groups }: SnapshotLayout): NodeState | undefined {
   const { master, replicas } = groups.find(
     (group) => group.master === node || group.replicas.includes(node),
   )!;
   return [...replicas, master].find(({ config }) => config !== null);
 }
 
-function serverLines(node: NodeState, layout: Layout): string[] {
+function serverLines(node: NodeState, layout: SnapshotLayout): string[] {
   const upstream = layout.upstreams.get(node);
   const priority = layout.entriesOf(node).find((entry) => entry.runid && entry['slave-priority'])?.[
     'slave-priority'
@@ -72,7 +72,7 @@ function serverLines(node: NodeState, layout: Layout): string[] {
   ];
 }
 
-function sentinelLines(node: NodeState, layout: Layout): string[] {
+function sentinelLines(node: NodeState, layout: SnapshotLayout): string[] {
   const groups = layout.groups.filter(({ monitors }) => monitors.has(node));
   const hasNames = groups.some(({ master }) => !isNumeric(layout.endpointOf(master).host));
   return [
@@ -105,7 +105,7 @@ function sentinelLines(node: NodeState, layout: Layout): string[] {
 }
 
 /** What stands in for the settings that a node did not tell, as the end of a sentence. Null if it told all. */
-function assumptionFor(node: NodeState, layout: Layout): string | null {
+function assumptionFor(node: NodeState, layout: SnapshotLayout): string | null {
   const refused = [...new Set(node.errors.map(({ command }) => command))];
   if (node.kind === 'sentinel') {
     if (node.failure !== undefined) return 'no reply; assumed to run with the settings of another Sentinel';

@@ -1,12 +1,12 @@
 /** Restores the passwords of a snapshot, whose config files have none, where they keep a server from replicating. */
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { Snapshot } from '../../domain/liveState/snapshot.ts';
+import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
 
 /**
  * Applies only if every server requires the same password and one has no `masterauth` at all. Any other mismatch
  * may be a second password of the ACL, which a snapshot does not show. Passwords added to the files take precedence.
  */
-export function withSnapshotLogins(draft: DeploymentDraft, { files, nodes }: Snapshot): DeploymentDraft {
+export function withSnapshotLogins(draft: DeploymentDraft, { files, nodes }: LiveSnapshot): DeploymentDraft {
   const reported = draft.redis.map(({ node }) => {
     const file = files.find(({ name }) => name === node.name);
     return nodes.find(({ name }) => name === file?.node)?.config;

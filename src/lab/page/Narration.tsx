@@ -5,7 +5,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../util/text/format.ts';
 import { isLesson } from '../labInput.ts';
-import type { Sentence } from '../narration.ts';
+import type { NarratedSentence } from '../narration.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
 import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
@@ -159,7 +159,7 @@ function SentenceView({
   sentence,
   isFirst = false,
 }: {
-  readonly sentence: Sentence;
+  readonly sentence: NarratedSentence;
   readonly isFirst?: boolean;
 }): JSX.Element {
   const { text, because, rule } = sentence;

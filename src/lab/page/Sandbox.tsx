@@ -4,9 +4,9 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import type { JSX } from 'preact';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
-import type { Edit } from '../editText.ts';
+import type { EditDescription } from '../editText.ts';
 import type { SimulatedInput } from '../labInput.ts';
-import type { RunView } from '../runView.ts';
+import type { TracedAnalysis } from '../runView.ts';
 import { EVENT_SHOWN_MS, LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
 import { describeChange, type ScenarioChange } from '../scenarioChanges.ts';
 import { isExploring } from './lessonProgress.ts';
@@ -34,7 +34,7 @@ const MIN_AHEAD_MS = 20_000;
 const LISTED_ACTIONS = 5;
 
 export function keepSandboxAhead(): void {
-  let refreshedView: RunView | null = null;
+  let refreshedView: TracedAnalysis | null = null;
   const refresh = (): Promise<boolean> => {
     refreshedView = shownView.value;
     return refreshLiveView();
@@ -58,7 +58,7 @@ const isAtLimit = computed(() => now.value >= LIMIT_MS);
 const LIMIT_TEXT = `The sandbox ends after ${LIMIT_HOURS} simulated hours.`;
 
 /** The latest edit that is no event of the run, and the playback time at which it was made. */
-const lastEdit = signal<(Edit & { readonly atMs: number }) | null>(null);
+const lastEdit = signal<(EditDescription & { readonly atMs: number }) | null>(null);
 
 export function trackEdits(): void {
   let before = { input: labInput.peek(), all: changes.peek() };

@@ -8,7 +8,7 @@ import { download } from './download.ts';
 import { isExploring, lessonStepIndex } from './lessonProgress.ts';
 import { type FileSupport, loadFileSupportFactory } from './loadScript.ts';
 import { now } from './playback.ts';
-import type { Place } from './savedPlace.ts';
+import type { SavedPlace } from './savedPlace.ts';
 import {
   changes,
   isLive,
@@ -22,7 +22,7 @@ import {
   whileLoading,
 } from './store.ts';
 
-export function currentProgress(): Place['progress'] {
+export function currentProgress(): SavedPlace['progress'] {
   return {
     seed: seed.value,
     changes: changes.value,

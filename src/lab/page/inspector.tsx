@@ -1,7 +1,7 @@
 /** The popover with the state of a node or the fields of a message. */
 import type { ComponentChildren } from 'preact';
 import type { InspectionTarget } from '../../explain/trace/inspect.ts';
-import type { Field } from '../../explain/trace/messageFields.ts';
+import type { MessageField } from '../../explain/trace/messageFields.ts';
 import { openPopover } from './Popover.tsx';
 import { now, setPlaying } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
@@ -20,7 +20,7 @@ export async function openInspector(
   const [{ trace }, t] = [shownView.value!, now.value];
   const fields = await whileLoading(
     requestFields(shownRun.value!, seed.value, target, liveFromMs.value),
-  ).catch((error: Error): Field[] => [['Error', error.message]]);
+  ).catch((error: Error): MessageField[] => [['Error', error.message]]);
   if (trace !== shownView.value?.trace || t !== now.value || !anchor.isConnected) return;
   openPopover(anchor, title, () => (
     <div class="inspector">

@@ -28,9 +28,9 @@ import {
   courseProgress,
   loadCourseProgress,
   markDone,
-  type Place,
   placeBeforeReload,
   resetProgress,
+  type SavedPlace,
   saveCoursePlace,
   savePlaceOnLeaving,
 } from './savedPlace.ts';
@@ -170,7 +170,7 @@ async function linkedInput(): Promise<PageInput | null> {
   return mayHaveSecrets ? (await loadFileSupport()).withoutSecrets(input) : input;
 }
 
-function currentPlace(): Place | null {
+function currentPlace(): SavedPlace | null {
   const input = layoutInput.value ?? labInput.value;
   if (input === null || screen.value === 'start' || !isLesson(input)) return null;
   const progress = 'layout' in input ? {} : currentProgress();
@@ -179,7 +179,7 @@ function currentPlace(): Place | null {
 
 /** The lesson as the student left it. Otherwise `initial`. */
 async function resumedInput<Initial extends PageInput | null>(
-  place: Place | null,
+  place: SavedPlace | null,
   initial: Initial,
 ): Promise<PageInput | Initial> {
   if (place === null) return initial;

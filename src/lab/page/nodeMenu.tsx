@@ -6,8 +6,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
 import { formatExactMs, formatList, formatTime } from '../../util/text/format.ts';
-import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomains.ts';
-import type { Sentence } from '../narration.ts';
+import { domainLabel, domainStateAt, type SelectableDomain } from '../failureDomains.ts';
+import type { NarratedSentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
 import { repairsOf } from '../repairs.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
@@ -68,7 +68,7 @@ function nodeActions({ name, kind }: NodePosition): MenuAction[] {
   ];
 }
 
-function domainActions(domain: FailureDomain): MenuAction[] {
+function domainActions(domain: SelectableDomain): MenuAction[] {
   const { kind, target } = domain;
   const state = domainStateAt(shownView.value!.trace, domain, now.value);
   const item = (label: string, note: string, action: Action): MenuAction => ({ label, note, action });
@@ -140,7 +140,7 @@ function commandsFor({ name, kind }: NodePosition): MenuAction[] {
 }
 
 /** Returns the latest narration sentence about the node, up to the current playback time. */
-function reasonFor(name: string): { readonly t: number; readonly sentence: Sentence } | null {
+function reasonFor(name: string): { readonly t: number; readonly sentence: NarratedSentence } | null {
   for (const { t, sentences } of narrationSteps.value.toReversed()) {
     if (t > now.value + 0.02) continue;
     const match =
@@ -151,7 +151,7 @@ function reasonFor(name: string): { readonly t: number; readonly sentence: Sente
   return null;
 }
 
-export function openDomainMenu(domain: FailureDomain, anchor: Element): void {
+export function openDomainMenu(domain: SelectableDomain, anchor: Element): void {
   const items = itemRenderer()(domainActions(domain));
   openPopover(anchor, `${domainLabel(domain)}, at ${formatTime(now.value)}`, () => (
     <>

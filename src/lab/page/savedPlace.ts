@@ -5,7 +5,7 @@ import type { LabInput } from '../labInput.ts';
 import type { ClusterLayout } from '../layout/clusterLayout.ts';
 import { inputList, listIndex } from './store.ts';
 
-export interface Place {
+export interface SavedPlace {
   readonly title: string;
   readonly progress: Partial<
     Pick<LabInput, 'seed' | 'changes' | 'at' | 'quizChoice' | 'wasAnswerRight' | 'stepIndex' | 'isExploring'>
@@ -17,7 +17,7 @@ export interface Place {
 interface CourseProgress {
   /** The titles of the finished lessons. */
   readonly done: readonly string[];
-  readonly place: Place | null;
+  readonly place: SavedPlace | null;
 }
 
 /** Progress without a version has version 1. */
@@ -61,14 +61,14 @@ export function markDone(title: string): void {
   updateProgress(({ done }) => ({ done: [...new Set([...done, title])] }));
 }
 
-export function saveCoursePlace(place: Place | null): void {
+export function saveCoursePlace(place: SavedPlace | null): void {
   if (place !== null && listIndex.peek() >= 0) updateProgress(() => ({ place }));
 }
 
-export const placeBeforeReload = (initialTitle: string): Place | null =>
+export const placeBeforeReload = (initialTitle: string): SavedPlace | null =>
   tryStorage(() => JSON.parse(sessionStorage.getItem(tabKey(initialTitle)) ?? 'null'));
 
-export function savePlaceOnLeaving(initialTitle: string, currentPlace: () => Place | null): void {
+export function savePlaceOnLeaving(initialTitle: string, currentPlace: () => SavedPlace | null): void {
   const save = (): void => {
     tryStorage(() => sessionStorage.setItem(tabKey(initialTitle), JSON.stringify(currentPlace())));
     saveCoursePlace(currentPlace());

@@ -12,7 +12,7 @@ import type {
 } from '../labInput.ts';
 import { conditionsOf, hasConditionalAnswer } from '../lessonRun.ts';
 import { compareOutcomes } from '../outcomeSummary.ts';
-import { analysisWithoutNarration, type RunView } from '../runView.ts';
+import { analysisWithoutNarration, type TracedAnalysis } from '../runView.ts';
 import { endingAt, windowAround } from '../sandbox.ts';
 import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
 import { loadSandboxScript } from './sandboxScript.ts';
@@ -29,8 +29,8 @@ export const changes = signal<readonly ScenarioChange[]>([]);
  * The run without and with the user's changes. Null until simulated; the latter is also null if nothing is
  * changed.
  */
-export const originalView = signal<RunView | null>(null);
-export const changedView = signal<RunView | null>(null);
+export const originalView = signal<TracedAnalysis | null>(null);
+export const changedView = signal<TracedAnalysis | null>(null);
 export const showsOriginal = signal(false);
 /** Null until the user has answered or skipped the lesson's question. */
 export const quizChoice = signal<QuizChoice | null>(null);

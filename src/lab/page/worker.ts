@@ -2,7 +2,7 @@
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type InspectionTarget, inspect } from '../../explain/trace/inspect.ts';
-import type { Field } from '../../explain/trace/messageFields.ts';
+import type { MessageField } from '../../explain/trace/messageFields.ts';
 import { recordTrace, type Trace } from '../../explain/trace/recordTrace.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { installPlatforms } from '../../simulation/run/platform.ts';
@@ -31,10 +31,10 @@ export type WorkerTask =
   | { readonly forecastAfter: PreparedRun; readonly seed: number }
   | { readonly told: ExplainableRun };
 
-type WorkerResult = RunAnalysis | Field[] | CrashForecast | null;
+type WorkerResult = RunAnalysis | MessageField[] | CrashForecast | null;
 
 /** A task, or the source code of an on-demand bundle. */
-export type WorkerRequest = (WorkerTask & { readonly number: number }) | { readonly script: string };
+export type LabWorkerRequest = (WorkerTask & { readonly number: number }) | { readonly script: string };
 
 /** A run's trace precedes its result. `script` names a bundle that the worker needs first. */
 export type WorkerResponse = { readonly number: number } & (
@@ -77,7 +77,7 @@ function perform(task: WorkerTask, onTrace: (trace: Trace) => void): WorkerResul
 
 const respond = (response: WorkerResponse) => postMessage(response);
 
-addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
+addEventListener('message', ({ data }: MessageEvent<LabWorkerRequest>) => {
   if ('script' in data) {
     // biome-ignore lint/security/noGlobalEval: the lab's own code; under `file://` a worker cannot load scripts
     globalThis.eval(data.script);

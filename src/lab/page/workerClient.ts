@@ -2,12 +2,12 @@
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { InspectionTarget } from '../../explain/trace/inspect.ts';
-import type { Field } from '../../explain/trace/messageFields.ts';
+import type { MessageField } from '../../explain/trace/messageFields.ts';
 import type { Trace } from '../../explain/trace/recordTrace.ts';
 import type { CrashForecast } from '../crashForecast.ts';
-import type { RunAnalysis, RunView } from '../runView.ts';
+import type { RunAnalysis, TracedAnalysis } from '../runView.ts';
 import { loadCode, startWorker } from './loadScript.ts';
-import type { WorkerRequest, WorkerResponse, WorkerTask } from './worker.ts';
+import type { LabWorkerRequest, WorkerResponse, WorkerTask } from './worker.ts';
 
 type OnTrace = (trace: Trace) => void;
 
@@ -24,7 +24,7 @@ function sharedWorker(): Promise<Worker> {
 
 function send(worker: Worker, task: WorkerTask, onTrace?: OnTrace) {
   const number = nextNumber++;
-  worker.postMessage({ ...task, number } satisfies WorkerRequest);
+  worker.postMessage({ ...task, number } satisfies LabWorkerRequest);
   return new Promise<Exclude<WorkerResponse, { trace: Trace }>>((resolve) => {
     const listener = ({ data }: MessageEvent<WorkerResponse>) => {
       if (data.number !== number) return;
@@ -47,12 +47,12 @@ async function perform<Result>(task: WorkerTask, onTrace?: OnTrace): Promise<Res
     if (loadedScripts.has(response.script))
       throw new Error(`${response.script} does not match this page. Build or export the lab again.`);
     loadedScripts.add(response.script);
-    worker.postMessage({ script: await loadCode(response.script) } satisfies WorkerRequest);
+    worker.postMessage({ script: await loadCode(response.script) } satisfies LabWorkerRequest);
   }
 }
 
 /** `onTrace` receives the trace early, before the analysis is ready. */
-export async function requestRunView(task: WorkerTask, onTrace?: OnTrace): Promise<RunView> {
+export async function requestRunView(task: WorkerTask, onTrace?: OnTrace): Promise<TracedAnalysis> {
   let trace: Trace;
   const analysis = await perform<RunAnalysis>(task, (received) => {
     trace = received;
@@ -66,7 +66,7 @@ export const requestFields = (
   seed: number,
   target: InspectionTarget,
   liveFromMs?: number,
-) => perform<Field[]>({ prepared, seed, target, liveFromMs });
+) => perform<MessageField[]>({ prepared, seed, target, liveFromMs });
 
 export const requestForecast = (prepared: PreparedRun, seed: number): Promise<CrashForecast | null> =>
   perform({ forecastAfter: prepared, seed });

@@ -6,19 +6,22 @@ import { isPodEvent } from '../../../models/events.ts';
 import type * as Containers from '../containersBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
-type Bundle = typeof Containers;
-type FunctionName = Exclude<keyof Bundle, 'PodNetwork' | 'PLATFORMS'>;
+type ContainersBundle = typeof Containers;
+type FunctionName = Exclude<keyof ContainersBundle, 'PodNetwork' | 'PLATFORMS'>;
 
-const bundle = () => requireBundle<Bundle>('sentinelsimContainers', 'containers.js');
+const bundle = () => requireBundle<ContainersBundle>('sentinelsimContainers', 'containers.js');
 
 /** For functions that every run calls. A run with pods has loaded the script before it gets to them. */
-function forwardIfLoaded<Name extends FunctionName>(name: Name, withoutPods: Bundle[Name]): Bundle[Name] {
+function forwardIfLoaded<Name extends FunctionName>(
+  name: Name,
+  withoutPods: ContainersBundle[Name],
+): ContainersBundle[Name] {
   return ((...args: unknown[]) =>
     Reflect.apply(
       'sentinelsimContainers' in globalThis ? bundle()[name] : withoutPods,
       undefined,
       args,
-    )) as Bundle[Name];
+    )) as ContainersBundle[Name];
 }
 
 /** The argument of `installPlatforms`. */
@@ -28,9 +31,11 @@ export const podHistoriesOf = forwardIfLoaded('podHistoriesOf', () => []);
 export const podSteps = forwardIfLoaded('podSteps', () => []);
 
 /** A stored run is explained without being simulated, so the script may still be missing here. */
-export const podFindings: Bundle['podFindings'] = (evidence) =>
+export const podFindings: ContainersBundle['podFindings'] = (evidence) =>
   evidence.document.events.some(({ event }) => isPodEvent(event)) ? bundle().podFindings(evidence) : [];
 
-export function PodNetwork(...args: ConstructorParameters<Bundle['PodNetwork']>): Containers.PodNetwork {
+export function PodNetwork(
+  ...args: ConstructorParameters<ContainersBundle['PodNetwork']>
+): Containers.PodNetwork {
   return new (bundle().PodNetwork)(...args);
 }

@@ -5,12 +5,16 @@
 import type * as OperatorCommands from '../operatorCommandsBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
-type Bundle = typeof OperatorCommands;
+type OperatorCommandsBundle = typeof OperatorCommands;
 
-function forward<Name extends keyof Bundle>(name: Name): Bundle[Name] {
+function forward<Name extends keyof OperatorCommandsBundle>(name: Name): OperatorCommandsBundle[Name] {
   const call = (...args: unknown[]) =>
-    Reflect.apply(requireBundle<Bundle>('sentinelsimTyped', 'typed.js')[name], undefined, args);
-  return call as Bundle[Name];
+    Reflect.apply(
+      requireBundle<OperatorCommandsBundle>('sentinelsimTyped', 'typed.js')[name],
+      undefined,
+      args,
+    );
+  return call as OperatorCommandsBundle[Name];
 }
 
 export const abortFailover = forward('abortFailover');

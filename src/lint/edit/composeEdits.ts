@@ -1,6 +1,7 @@
 /** Changes the addresses, volumes and services of a Compose file. */
 
 import { posix } from 'node:path';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
 import { entryPointOf } from '../../domain/deployment/versions/entryPointTable.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
@@ -13,7 +14,7 @@ import { child } from '../../util/parsing/yamlTree.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import { allServicesOf, type LintContext } from '../lintContext.ts';
 import { freeAddressesOf } from '../repairs/addressPlan.ts';
-import type { AddNodes, AddressPlan, NodeDraft } from '../repairs/repair.ts';
+import type { AddNodes, AddressPlan } from '../repairs/repair.ts';
 import { addOption, removeDirective } from './directiveText.ts';
 import type { TextPlace } from './fileEditor.ts';
 import { type FileEditor, placeBelow } from './fileEditor.ts';

@@ -1,5 +1,6 @@
 /** Turns an operation of a repair into edited files. The caller loads them, to see whether they have the effect. */
 
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { NodeOrigin } from '../../input/compose/containerNodes.ts';
 import { configPathOf } from '../../input/compose/lifecycles.ts';
 import { dataPathOf } from '../../input/compose/serverToNode.ts';
@@ -7,7 +8,7 @@ import { mountOf } from '../../platforms/containers/containerFiles.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { configPersistenceOf } from '../configPersistence.ts';
 import type { LintContext } from '../lintContext.ts';
-import type { NodeDraft, RepairCandidate, RepairOperation } from '../repairs/repair.ts';
+import type { RepairCandidate, RepairOperation } from '../repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../repairs/repair.ts';
 import {
   writeAddress,

@@ -2,6 +2,7 @@
 
 import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
 import { placeKeyOf, settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { NodeOrigin } from '../../input/compose/containerNodes.ts';
 import { configPathOf } from '../../input/compose/lifecycles.ts';
@@ -9,7 +10,6 @@ import { chartValueFor } from '../../input/helm/chartConfig.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import { podOf } from '../podDetails.ts';
 import { variableFor } from '../repairs/instruction.ts';
-import type { NodeDraft } from '../repairs/repair.ts';
 import { findNodeDraft, missingSettings, nodeDraftsOf } from '../repairs/repair.ts';
 import { PER_NODE_SETTING } from '../repairs/reverts.ts';
 import {
@@ -25,7 +25,7 @@ import { chartPlaceOf, commandPlacesOf, readVariable, servicePlaceOf, writeVaria
 import { yamlParentOf } from './yamlEdits.ts';
 
 /** A setting, and the node that is to get it. */
-interface Request extends NodeSetting {
+interface SettingWrite extends NodeSetting {
   readonly editor: FileEditor;
   readonly context: LintContext;
   readonly draft: NodeDraft;
@@ -35,7 +35,7 @@ interface Request extends NodeSetting {
 }
 
 /** Returns false if the setting does not live in its kind of place. */
-type Writer = (request: Request) => boolean;
+type SettingWriter = (request: SettingWrite) => boolean;
 
 const PASSWORD_NAMES = ['requirepass', 'masterauth'];
 const isPassword = (name: string): boolean =>
@@ -44,7 +44,7 @@ const unquoted = (word: string): string => word.replace(/^(\\?["'])(.*)\1$/, '$2
 
 /** A line that several services print has the position of the first, so the node's own command comes first. */
 function placeOfSetting(
-  { editor, context }: Request,
+  { editor, context }: SettingWrite,
   { node, places }: NodeDraft,
   name: string,
 ): TextPlace | null {
@@ -60,7 +60,7 @@ function placeOfSetting(
 }
 
 /** The value to write at `place`. A password is copied as it is written, and null if its variable means nothing there. */
-function valueFor(request: Request, place: TextPlace): string | null {
+function valueFor(request: SettingWrite, place: TextPlace): string | null {
   const { editor, context, draft, name, value } = request;
   if (!isPassword(name)) return value;
   const isCompose = ({ file }: TextPlace) => context.compose?.files.includes(file) === true;
@@ -83,12 +83,12 @@ function valueFor(request: Request, place: TextPlace): string | null {
   return null;
 }
 
-function lineFor(request: Request, place: TextPlace): string | null {
+function lineFor(request: SettingWrite, place: TextPlace): string | null {
   const value = valueFor(request, place);
   return value && `${withCompatibleDirectiveNames([request.draft.node.server], request.name)} ${value}`;
 }
 
-function editAt(request: Request, place: TextPlace | null): boolean {
+function editAt(request: SettingWrite, place: TextPlace | null): boolean {
   const { editor, draft, name } = request;
   if (place === null) return false;
   const text = editor.read(place);
@@ -101,11 +101,11 @@ function editAt(request: Request, place: TextPlace | null): boolean {
 }
 
 /** Changes the setting where it is written. Nodes may share that place, so a line may be gone already. */
-const inPlace: Writer = (request) =>
+const inPlace: SettingWriter = (request) =>
   editAt(request, placeOfSetting(request, request.draft, request.name)) || request.value === null;
 
 /** Adds a line to the node's config: in a file, in a ConfigMap, or in the script that prints it. */
-const inConfig: Writer = (request) => {
+const inConfig: SettingWriter = (request) => {
   const { editor, draft, name } = request;
   const masters =
     draft.node.kind === 'sentinel'
@@ -135,7 +135,7 @@ const inConfig: Writer = (request) => {
 };
 
 /** Adds an option to the command of the node's container, or to the script that it runs. */
-const inCommand: Writer = (request) => {
+const inCommand: SettingWriter = (request) => {
   const { editor, context, draft, origin } = request;
   const pod = podOf(context, draft)?.container;
   const container = pod && editor.placeOf(pod.at);
@@ -163,7 +163,7 @@ const inCommand: Writer = (request) => {
   });
 };
 
-const inBitnamiVariables: Writer = (request) => {
+const inBitnamiVariables: SettingWriter = (request) => {
   const { editor, origin, draft, name } = request;
   if (origin?.image.vendor !== 'bitnami' || !/bitnami/.test(configPathOf(origin) ?? '')) return false;
   const { service } = origin.instance;
@@ -198,7 +198,7 @@ const inBitnamiVariables: Writer = (request) => {
   );
 };
 
-const inHelmValues: Writer = (request) => {
+const inHelmValues: SettingWriter = (request) => {
   const { editor, context, draft, name, value } = request;
   if (context.draft.chart === undefined) return false;
   const key = chartValueFor(name);
@@ -215,7 +215,7 @@ const inHelmValues: Writer = (request) => {
 };
 
 /** Orders of preference. The later ones are for a setting that the first leaves without effect, or gives to other nodes too. */
-export const WRITER_ORDERS: readonly (readonly Writer[])[] = [
+export const WRITER_ORDERS: readonly (readonly SettingWriter[])[] = [
   [inPlace, inHelmValues, inBitnamiVariables, inConfig, inCommand],
   [
     inBitnamiVariables,
@@ -231,7 +231,7 @@ export function writeSettings(
   editor: FileEditor,
   context: LintContext,
   settings: readonly NodeSetting[],
-  writers: readonly Writer[],
+  writers: readonly SettingWriter[],
 ): boolean {
   return missingSettings(context, settings).every((setting, index, all) => {
     const previous = all.slice(0, index).findLast(({ node }) => node === setting.node)?.name;

@@ -24,12 +24,12 @@ import { shellQuote } from '../../util/text/shellCommand.ts';
 import { lacksDataVolume } from '../dataFolders.ts';
 import { type ComposeContext, type LintContext, nameOf } from '../lintContext.ts';
 
-export interface Instruction {
+export interface RepairInstruction {
   readonly text: string;
   readonly commands?: readonly string[];
 }
 
-export const when = (condition: boolean, text: string): Instruction[] => (condition ? [{ text }] : []);
+export const when = (condition: boolean, text: string): RepairInstruction[] => (condition ? [{ text }] : []);
 
 const projectOf = (compose: ComposeContext): ComposeProject => (compose.withUnrelated ?? compose).project;
 
@@ -65,7 +65,7 @@ function startCommands(
 }
 
 /** For the images of nodes whose own service has no `build`. */
-function buildSteps(compose: ComposeContext): Instruction[] {
+function buildSteps(compose: ComposeContext): RepairInstruction[] {
   const { fromServices, findManual } = buildsOf(projectOf(compose));
   const images = new Set(
     nodeServicesOf(compose).flatMap(({ build, image }) => (build === null ? image : [])),
@@ -81,7 +81,7 @@ function buildSteps(compose: ComposeContext): Instruction[] {
 }
 
 /** The files do not tell how the project was started, so the user must confirm that. */
-export function prepareProject(compose: ComposeContext): Instruction[] {
+export function prepareProject(compose: ComposeContext): RepairInstruction[] {
   const names = formatList([...new Set(invocationsOf(compose).map(({ name }) => name))]);
   return [
     {
@@ -99,7 +99,7 @@ export function prepareProject(compose: ComposeContext): Instruction[] {
   ];
 }
 
-export function updateServices(compose: ComposeContext): Instruction {
+export function updateServices(compose: ComposeContext): RepairInstruction {
   return {
     text: 'A restart does not apply a change of a Compose file or an image. For that, recreate the service:',
     commands: startCommands(compose, ['up', '-d', '--no-deps'], (scaled) => [
@@ -114,7 +114,7 @@ export function recreateProject(
   before: LintContext,
   repaired: ComposeContext,
   hasNewAddresses: boolean,
-): Instruction[] {
+): RepairInstruction[] {
   const { draft, groups } = before;
   const { origins } = before.compose ?? repaired;
   // A replica gets its data from the master.

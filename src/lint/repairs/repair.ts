@@ -7,7 +7,7 @@ import { AOF_PRECAUTION } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
 import { hasNodeSetting, placeKeyOf, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { NodeDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatList } from '../../util/text/format.ts';
@@ -23,8 +23,6 @@ import {
 } from '../lintContext.ts';
 import { instructionFor, nodesText } from './instruction.ts';
 import type { RepairStep } from './steps.ts';
-
-export type NodeDraft = RedisDraft | SentinelDraft;
 
 export type RepairId =
   | 'resolve-hostnames'

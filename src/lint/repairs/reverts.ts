@@ -6,9 +6,10 @@ import { isReachableAsAnnounced } from '../../domain/deployment/addressResolutio
 import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
 import { settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
-import type { NodeDraft, RepairCandidate } from './repair.ts';
+import type { RepairCandidate } from './repair.ts';
 import { findNodeDraft, nodeDraftsOf, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import type { RepairStep } from './steps.ts';
 

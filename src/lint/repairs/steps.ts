@@ -12,7 +12,13 @@ import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { serverDataFolder, serversSharingData } from '../dataFolders.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
-import { type Instruction, prepareProject, recreateProject, updateServices, when } from './composeSteps.ts';
+import {
+  prepareProject,
+  type RepairInstruction,
+  recreateProject,
+  updateServices,
+  when,
+} from './composeSteps.ts';
 
 export type RepairStep =
   | 'review-durability'
@@ -23,7 +29,7 @@ export type RepairStep =
   | 'new-nodes';
 
 /** Servers that get a folder of their own still share the old one, where they would overwrite each other's AOF. */
-function enableAof(before: LintContext, after: LintContext): Instruction {
+function enableAof(before: LintContext, after: LintContext): RepairInstruction {
   const moved = serversSharingData(before).flatMap(({ server }) =>
     serverDataFolder(before, server).store === serverDataFolder(after, server).store ? [] : nameOf(server),
   );
@@ -38,7 +44,7 @@ export function instructionsFor(
   before: LintContext,
   after: LintContext,
   steps: readonly RepairStep[],
-): Instruction[] {
+): RepairInstruction[] {
   const { compose } = after;
   const has = (step: RepairStep) => steps.includes(step);
   const apply =

@@ -5,6 +5,7 @@ import { majority } from '../../../models/sentinel/quorum.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import { isPlaceholder } from '../../domain/deployment/config/hostPlaceholders.ts';
 import { settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
+import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { MIN_SENTINELS } from '../../domain/deployment/placementAdvice.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import { formatList, pluralize, spellCount } from '../../util/text/format.ts';
@@ -18,7 +19,7 @@ import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
 import { repairAuthPass, repairMasterauth } from './passwords.ts';
-import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
+import type { Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
 import { missingSettings, perMaster, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import { raiseBacklog, raiseOutputLimit } from './replicationBuffers.ts';
 

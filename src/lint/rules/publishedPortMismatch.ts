@@ -45,7 +45,7 @@ function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit
   });
 }
 
-interface Connection {
+interface AnnouncedConnection {
   readonly caller: string;
   readonly node: RedisDraft | SentinelDraft | undefined;
   readonly host: string;
@@ -54,7 +54,7 @@ interface Connection {
 }
 
 /** Lists the connections that applications, Sentinels and replicas are configured to make. */
-function listConnections(context: LintContext): readonly Connection[] {
+function listConnections(context: LintContext): readonly AnnouncedConnection[] {
   const { draft, monitorSets } = context;
   const nodes = [...draft.redis, ...draft.sentinels];
   const nodeNamed = (name: string | undefined) => nodes.find((each) => nameOf(each) === name);

@@ -8,7 +8,7 @@ import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { faultForMissingNodes } from '../startupFailures.ts';
 
-interface Script {
+interface ScriptReference {
   readonly file: string;
   readonly at: Position;
 }
@@ -16,7 +16,11 @@ interface Script {
 /**
  * Finds a host file that Docker or the official entrypoint runs as a program although it is not executable.
  */
-function findNonExecutableScript({ instance: { service }, image, server }: NodeOrigin): Script | null {
+function findNonExecutableScript({
+  instance: { service },
+  image,
+  server,
+}: NodeOrigin): ScriptReference | null {
   const { entrypoint, command, at } = service;
   const first = (entrypoint?.words ?? image.entrypoint)[0];
   const second = (command?.words ?? (entrypoint === null ? image.command : []))[0];

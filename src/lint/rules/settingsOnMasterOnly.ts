@@ -5,7 +5,7 @@ import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SettingAdvice, SimulatedRule } from '../rule.ts';
 
-interface Setting {
+interface MasterOnlySetting {
   readonly directive: string;
   /** Set if the missing setting loses data when the promoted replica restarts. */
   readonly isAboutRestarts?: true;
@@ -14,7 +14,7 @@ interface Setting {
   readonly advise?: (master: RedisConfig) => SettingAdvice;
 }
 
-const SETTINGS: readonly Setting[] = [
+const SETTINGS: readonly MasterOnlySetting[] = [
   {
     directive: 'appendonly',
     advise: () => ENABLE_AOF,

@@ -22,7 +22,7 @@ import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { initialNodesOf, otherNodesOf } from './faultTargets.ts';
 import { listOf, rejectFault, splitTimes } from './faultWords.ts';
 
-interface Fault {
+interface FaultPhrase {
   /** The first word, as it was written. */
   readonly kind: string;
   /** Its key in a timeline. */
@@ -34,12 +34,12 @@ interface Fault {
   readonly restarts: boolean;
 }
 
-type Entry = Record<string, unknown>;
+type RawEntry = Record<string, unknown>;
 
 interface ActionForm {
   /** An example of what must follow the target. */
   readonly argument?: string;
-  read(fault: Fault): Entry;
+  read(fault: FaultPhrase): RawEntry;
 }
 
 /** The actions on nodes. `login` acts on a client, and is written as a timeline entry. */
@@ -47,14 +47,14 @@ export const FAULT_KINDS: readonly string[] = [...new Set([...FAULT_BY_WORD.keys
   (kind) => kind !== 'login',
 );
 
-function targetOf({ kind, words }: Fault): string[] {
+function targetOf({ kind, words }: FaultPhrase): string[] {
   const names = words.filter((word) => word !== 'from').flatMap(listOf);
   if (names.length === 0) rejectFault(`${kind} needs a target`);
   return names;
 }
 
 /** Null unless the fault names both sides, as `A from B` or `A B`. */
-function namedSidesOf({ words }: Fault, separator = 'from'): string[][] | null {
+function namedSidesOf({ words }: FaultPhrase, separator = 'from'): string[][] | null {
   const index = words.slice(0, -1).indexOf(separator, 1);
   const sides = index === -1 ? words.map((word) => [word]) : [words.slice(0, index), words.slice(index + 1)];
   const named = sides
@@ -63,12 +63,12 @@ function namedSidesOf({ words }: Fault, separator = 'from'): string[][] | null {
   return named.length === 2 ? named : null;
 }
 
-function sidesOf(fault: Fault): string[][] {
+function sidesOf(fault: FaultPhrase): string[][] {
   const target = targetOf(fault);
   return namedSidesOf(fault) ?? [target, otherNodesOf(target, fault.deployment, fault.mayRolesHaveMoved)];
 }
 
-function readOnTarget(fault: Fault): Entry {
+function readOnTarget(fault: FaultPhrase): RawEntry {
   const { key, words, deployment, restarts, mayRolesHaveMoved } = fault;
   if (words.length === 0 && isOperation(key)) return { [key]: 'all' };
   if (!restarts && key !== 'down') return { [key]: targetOf(fault) };
@@ -79,20 +79,20 @@ function readOnTarget(fault: Fault): Entry {
   return { [key]: nodes };
 }
 
-function readPartition(fault: Fault): Entry {
+function readPartition(fault: FaultPhrase): RawEntry {
   const sides = namedSidesOf(fault);
   if (sides !== null && (fault.key === 'partition' || fault.words.includes('from')))
     return { partition: sides };
   return readOnTarget(fault);
 }
 
-function readOneWayCut(fault: Fault): Entry {
+function readOneWayCut(fault: FaultPhrase): RawEntry {
   const target = targetOf(fault);
   if (target.length === 2) return { 'cut-one-way': target };
   return { 'cut-one-way': namedSidesOf(fault, 'to') ?? sidesOf(fault) };
 }
 
-function readHeal(fault: Fault): Entry {
+function readHeal(fault: FaultPhrase): RawEntry {
   if (['', 'all'].includes(fault.words.join())) return { heal: 'all' };
   const sides = namedSidesOf(fault) ?? targetOf(fault);
   if (sides.length !== 2)
@@ -102,7 +102,7 @@ function readHeal(fault: Fault): Entry {
   return { heal: sides };
 }
 
-function readFailover({ words }: Fault): Entry {
+function readFailover({ words }: FaultPhrase): RawEntry {
   if (words.some((word) => word !== '@master')) rejectFault('the target of a failover is always @master');
   return { failover: true };
 }
@@ -116,7 +116,7 @@ function unquoted(word: string): string[] {
 const COMMAND_START = /^(?:[a-zA-Z]+$|[A-Z_.]+$|-|["'][a-zA-Z]+[ "'])/;
 
 /** The server judges the words of the command, and a run warns if it rejects them. */
-function readCommand(fault: Fault): Entry {
+function readCommand(fault: FaultPhrase): RawEntry {
   const { kind, key, words, deployment } = fault;
   if (key === 'failover') return readFailover(fault);
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
@@ -143,8 +143,8 @@ function readCommand(fault: Fault): Entry {
   return { command: [names, ...command] };
 }
 
-function readNetwork(fault: Fault): Entry {
-  const conditions: Entry = {};
+function readNetwork(fault: FaultPhrase): RawEntry {
+  const conditions: RawEntry = {};
   const words: string[] = [];
   const text = withShortUnits(fault.words.join(' '))
     .replace(/ %/g, '%')
@@ -163,7 +163,7 @@ function readNetwork(fault: Fault): Entry {
   return { network: { between: sidesOf({ ...fault, words }), ...conditions } };
 }
 
-function readClock(fault: Fault): Entry {
+function readClock(fault: FaultPhrase): RawEntry {
   const index = fault.words.indexOf('by');
   if (index === -1) rejectFault('clock needs "by" and the time by which it moves');
   const by = fault.words
@@ -213,7 +213,7 @@ export function exampleArgumentOf(kind: string): string {
 }
 
 /** The timeline entry of a fault in words, as a scenario file would write it. */
-export function readWords(text: string, deployment: Deployment, firstActionUs: number): Entry {
+export function readWords(text: string, deployment: Deployment, firstActionUs: number): RawEntry {
   const {
     words: [kind = '', ...words],
     times,

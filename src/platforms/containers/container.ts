@@ -1,11 +1,11 @@
 /** Types for emulating a container's startup: the container, its command, and the result. */
 
-import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import type { AnyConfig } from '../../domain/deployment/config/configChanges.ts';
 import type { VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
-import type { ContainerFiles, Layer } from './containerFiles.ts';
+import type { ContainerFiles, FileLayer } from './containerFiles.ts';
 import type { BuildStep } from './images/image.ts';
-import type { PodNetwork } from './podNetwork.ts';
+import type { PodAddressing } from './podNetwork.ts';
 
 /** A program invocation: the program's name and arguments, and the process state that it inherits. */
 export interface Invocation {
@@ -56,7 +56,7 @@ export interface PodPlacement {
   readonly isInit: boolean;
   readonly hasReadinessProbe: boolean;
   readonly namespace: string;
-  readonly network: PodNetwork;
+  readonly network: PodAddressing;
   /** The entries of the pod's /etc/hosts. */
   readonly ownHosts: ReadonlyMap<string, readonly string[]>;
   /** The same map as `Container.hosts`. It changes as pods become ready. */
@@ -108,8 +108,8 @@ export interface StartedServer extends Pick<Invocation, 'owned' | 'isFromEntryPo
 }
 
 export interface SentSettings {
-  readonly before: ServerConfig;
-  readonly after: ServerConfig;
+  readonly before: AnyConfig;
+  readonly after: AnyConfig;
   /** True if only its own container sent them, which does so again at each start. */
   readonly isOwn: boolean;
   /** True if the server then rewrote its file. */
@@ -135,7 +135,7 @@ export interface StartResult {
   /** What its script went on without, such as `it calls curl, which is not simulated`. */
   readonly skipped?: readonly SkippedCall[];
   /** For a container of a pod: the writable volumes after all pods have started. */
-  readonly volumes?: ReadonlyMap<string, Layer>;
+  readonly volumes?: ReadonlyMap<string, FileLayer>;
 }
 
 /**

@@ -38,12 +38,12 @@ export type FileEntry =
   | { readonly kind: 'link'; readonly to: string }
   | { readonly kind: 'gone' };
 
-export type Layer = Map<string, FileEntry>;
+export type FileLayer = Map<string, FileEntry>;
 
 export interface ContainerFiles {
   readonly image: ReadonlyMap<string, FileEntry>;
   readonly mounts: readonly Mount[];
-  readonly written: Layer;
+  readonly written: FileLayer;
   /** Paths of the local files that the container has read. */
   readonly read: Set<string>;
   /** In a running simulation: the names that it holds in a folder. `written` then loads entries on demand. */

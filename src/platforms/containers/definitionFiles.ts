@@ -2,15 +2,15 @@
 import { posix } from 'node:path';
 import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/platforms/containerSetup.ts';
 import { memoize } from '../../util/memoize.ts';
-import { type FileEntry, isInside, type Layer, type Mount } from './containerFiles.ts';
+import { type FileEntry, type FileLayer, isInside, type Mount } from './containerFiles.ts';
 import { buildImage } from './images/imageLayer.ts';
 import { imageFromName } from './images/knownImages.ts';
 
 const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
 /** The files and folders, together with the folders that contain them. */
-export function layerOf(files: StoredFiles, folders: readonly string[] = []): Layer {
-  const layer: Layer = new Map();
+export function layerOf(files: StoredFiles, folders: readonly string[] = []): FileLayer {
+  const layer: FileLayer = new Map();
   for (const path of [...folders, ...Object.keys(files)]) {
     for (let at = path; at !== posix.dirname(at); at = posix.dirname(at)) layer.set(at, FOLDER);
   }

@@ -7,7 +7,7 @@ export interface PodAddress {
   readonly label: string | null;
 }
 
-export interface PodNetwork {
+export interface PodAddressing {
   readonly clusterDomain: string;
   readonly services: readonly Service[];
   readonly pods: ReadonlyMap<string, PodAddress>;
@@ -25,7 +25,7 @@ export function endpointsOf(service: Service, phaseOf: (pod: string) => PodPhase
 /** Maps each name that resolves in a namespace to its addresses. Full names of pods come first, for reverse lookups. */
 export function hostsIn(
   namespace: string,
-  { clusterDomain, services, pods }: PodNetwork,
+  { clusterDomain, services, pods }: PodAddressing,
   phaseOf: (pod: string) => PodPhase,
 ): Map<string, readonly string[]> {
   const hosts = new Map<string, readonly string[]>();

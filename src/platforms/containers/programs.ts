@@ -43,7 +43,7 @@ export type InvocationStep =
     }
   | { readonly do: 'call'; readonly call: Invocation };
 
-type Program = (call: Invocation, container: Container) => InvocationStep;
+type ProgramHandler = (call: Invocation, container: Container) => InvocationStep;
 
 const SERVERS = ['redis-server', 'valkey-server', 'redis-sentinel', 'valkey-sentinel', 'keydb-server'];
 export const SHELLS = ['sh', 'bash', 'ash', 'dash'];
@@ -74,7 +74,7 @@ function inShell(call: Invocation): InvocationStep {
 }
 
 /** With an option that is not implemented, the command goes to the shell, which refuses it. */
-function withOptions(run: (options: ParsedOptions, call: Invocation) => InvocationStep): Program {
+function withOptions(run: (options: ParsedOptions, call: Invocation) => InvocationStep): ProgramHandler {
   return (call) => {
     try {
       return run(readOptions(baseName(call.words[0]!), call.words.slice(1)), call);
@@ -86,7 +86,7 @@ function withOptions(run: (options: ParsedOptions, call: Invocation) => Invocati
 }
 
 /** A program that runs the command after its own options and `operands`. */
-const wrapper = (operands = 0): Program =>
+const wrapper = (operands = 0): ProgramHandler =>
   withOptions(({ values, rest }, call) =>
     invoke(
       asUser(call, values.get('reuid') ?? values.get('userspec') ?? values.get('u')),
@@ -114,7 +114,7 @@ const env = withOptions(({ values, all, rest }, call) => {
 });
 
 /** Runs Redis Stack as a plain server without its modules. */
-const stackServer: Program = (call, container) => {
+const stackServer: ProgramHandler = (call, container) => {
   const args = call.words.slice(1);
   const file = entryOf(container.files, '/redis-stack.conf') === null ? [] : ['/redis-stack.conf'];
   const extra = call.environment.get('REDIS_ARGS')?.split(/\s+/).filter(Boolean) ?? [];
@@ -122,7 +122,7 @@ const stackServer: Program = (call, container) => {
   return invoke(call, ['redis-server', ...words, '--protected-mode', 'no']);
 };
 
-const serve: Program = (call, { placement }) => {
+const serve: ProgramHandler = (call, { placement }) => {
   if (!/^(?:-v|--version)$/.test(call.words[1] ?? '')) return { do: 'serve', call };
   const server = placement.version ?? SIMULATED_VERSION;
   return print(
@@ -155,7 +155,7 @@ function setCommandsOf(option: string): string[] {
 }
 
 /** Runs `sh -c text name args`, `sh file args`, or a script from standard input. */
-const shell: Program = (call, container) => {
+const shell: ProgramHandler = (call, container) => {
   const [name, ...words] = call.words as [string, ...string[]];
   const rest = withJoinedOptions(words);
   const firstOperand = rest.findIndex((word) => !word.startsWith('-') && !word.startsWith('+'));
@@ -211,14 +211,14 @@ const shell: Program = (call, container) => {
 };
 
 /** `gosu redis program` */
-const switchUser: Program = (call, container) => wrapper(1)(asUser(call, call.words[1]), container);
+const switchUser: ProgramHandler = (call, container) => wrapper(1)(asUser(call, call.words[1]), container);
 
 /** A server is taken to outlive its time limit. Any other program gets the shell's `timeout`. */
-const timeout: Program = (call, container) =>
+const timeout: ProgramHandler = (call, container) =>
   call.words.some((word) => SERVERS.includes(baseName(word))) ? wrapper(1)(call, container) : inShell(call);
 
 /** `su redis -c "redis-server ..."`, `su -s /bin/sh -c ... redis` */
-const su: Program = (call) => {
+const su: ProgramHandler = (call) => {
   const index = call.words.indexOf('-c');
   return invoke(call, ['sh', '-c', call.words[index + 1] ?? '']);
 };
@@ -226,18 +226,18 @@ const su: Program = (call) => {
 /**
  * The emulator's own program `bitnami`, which the scripts of an emulated Bitnami image call to do their work.
  */
-const bitnamiScript: Program = (call, container) => {
+const bitnamiScript: ProgramHandler = (call, container) => {
   const result = runBitnamiScript(call, container);
   return 'why' in result ? { do: 'fail', failure: result } : { do: 'call', call: result };
 };
 
-const supervisor: Program = (call, container) => {
+const supervisor: ProgramHandler = (call, container) => {
   const text = supervisordScript(call, container);
   if (text === null) return exitStep(2, 'Error: could not find config file');
   return { do: 'script', shell: 'sh', text, name: 'supervisord', call: { ...call, words: [] } };
 };
 
-const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
+const PROGRAMS: ReadonlyMap<string, ProgramHandler> = new Map<string, ProgramHandler>([
   ...SERVERS.map((name) => [name, serve] as const),
   ...SHELLS.map((name) => [name, shell] as const),
   [

@@ -15,11 +15,11 @@ export interface ScriptStart {
   readonly words: readonly string[];
   /** True for the main command, which is PID 1. */
   readonly isMain: boolean;
-  readonly attachment?: Attachment;
+  readonly attachment?: ExecAttachment;
 }
 
 /** Set for a command that a user runs and waits for, as with `docker exec`. */
-export interface Attachment {
+export interface ExecAttachment {
   readonly input: string;
   /** The programs that the caller runs itself, as it does servers, signals and missing programs. */
   readonly delegated: readonly string[];

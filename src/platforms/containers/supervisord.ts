@@ -11,13 +11,13 @@ const DEFAULT_CONFIG_PATHS = [
   '/etc/supervisor/supervisord.conf',
 ];
 
-type Section = ReadonlyMap<string, string>;
+type IniSection = ReadonlyMap<string, string>;
 
 /**
  * Parses INI sections such as `[program:x]` with `command=...`. An indented line continues the previous
  * value.
  */
-function parseSections(text: string): ReadonlyMap<string, Section> {
+function parseSections(text: string): ReadonlyMap<string, IniSection> {
   const sections = new Map<string, Map<string, string>>();
   let section = new Map<string, string>();
   let last = '';
@@ -36,7 +36,11 @@ function parseSections(text: string): ReadonlyMap<string, Section> {
 }
 
 /** The files of the `[include]` section, whose patterns are relative to the including file's folder. */
-function includedFiles({ files }: Container, path: string, include: Section | undefined): readonly string[] {
+function includedFiles(
+  { files }: Container,
+  path: string,
+  include: IniSection | undefined,
+): readonly string[] {
   const patterns = include?.get('files')?.split(/\s+/).filter(Boolean) ?? [];
   return patterns.flatMap((pattern) => {
     const full = posix.resolve(posix.dirname(path), pattern);

@@ -6,7 +6,12 @@ import { KILLED_STATUS } from '../../engine/controller.ts';
 import type { ContainerNotice } from '../runtime/containerRuntime.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { ContainerPlan } from './kubernetesPlan.ts';
-import { type Check, type ContainerTimerKind, type HookKind, newContainerState } from './kubernetesState.ts';
+import {
+  type ContainerCheck,
+  type ContainerTimerKind,
+  type HookKind,
+  newContainerState,
+} from './kubernetesState.ts';
 import { beginProbes, recordProbe, runCheck, runProbe } from './probes.ts';
 
 /**
@@ -175,7 +180,7 @@ export function onContainerTimer(
 export function onCheckEnded(
   context: KubernetesContext,
   container: ContainerPlan,
-  { purpose, startedUs }: Check,
+  { purpose, startedUs }: ContainerCheck,
   { status, isTimedOut }: Extract<ContainerNotice, { kind: 'exec-ended' }>,
 ): void {
   // The end of the container follows, and says more than the end of its command.

@@ -80,7 +80,7 @@ export const unreachableSinceUs = ({ lostUs, cutOffUs }: HostState): number | nu
   lostUs === null || cutOffUs === null ? (lostUs ?? cutOffUs) : Math.min(lostUs, cutOffUs);
 
 /** A probe or hook that has begun. */
-export interface Check {
+export interface ContainerCheck {
   readonly container: string;
   readonly token: number;
   readonly purpose: ProbeKind | HookKind;
@@ -92,7 +92,7 @@ export interface KubernetesState {
   readonly containers: Map<string, PodContainerState>;
   readonly hosts: Map<string, HostState>;
   /** By the id that the container runtime gave the command. */
-  readonly checks: Map<number, Check>;
+  readonly checks: Map<number, ContainerCheck>;
 }
 
 export type ContainerTimerKind =

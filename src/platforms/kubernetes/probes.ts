@@ -2,7 +2,7 @@
 import type { Handler } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import { type ContainerPlan, PROBE_KINDS, type ProbeKind } from './kubernetesPlan.ts';
-import type { Check } from './kubernetesState.ts';
+import type { ContainerCheck } from './kubernetesState.ts';
 
 /** A pod's worker waits for the next listing of containers, which the kubelet makes once a second. */
 const RELIST_US = 1_000_000;
@@ -63,7 +63,7 @@ export function runProbe(context: KubernetesContext, container: ContainerPlan, k
 export function runCheck(
   context: KubernetesContext,
   container: ContainerPlan,
-  purpose: Check['purpose'],
+  purpose: ContainerCheck['purpose'],
   handler: Extract<Handler, { kind: 'exec' | 'tcp' }>,
   timeoutUs: number | null,
 ): void {

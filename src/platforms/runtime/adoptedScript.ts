@@ -6,7 +6,7 @@ import type { Controller } from '../../engine/controller.ts';
 import { copyState } from '../../engine/copyState.ts';
 import { World } from '../../engine/world.ts';
 import { type ContainerRuntime, RUNTIME, runtimeOf } from './containerRuntime.ts';
-import { containerStateOf, runtimeStateOf, type Script } from './runtimeState.ts';
+import { type ContainerScript, containerStateOf, runtimeStateOf } from './runtimeState.ts';
 
 /** How long the script may take to start its node. */
 const START_LIMIT_US = 60_000_000;
@@ -38,7 +38,7 @@ export function findMainScript(
   world: World,
   container: string,
   createRuntime: (world: World) => Controller & ContainerRuntime,
-): Script | null {
+): ContainerScript | null {
   const copy = quietCopyOf(world);
   copy.addController(RUNTIME, createRuntime);
   // The script may wait for a server that is down by now, such as the one in its own terminating pod.

@@ -16,9 +16,9 @@ import { RUNTIME } from './containerRuntime.ts';
 import type { RuntimeTimer } from './runtimeState.ts';
 
 type QueryRequest = Extract<ScriptRequest, { do: 'query' }>;
-type Failure = Extract<ScriptAnswer, { kind: 'replies' }>['failure'];
+type QueryFailure = Extract<ScriptAnswer, { kind: 'replies' }>['failure'];
 
-interface Query {
+interface PendingQuery {
   readonly script: number;
   readonly step: number;
   readonly call: CliCall;
@@ -27,12 +27,12 @@ interface Query {
 }
 
 export interface AgentState {
-  queries: Query[];
+  queries: PendingQuery[];
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-const FAILURES: Readonly<Record<CliEnd, Failure>> = {
+const FAILURES: Readonly<Record<CliEnd, QueryFailure>> = {
   done: null,
   interrupted: 'timed-out',
   'timed-out': 'timed-out',
@@ -43,7 +43,7 @@ const FAILURES: Readonly<Record<CliEnd, Failure>> = {
   reset: 'closed',
 };
 
-const dueUs = ({ call, connectByUs }: Query) => Math.min(call.giveUpUs, connectByUs);
+const dueUs = ({ call, connectByUs }: PendingQuery) => Math.min(call.giveUpUs, connectByUs);
 
 /** Hands the finished queries to the runtime, and waits for the next time-out. */
 function settle(state: AgentState, host: Host): void {
@@ -87,7 +87,12 @@ export function cancelQuery(state: AgentState, host: Host, script: number): void
   state.queries = state.queries.filter((query) => query.script !== script);
 }
 
-function onQuery(state: AgentState, host: Host, connection: ConnectionId, act: (query: Query) => void): void {
+function onQuery(
+  state: AgentState,
+  host: Host,
+  connection: ConnectionId,
+  act: (query: PendingQuery) => void,
+): void {
   const query = state.queries.find(({ call }) => call.connection === connection);
   if (query === undefined) return;
   act(query);

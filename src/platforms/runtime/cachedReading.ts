@@ -2,21 +2,21 @@
 import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import { memoizeText } from '../../util/memoize.ts';
 
-interface Lookup {
+interface FileLookup {
   readonly method: 'open' | 'expand';
   readonly path: string;
   /** What it gave, as JSON. */
   readonly found: string;
 }
 
-interface Reading<Result> {
+interface CachedReading<Result> {
   readonly result: Result;
-  readonly lookups: readonly Lookup[];
+  readonly lookups: readonly FileLookup[];
 }
 
-function record<Result>(view: FileView, read: (view: FileView) => Result): Reading<Result> {
-  const lookups: Lookup[] = [];
-  const note = <Found>(method: Lookup['method'], path: string, found: Found): Found => {
+function record<Result>(view: FileView, read: (view: FileView) => Result): CachedReading<Result> {
+  const lookups: FileLookup[] = [];
+  const note = <Found>(method: FileLookup['method'], path: string, found: Found): Found => {
     lookups.push({ method, path, found: JSON.stringify(found) });
     return found;
   };
@@ -33,10 +33,10 @@ export function createReadingCache<Result>(): (
   view: FileView,
   read: (view: FileView) => Result,
 ) => Result {
-  const slotOf = memoizeText((): { latest?: Reading<Result> } => ({}));
+  const slotOf = memoizeText((): { latest?: CachedReading<Result> } => ({}));
   return (key, view, read) => {
     const slot = slotOf(key);
-    const isUnchanged = ({ method, path, found }: Lookup) => JSON.stringify(view[method](path)) === found;
+    const isUnchanged = ({ method, path, found }: FileLookup) => JSON.stringify(view[method](path)) === found;
     if (!slot.latest?.lookups.every(isUnchanged)) slot.latest = record(view, read);
     return slot.latest.result;
   };

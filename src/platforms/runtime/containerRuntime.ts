@@ -7,7 +7,12 @@ import type { ContainerDefinition, VolumeMount } from '../../domain/deployment/p
 import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerFiles } from '../containers/containerFiles.ts';
-import type { Attachment, CommandOutput, ScriptAnswer, ScriptRequest } from '../containers/scriptSteps.ts';
+import type {
+  CommandOutput,
+  ExecAttachment,
+  ScriptAnswer,
+  ScriptRequest,
+} from '../containers/scriptSteps.ts';
 
 /** The runtime's name among the world's controllers. */
 export const RUNTIME = 'runtime';
@@ -45,7 +50,7 @@ export interface StartNotice {
 export type AnyContainer = string | ContainerDefinition;
 
 /** A command that a user runs in a container. */
-export interface UserCommand extends Attachment {
+export interface UserCommand extends ExecAttachment {
   readonly words: readonly string[];
   /** What differs from the container's main command. */
   readonly changes: Partial<Pick<ContainerDefinition, 'environment' | 'workingFolder' | 'isRoot'>>;

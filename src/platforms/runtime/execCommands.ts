@@ -4,10 +4,10 @@ import type { ContainerIndex } from './containerIndex.ts';
 import type { AnyContainer, AttachedCommand, ContainerNotice, UserCommand } from './containerRuntime.ts';
 import {
   type Attached,
+  type ContainerScript,
   type ContainerState,
   containerStateOf,
   runtimeStateOf,
-  type Script,
   setRuntimeTimer,
 } from './runtimeState.ts';
 import { PROGRAM_START_US, type ScriptRunner } from './scriptRunner.ts';
@@ -90,7 +90,7 @@ export class ExecCommands {
   }
 
   /** Returns only the id if the result is known at once. */
-  #begin(container: string, words: readonly string[], timeoutUs: number | null): Script | number {
+  #begin(container: string, words: readonly string[], timeoutUs: number | null): ContainerScript | number {
     const { isRunning } = this.#stateOf(container);
     if (!isRunning || !this.#index.containers.has(container)) {
       const id = ++runtimeStateOf(this.#world).lastId;
@@ -109,7 +109,7 @@ export class ExecCommands {
     return script;
   }
 
-  end(script: Script, status: number, output = '', isTimedOut = script.orphan !== null): void {
+  end(script: ContainerScript, status: number, output = '', isTimedOut = script.orphan !== null): void {
     this.#runner.cancel(script);
     if (script.attached !== null) {
       script.attached.end ??= { stdout: script.attached.output, stderr: '', exitCode: status };
@@ -126,7 +126,7 @@ export class ExecCommands {
   }
 
   /** containerd kills only the command's own process, and then waits until its children have closed the output. */
-  timeOut(script: Script): void {
+  timeOut(script: ContainerScript): void {
     const child = script.step?.child;
     if (child === undefined || script.orphan !== null) {
       this.end(script, KILLED_STATUS, '', true);

@@ -7,7 +7,7 @@ import { posix } from 'node:path';
 import { userLine } from '../../../models/acl/userLine.ts';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
-import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import type { AnyConfig } from '../../domain/deployment/config/configChanges.ts';
 import { rewrittenConf } from '../../domain/deployment/config/rewrittenConf.ts';
 import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
@@ -143,7 +143,7 @@ export class LiveFiles {
       const versions = configVersionsOf(this.#world.plan.programs[node.process]!);
       const saved = {
         ...node.server,
-        config: withSavedLogin(config as ServerConfig, ...versions, node.server?.server),
+        config: withSavedLogin(config as AnyConfig, ...versions, node.server?.server),
       } as RedisNode | SentinelNode;
       const text = rewrittenConf(old?.kind === 'file' ? old.text : '', saved);
       files.text = files.rewritten = text;

@@ -25,11 +25,11 @@ import { FileStores, layerStore, volumeStore } from './fileStores.ts';
 import { LiveFiles } from './liveFiles.ts';
 import { replaceContainers } from './replaceContainers.ts';
 import {
+  type ContainerScript,
   type ContainerState,
   containerStateOf,
   type RuntimeTimer,
   runtimeStateOf,
-  type Script,
   setRuntimeTimer,
 } from './runtimeState.ts';
 import { PROGRAM_START_US, type ScriptOwner, ScriptRunner } from './scriptRunner.ts';
@@ -59,7 +59,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     return containerStateOf(this.#world, container);
   }
 
-  #mainOf(container: string): Script | undefined {
+  #mainOf(container: string): ContainerScript | undefined {
     return runtimeStateOf(this.#world).scripts.get(this.#stateOf(container).main ?? 0);
   }
 
@@ -160,7 +160,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     return container;
   }
 
-  #runMain({ definition: { name, command } }: PlacedContainer, afterUs: number): Script {
+  #runMain({ definition: { name, command } }: PlacedContainer, afterUs: number): ContainerScript {
     const script = this.#runner.create(name, command, true);
     this.#stateOf(name).main = script.id;
     this.#runner.resumeIn(afterUs, script, null);
@@ -224,7 +224,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     return this.#commands.probeTcp(container, port, timeoutUs);
   }
 
-  onExit(script: Script, status: number, output: string): void {
+  onExit(script: ContainerScript, status: number, output: string): void {
     if (!script.isMain) {
       this.#commands.end(script, status, output);
       return;
@@ -237,7 +237,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
   }
 
   /** What the simulation lacks is not the user's fault, so the command is taken to succeed. */
-  onUnsimulated(script: Script, reason: string): void {
+  onUnsimulated(script: ContainerScript, reason: string): void {
     if (script.attached !== null) {
       script.attached.end = { stdout: script.attached.output, stderr: '', exitCode: 0, unsimulated: reason };
       this.#runner.cancel(script);
@@ -270,7 +270,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
   // --- Ending
 
   /** Returns the main script, which is first recovered if the container has run since the first start. */
-  #knownMainOf(name: string): Script | undefined {
+  #knownMainOf(name: string): ContainerScript | undefined {
     const state = this.#stateOf(name);
     if (!state.isAdopted) return this.#mainOf(name);
     state.isAdopted = false;
@@ -394,7 +394,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     }
   }
 
-  #onScriptTimer(script: Script, timer: Extract<RuntimeTimer, { script: number }>): void {
+  #onScriptTimer(script: ContainerScript, timer: Extract<RuntimeTimer, { script: number }>): void {
     if (timer.kind === 'time-out') this.#commands.timeOut(script);
     else if (timer.step !== script.answers.length) return;
     else if (timer.kind === 'connect') this.#runner.connect(script, timer.address, timer.spentUs);

@@ -15,7 +15,7 @@ export interface ScriptServer {
 }
 
 /** A command that runs in a container. */
-export interface Script {
+export interface ContainerScript {
   readonly id: number;
   readonly container: string;
   readonly words: readonly string[];
@@ -103,7 +103,7 @@ export interface HostFiles {
 
 export interface RuntimeState {
   lastId: number;
-  readonly scripts: Map<number, Script>;
+  readonly scripts: Map<number, ContainerScript>;
   readonly containers: Map<string, ContainerState>;
   /** The stores that have changed since the first start: name → path → entry. */
   readonly stores: Map<string, Map<string, FileEntry>>;

@@ -11,19 +11,19 @@ import { type AgentState, cancelQuery, sendQuery } from './agent.ts';
 import type { PlacedContainer } from './containerIndex.ts';
 import {
   type Attached,
+  type ContainerScript,
   containerStateOf,
   runtimeStateOf,
-  type Script,
   setRuntimeTimer,
 } from './runtimeState.ts';
 import { type StartContext, startServer } from './serverStart.ts';
 
-type Request<Name> = Extract<ScriptRequest, { do: Name }>;
+type ScriptRequestOf<Name> = Extract<ScriptRequest, { do: Name }>;
 
 /** What a script's requests mean for its container. */
 export interface ScriptOwner {
-  onExit(script: Script, status: number, output: string): void;
-  onUnsimulated(script: Script, reason: string): void;
+  onExit(script: ContainerScript, status: number, output: string): void;
+  onUnsimulated(script: ContainerScript, reason: string): void;
   terminate(container: string): void;
 }
 
@@ -50,7 +50,7 @@ const startsOf = memoize((_: ContainerDefinition) => {
 /** Equal commands get the same object, under which the shell caches their steps. */
 function scriptStartOf(
   definition: ContainerDefinition,
-  { words, address, isMain, attached }: Script,
+  { words, address, isMain, attached }: ContainerScript,
 ): ScriptStart {
   const starts = startsOf(definition)(words);
   const key = isMain || attached !== null ? JSON.stringify([address, isMain, attached?.command]) : address;
@@ -82,7 +82,7 @@ export class ScriptRunner {
   }
 
   /** A container outside the world has the clock of the first machine. */
-  #containerOf({ container, attached }: Pick<Script, 'container' | 'attached'>): PlacedContainer {
+  #containerOf({ container, attached }: Pick<ContainerScript, 'container' | 'attached'>): PlacedContainer {
     const definition = attached?.outside;
     return definition == null
       ? this.#context.index.containers.get(container)!
@@ -95,11 +95,11 @@ export class ScriptRunner {
     words: readonly string[],
     isMain: boolean,
     attached: Attached | null = null,
-  ): Script {
+  ): ContainerScript {
     const { world } = this.#context;
     const state = runtimeStateOf(world);
     const { address } = world.state.machines[this.#containerOf({ container, attached }).machine]!;
-    const script: Script = {
+    const script: ContainerScript = {
       id: ++state.lastId,
       container,
       words,
@@ -120,14 +120,14 @@ export class ScriptRunner {
   }
 
   /** Gives the script an answer later; null begins it. */
-  resumeIn(afterUs: number, { id, answers }: Script, answer: ScriptAnswer | null): null {
+  resumeIn(afterUs: number, { id, answers }: ContainerScript, answer: ScriptAnswer | null): null {
     const timer = { kind: 'resume', script: id, step: answers.length, answer } as const;
     if (Number.isFinite(afterUs)) setRuntimeTimer(this.#context.world, Math.round(afterUs), timer);
     return null;
   }
 
   /** Forgets a script, and closes its connection. */
-  cancel(script: Script): void {
+  cancel(script: ContainerScript): void {
     const { world } = this.#context;
     runtimeStateOf(world).scripts.delete(script.id);
     if (script.step?.request.do !== 'query' || script.attached?.outside) return;
@@ -137,7 +137,7 @@ export class ScriptRunner {
   }
 
   /** Runs a script until it has to wait. */
-  resume(script: Script, first: ScriptAnswer | null): void {
+  resume(script: ContainerScript, first: ScriptAnswer | null): void {
     const { scripts } = runtimeStateOf(this.#context.world);
     const start = scriptStartOf(this.#containerOf(script).definition, script);
     if (first !== null) script.answers.push(first);
@@ -157,7 +157,7 @@ export class ScriptRunner {
     this.#owner.onUnsimulated(script, 'it loops without a pause');
   }
 
-  #log(script: Script, output: string): void {
+  #log(script: ContainerScript, output: string): void {
     const { logs, nowUs, state } = this.#context.world;
     if (logs === null || output === '') return;
     const { agent, machine } = this.#containerOf(script);
@@ -166,7 +166,7 @@ export class ScriptRunner {
   }
 
   /** Serves a script's current request. Null if the answer comes later. */
-  answer(script: Script): ScriptAnswer | null {
+  answer(script: ContainerScript): ScriptAnswer | null {
     const { world, files } = this.#context;
     const { definition, machine } = this.#containerOf(script);
     const { request, trapsTerm } = script.step!;
@@ -243,23 +243,23 @@ export class ScriptRunner {
     }
   }
 
-  #sleepUs(script: Script, durationUs: number): number {
+  #sleepUs(script: ContainerScript, durationUs: number): number {
     if (!script.needsPhase || durationUs < MIN_PERIOD_US || durationUs > MAX_PERIOD_US) return durationUs;
     script.needsPhase = false;
     return below(bitsOf(this.#context.world.state.seed, `${script.container}/phase`), Math.round(durationUs));
   }
 
   /** A container finds its own hostname in /etc/hosts. */
-  #lookUp(script: Script, name: string) {
+  #lookUp(script: ContainerScript, name: string) {
     const { definition, machine } = this.#containerOf(script);
     return this.#context.world.lookUp(machine, name === definition.hostname ? script.address : name);
   }
 
-  #programStartUs(script: Script): number {
+  #programStartUs(script: ContainerScript): number {
     return ++script.queriesSinceSleep > QUICK_QUERIES ? SLOW_QUERY_US : PROGRAM_START_US;
   }
 
-  #query(script: Script, { host, timeoutUs }: Request<'query'>): null {
+  #query(script: ContainerScript, { host, timeoutUs }: ScriptRequestOf<'query'>): null {
     const startUs = this.#programStartUs(script);
     const { addresses, durationUs } = this.#lookUp(script, host);
     const [address] = addresses;
@@ -279,15 +279,15 @@ export class ScriptRunner {
   }
 
   /** Sends the query that a script waits for, once its hostname is resolved. */
-  connect(script: Script, address: string, spentUs: number): void {
-    const request = script.step!.request as Request<'query'>;
+  connect(script: ContainerScript, address: string, spentUs: number): void {
+    const request = script.step!.request as ScriptRequestOf<'query'>;
     const timeoutUs = request.timeoutUs === null ? null : request.timeoutUs - spentUs;
     this.#context.world.interact<AgentState>(this.#containerOf(script).agent, (state, host) =>
       sendQuery(state, host, script.id, script.answers.length, { ...request, host: address, timeoutUs }),
     );
   }
 
-  #serve(script: Script, request: Request<'serve'>): ScriptAnswer | null {
+  #serve(script: ContainerScript, request: ScriptRequestOf<'serve'>): ScriptAnswer | null {
     const start = script.isMain
       ? startServer(this.#context, this.#containerOf(script), request)
       : ({ kind: 'unsimulated', reason: 'it starts a server' } as const);
@@ -306,7 +306,7 @@ export class ScriptRunner {
     return start.isDaemon ? { kind: 'exited', status: 0 } : null;
   }
 
-  #signal(script: Script, { signal, server }: Request<'signal-server'>): void {
+  #signal(script: ContainerScript, { signal, server }: ScriptRequestOf<'signal-server'>): void {
     const { world } = this.#context;
     if (server === 'main') {
       // The kernel shields PID 1 from a SIGKILL that comes from its own container.
@@ -322,7 +322,7 @@ export class ScriptRunner {
   }
 
   /** Tells a main script that a node which it started has ended. */
-  onNodeEnded(script: Script, node: string, status: number): void {
+  onNodeEnded(script: ContainerScript, node: string, status: number): void {
     const server = script.servers.find((each) => each.node === node);
     if (server === undefined) return;
     server.node = null;
@@ -337,7 +337,7 @@ export class ScriptRunner {
 }
 
 /** The end of a background server that the script has not been told yet. */
-function takeExit({ servers }: Script): ScriptAnswer | null {
+function takeExit({ servers }: ContainerScript): ScriptAnswer | null {
   const server = servers.findIndex(({ status }) => status !== null);
   if (server < 0) return null;
   const status = servers[server]!.status!;

@@ -8,7 +8,7 @@ import type { World } from '../../engine/world.ts';
 import { specOf } from '../../engine/worldState.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
 import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
-import type { Script } from './runtimeState.ts';
+import type { ContainerScript } from './runtimeState.ts';
 import { readStartConfig, type ServerCall, type StartConfig } from './startConfig.ts';
 
 export type ServerStart =
@@ -115,7 +115,7 @@ export function startServer(
 export function repeatFirstStart(
   context: StartContext,
   container: PlacedContainer,
-  { written, address }: Script,
+  { written, address }: ContainerScript,
 ): boolean {
   const { world, files } = context;
   const { definition, machine, nodes } = container;

@@ -45,7 +45,7 @@ export interface DowntimeBreakdown {
   readonly parts: readonly DowntimePart[];
 }
 
-interface Sample extends Omit<DowntimePart, 'ms' | 'spans'> {
+interface DowntimeSample extends Omit<DowntimePart, 'ms' | 'spans'> {
   readonly fromMs: number;
   toMs: number;
   /** What to say instead if `setting` is a timer that does not matter. */
@@ -65,7 +65,7 @@ interface BreakdownOptions {
   readonly supposedCrashMs?: number;
 }
 
-function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: BreakdownOptions): Sample {
+function sampleOf(state: WriteFacts, fromMs: number, { supposedCrashMs }: BreakdownOptions): DowntimeSample {
   const condition = unmetConditionOf(state);
   const { name, text, settings: [first = ''] = [], timers = [] } = condition;
   const facts = { ...state, supposedCrashMs, citedMs: [] as number[] };
@@ -113,9 +113,9 @@ function sampleGap(
   plan: ClientPlan,
   [startMs, endMs]: Gap,
   options: BreakdownOptions,
-): Sample[] {
+): DowntimeSample[] {
   const { cluster, zeroUs, bus } = simulation;
-  const samples: Sample[] = [];
+  const samples: DowntimeSample[] = [];
   let dueMs = startMs;
   const readSoon = (): void => {
     dueMs = startMs;
@@ -139,18 +139,18 @@ function sampleGap(
   return samples;
 }
 
-const totalMsOf = (samples: readonly Sample[]): number =>
+const totalMsOf = (samples: readonly DowntimeSample[]): number =>
   samples.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
 
-function longestFirst(samples: readonly Sample[], key: 'condition' | 'reason'): Sample[][] {
+function longestFirst(samples: readonly DowntimeSample[], key: 'condition' | 'reason'): DowntimeSample[][] {
   return [...groupBy(samples, (each) => each[key]).values()].sort((a, b) => totalMsOf(b) - totalMsOf(a));
 }
 
 /** `lasting` is the last sample of an outage that does not end. Its setting is the one that keeps writes from resuming. */
 function partOf(
-  samples: readonly Sample[],
+  samples: readonly DowntimeSample[],
   document: RunDocument,
-  lasting: Sample | undefined,
+  lasting: DowntimeSample | undefined,
 ): DowntimePart {
   const name = lasting === samples.at(-1) ? lasting!.setting?.name : undefined;
   const deciding = samples.filter(({ setting }) => name === undefined || setting?.name === name);

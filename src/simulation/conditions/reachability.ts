@@ -1,9 +1,8 @@
 /** Who can reach whom now. Nothing here changes the state of the world. */
 
-import { isNumeric } from '../../../models/network/address.ts';
+import { type HostPort, isNumeric } from '../../../models/network/address.ts';
 import { isOpen, pathOf } from '../../../models/network/conditions.ts';
 import { listensOn } from '../../../models/tls.ts';
-import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { TOTAL_LOSS_PER_MILLION } from '../run/clientReach.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';

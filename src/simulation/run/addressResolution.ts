@@ -1,9 +1,8 @@
 /** Resolves an address and port to a node, from the point of view of another node or client. */
 
 import type { Forwarding } from '../../../models/haproxy/state.ts';
-import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
+import { type HostPort, LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import { listensOn } from '../../../models/tls.ts';
-import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { containerAt } from '../../engine/addressTable.ts';
 import { NO_ROUTE, type Route } from '../../engine/routes.ts';

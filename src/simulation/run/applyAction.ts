@@ -34,13 +34,13 @@ export interface ActionResult {
 type AnyResult = ActionResult | void;
 
 /** An action with a duration of its own must return its `end`. */
-type Effect<V extends Action> = (
+type ActionHandler<V extends Action> = (
   cluster: Cluster,
   groups: TargetGroups,
   action: V,
 ) => [V] extends [{ forUs: number | null }] ? Required<Pick<ActionResult, 'end'>> : AnyResult;
 
-function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
+function cutEffect(bothWays: boolean): ActionHandler<ActionOf<'cut' | 'cut-one-way'>> {
   return (cluster, groups, action) => {
     effects.changeCuts(cluster, groups, 1, bothWays);
     const heal = () => effects.changeCuts(cluster, groups, -1, bothWays);
@@ -55,7 +55,7 @@ function hasSteps(): never {
   throw new Error('an operation takes several steps, which only a timeline can apply');
 }
 
-const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
+const EFFECTS: { readonly [Name in ActionName]: ActionHandler<ActionOf<Name>> } = {
   kill: (cluster, [names = []]) => effects.kill(cluster, names),
   stop: (cluster, [names = []]) => effects.stop(cluster, names),
   start: (cluster, [names = []], { others }) => effects.start(cluster, names, others),
@@ -123,7 +123,7 @@ export function applyAction(cluster: Cluster, groups: TargetGroups, action: Acti
   if ('words' in action) supervisorOf(cluster.world)?.readAclFiles();
   const members = groups.map((nodes) => updateMembers(cluster, nodes, action));
   const rest = supervisorOf(cluster.world)?.apply(action, members) ?? members;
-  const result = (EFFECTS[action.do] as Effect<Action>)(cluster, rest, action) ?? {};
+  const result = (EFFECTS[action.do] as ActionHandler<Action>)(cluster, rest, action) ?? {};
   if (!isEndedByStart(action.do) || !('target' in action)) return result;
   cancelOomRestarts(cluster, rest.flat());
   const start = { do: 'start', target: action.target } as const;

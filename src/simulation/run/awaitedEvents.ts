@@ -7,7 +7,7 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
-interface Trial extends SimulationContext {
+interface AwaitContext extends SimulationContext {
   readonly nowUs: number;
   readonly endUs: number;
   runTo(atUs: number): void;
@@ -17,7 +17,7 @@ interface Trial extends SimulationContext {
 }
 
 /** The first instant at which an action can follow the next such event. Null if the run ends first. */
-function runToEvent(trial: Trial, name: string, fromUs: number): number | null {
+function runToEvent(trial: AwaitContext, name: string, fromUs: number): number | null {
   const { world } = trial.cluster;
   if (fromUs >= trial.endUs) return null;
   if (fromUs > trial.nowUs) trial.runTo(fromUs);
@@ -82,7 +82,7 @@ export function timeEntries(
 }
 
 /** @param trial a new simulation of the entries that do not wait */
-export function timeAwaitedEntries(timeline: readonly TimelineEntry[], trial: Trial): TimelineEntry[] {
+export function timeAwaitedEntries(timeline: readonly TimelineEntry[], trial: AwaitContext): TimelineEntry[] {
   return timeEntries(
     timeline,
     trial,

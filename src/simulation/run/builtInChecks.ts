@@ -28,11 +28,11 @@ import { hasExtraMaster, healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
 import { configuredMastersOf } from './masterGroups.ts';
 
-type CheckedRun = Omit<RunDocument, 'expectations'>;
+export type UnevaluatedRun = Omit<RunDocument, 'expectations'>;
 
 /** A run result with its scenario and the values that the checks share. Times are in ms after time zero. */
 interface RunFacts {
-  readonly run: CheckedRun;
+  readonly run: UnevaluatedRun;
   readonly scenario: Scenario;
   /** When the first fault from time zero on begins. Earlier actions only prepare the cluster. */
   readonly faultAt: number;
@@ -42,7 +42,7 @@ interface RunFacts {
   readonly writers: readonly RunClient[];
 }
 
-export interface Outage {
+export interface ClientOutage {
   readonly client: RunClient;
   readonly from: number;
   readonly to: number;
@@ -70,7 +70,7 @@ function violated(main: string, detail: string): PropertyVerdict {
 export const ENDS_PROCESS = /^(SHUTDOWN|SENTINEL SIMULATE-FAILURE)\b/i;
 
 /** True if the timeline ends the node and does not start it again. */
-export function isLeftDown(node: string, { actions }: CheckedRun, deployment: Deployment): boolean {
+export function isLeftDown(node: string, { actions }: UnevaluatedRun, deployment: Deployment): boolean {
   const own = actions.filter(({ args }) => args.includes(node));
   // A replica exits if it cannot write to its disk, and only a pod's is restarted in the simulation.
   if (deployment.kubernetes === undefined && own.some((action) => action.do === 'disk')) return true;
@@ -100,7 +100,7 @@ function isEffectiveStart(action: RunAction, index: number, actions: readonly Ru
 const endsWithOperation = (timeline: readonly TimelineEntry[]): boolean =>
   isOperation(timeline.at(-1)?.verb.do ?? '');
 
-function faultsEndMs(run: CheckedRun, scenario: Scenario): number {
+function faultsEndMs(run: UnevaluatedRun, scenario: Scenario): number {
   const { timeline, deployment } = scenario;
   const durationUs = Math.max(scenario.durationUs, 1000 * run.durationMs);
   if (
@@ -117,7 +117,7 @@ function faultsEndMs(run: CheckedRun, scenario: Scenario): number {
   return Math.min(durationUs / 1000, Math.max(0, ...endsMs));
 }
 
-function collectFacts(run: CheckedRun, scenario: Scenario): RunFacts {
+function collectFacts(run: UnevaluatedRun, scenario: Scenario): RunFacts {
   const writers = applicationClientsOf(run).filter(isWriter);
   const standalone = writers.filter((client) => planOf(client, scenario).at === null);
   return {
@@ -133,7 +133,7 @@ const planOf = (client: RunClient, { clients }: Scenario) =>
   clients.find(({ name }) => name === client.name)!;
 
 /** The outages that still go on at `atMs`, and by then have lasted longer than a failover takes. */
-function outagesAt(atMs: number, { run, writers, faultAt, overAt, scenario }: RunFacts): Outage[] {
+function outagesAt(atMs: number, { run, writers, faultAt, overAt, scenario }: RunFacts): ClientOutage[] {
   if (atMs < run.durationMs && endsWithOperation(scenario.timeline)) return [];
   // After a split vote, a scenario with a permanent fault may end before Sentinel tries again.
   if (overAt >= run.durationMs && countElections(run).split > 0) return [];
@@ -146,9 +146,9 @@ function outagesAt(atMs: number, { run, writers, faultAt, overAt, scenario }: Ru
     });
 }
 
-const findOutageAt = (atMs: number, facts: RunFacts): Outage | undefined => outagesAt(atMs, facts)[0];
+const findOutageAt = (atMs: number, facts: RunFacts): ClientOutage | undefined => outagesAt(atMs, facts)[0];
 
-function outageText({ client, from, to }: Outage, { run, overAt }: RunFacts): string {
+function outageText({ client, from, to }: ClientOutage, { run, overAt }: RunFacts): string {
   if (client.acked === 0) return 'no write succeeds, even before the fault';
   if (overAt >= run.durationMs) return `writes have not resumed after ${formatMs(to - from)}`;
   if (to < run.durationMs - 1000)
@@ -157,7 +157,7 @@ function outageText({ client, from, to }: Outage, { run, overAt }: RunFacts): st
 }
 
 /** The configured masters, or their successors if a failover happened before time zero. */
-export function mastersAtZero({ startUp }: CheckedRun, deployment: Deployment): string[] {
+export function mastersAtZero({ startUp }: UnevaluatedRun, deployment: Deployment): string[] {
   const roots = replicationRootsOf(deployment);
   const successors = startUp.flatMap(({ event, message }) =>
     event === '+switch-master' ? parseSwitch(message).to : [],
@@ -196,14 +196,14 @@ const findLastingOutage = (facts: RunFacts) =>
 export const OUTAGE_CHECKS: readonly string[] = ['takes-over', 'writes-go-on'];
 
 /** Those of all clients. Empty if even the repair does not end one of them. */
-export function outagesUntilRepairOf(run: CheckedRun, scenario: Scenario): Outage[] {
+export function outagesUntilRepairOf(run: UnevaluatedRun, scenario: Scenario): ClientOutage[] {
   const facts = collectFacts(run, scenario);
   const outlastsRepair = facts.overAt < run.durationMs && findOutageAt(run.durationMs, facts) !== undefined;
   return outlastsRepair ? [] : outagesAt(facts.overAt, facts);
 }
 
 /** The clients, on any host, that still could not write at the end of a fault that was long enough for a failover. */
-export function clientsAwaitingRepair(run: CheckedRun, scenario: Scenario): RunClient[] {
+export function clientsAwaitingRepair(run: UnevaluatedRun, scenario: Scenario): RunClient[] {
   const facts = collectFacts(run, scenario);
   if (Math.round(facts.overAt - facts.faultAt) < longFaultMs(scenario.deployment, false)) return [];
   return outagesAt(facts.overAt, { ...facts, writers: run.clients.filter(isWriter) }).map(
@@ -212,7 +212,7 @@ export function clientsAwaitingRepair(run: CheckedRun, scenario: Scenario): RunC
 }
 
 /** A master refuses writes briefly after its promotion or its return, which does not explain an outage that goes on. */
-function lacksReplicas({ client, from, to }: Outage): boolean {
+function lacksReplicas({ client, from, to }: ClientOutage): boolean {
   const [firstAt, lastAt] = client.refusedAt.NOREPLICAS ?? [to, from];
   return lastAt > (from + to) / 2 && firstAt < to - (to - from) / 4;
 }
@@ -232,7 +232,7 @@ function checkWritesContinue(facts: RunFacts): PropertyVerdict {
 export type OutageCause = 'quorum' | 'election' | 'min-replicas' | 'promotion';
 
 /** Null if writes resume in time, or stop for another reason. */
-export function outageCauseOf(run: CheckedRun, scenario: Scenario): OutageCause | null {
+export function outageCauseOf(run: UnevaluatedRun, scenario: Scenario): OutageCause | null {
   const facts = collectFacts(run, scenario);
   const outage = findLastingOutage(facts);
   if (outage === undefined) return null;
@@ -271,7 +271,10 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
 }
 
 /** From the end of the last fault until all replicas are in sync, or else until the run ends. Null if a fault does not end. */
-export function timeToSyncOf(run: CheckedRun, scenario: Scenario): { ms: number; isOpen: boolean } | null {
+export function timeToSyncOf(
+  run: UnevaluatedRun,
+  scenario: Scenario,
+): { ms: number; isOpen: boolean } | null {
   const fromMs = faultsEndMs(run, scenario);
   if (fromMs >= run.durationMs) return null;
   const isOpen = healthProblemsOf(run, scenario.deployment).length > 0;
@@ -339,7 +342,7 @@ export const dependsOnDuration = (name: string) => name !== 'keeps-data';
 
 /** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
 export function evaluateBuiltInChecks(
-  run: CheckedRun,
+  run: UnevaluatedRun,
   scenario: Scenario,
   names: readonly string[],
 ): PropertyVerdict[] {

@@ -7,7 +7,7 @@ import { type OperatorSpec, operatorBehaviour } from '../../../models/client/ope
 import type { ClientSpec } from '../../../models/client/state.ts';
 import { CONSUMER_RETRY_US, receivedKindOf, SET, type Task } from '../../../models/client/tasks.ts';
 import { DEFAULT_MACHINE, type Machine } from '../../../models/machine.ts';
-import { LOOPBACK } from '../../../models/network/address.ts';
+import { type HostPort, LOOPBACK } from '../../../models/network/address.ts';
 import { setConditions } from '../../../models/network/conditions.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { bandwidthOf } from '../../../models/network/throughput.ts';
@@ -15,7 +15,6 @@ import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { tlsOf } from '../../../models/tls.ts';
-import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';

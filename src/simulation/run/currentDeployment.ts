@@ -2,7 +2,7 @@
 
 import type { RedisSpec } from '../../../models/redis/spec.ts';
 import type { SentinelSpec } from '../../../models/sentinel/state.ts';
-import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import type { AnyConfig } from '../../domain/deployment/config/configChanges.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { mixVersions, type NextVersion } from '../../domain/scenario/nextVersion.ts';
 import type { World } from '../../engine/world.ts';
@@ -28,6 +28,6 @@ export function markReplaced({ state }: World, nodes: readonly string[]): void {
 }
 
 /** The configs of a server or Sentinel in the first and in the next version. */
-export function configVersionsOf({ spec, nextSpec = spec }: Program): [ServerConfig, ServerConfig] {
+export function configVersionsOf({ spec, nextSpec = spec }: Program): [AnyConfig, AnyConfig] {
   return [(spec as RedisSpec | SentinelSpec).config, (nextSpec as RedisSpec | SentinelSpec).config];
 }

@@ -11,37 +11,35 @@ import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics
 import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { crashFigureText } from '../../domain/runResult/nextCrashText.ts';
-import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
+import type { RunClient, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
 import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { evaluateBuiltInChecks, timeToSyncOf } from './builtInChecks.ts';
+import { evaluateBuiltInChecks, timeToSyncOf, type UnevaluatedRun } from './builtInChecks.ts';
 import { healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
 import { missedSelectionOf } from './missedTargets.ts';
 import { canBreakLater, unfinishedPartOf } from './unfinishedTimeline.ts';
 
-type EvaluatedRun = Omit<RunDocument, 'expectations'>;
-
-export interface Evaluation
+export interface ExpectationResult
   extends Omit<RunExpectation, 'expect'>,
     Pick<PropertyVerdict, 'value' | 'isOpen'> {
   /** No failover was due, or no single master is left to count lost writes on. */
   readonly isInapplicable?: boolean;
 }
 
-const NO_WRITER: Evaluation = {
+const NO_WRITER: ExpectationResult = {
   held: false,
   observed: 'no client writes',
   needs: 'a client that writes until the run ends, such as clients: [{ name: app, write: 100ms }]',
 };
-const NO_ACKNOWLEDGED_WRITE: Evaluation = {
+const NO_ACKNOWLEDGED_WRITE: ExpectationResult = {
   held: false,
   observed: 'no write was acknowledged',
   needs: 'a write that succeeds; sentinelsim explain shows why none does',
 };
-const CHECK_NOT_EXERCISED: Evaluation = {
+const CHECK_NOT_EXERCISED: ExpectationResult = {
   held: false,
   observed: 'not exercised',
   needs: 'a fault of the master that ends during the run, and a client that writes from 5 s before it',
@@ -50,7 +48,7 @@ const CHECK_NOT_EXERCISED: Evaluation = {
 const hasSentRequests = (client: RunClient): boolean =>
   isWriter(client) || client.received !== undefined || Object.keys(client.refused).length > 0;
 
-export function evaluateExpectations(scenario: Scenario, run: EvaluatedRun): RunExpectation[] {
+export function evaluateExpectations(scenario: Scenario, run: UnevaluatedRun): RunExpectation[] {
   return scenario.expect.map((expectation) => {
     const { held, observed, needs, unmeasuredMaster } = judgeExpectation(expectation, run, scenario);
     return {
@@ -66,16 +64,16 @@ export function evaluateExpectations(scenario: Scenario, run: EvaluatedRun): Run
 /** Judges a run by a threshold or any other expectation, for all commands, the lab and the library. */
 export function judgeExpectation(
   expectation: Expectation,
-  run: EvaluatedRun,
+  run: UnevaluatedRun,
   scenario: Scenario,
-): Evaluation {
+): ExpectationResult {
   const evaluation = evaluate(expectation, run, scenario);
   const needs = evaluation.held ? missingEvidenceOf(expectation, run, scenario) : null;
   return needs === null ? evaluation : { ...evaluation, needs };
 }
 
 /** What an expectation needs if it holds only because the run missed what it is about. */
-function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario: Scenario): string | null {
+function missingEvidenceOf(expectation: Expectation, run: UnevaluatedRun, scenario: Scenario): string | null {
   const { timeline, durationUs, clients } = scenario;
   if (timeline.length > 0 && timeline.every(({ atUs }) => atUs > durationUs))
     return 'a longer duration, because the run ends before its first action';
@@ -105,14 +103,14 @@ function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario
 }
 
 /** After a permanent fault the cluster is never healthy, so only a replica without a link counts. */
-function isResyncPending(run: EvaluatedRun, scenario: Scenario): boolean {
+function isResyncPending(run: UnevaluatedRun, scenario: Scenario): boolean {
   return (
     timeToSyncOf(run, scenario)?.isOpen ??
     healthProblemsOf(run, scenario.deployment).some(({ code }) => code === 'out-of-sync')
   );
 }
 
-function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenario): Evaluation {
+function evaluate(expectation: Expectation, run: UnevaluatedRun, scenario: Scenario): ExpectationResult {
   switch (expectation.kind) {
     case 'failover':
       return evaluateFailover(expectation.happens, expectation.withinUs, run);
@@ -166,7 +164,7 @@ function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenari
   }
 }
 
-function evaluateNextCrash({ nextCrash }: EvaluatedRun): Evaluation {
+function evaluateNextCrash({ nextCrash }: UnevaluatedRun): ExpectationResult {
   if (nextCrash === undefined)
     return { held: false, observed: 'no crash was tried', needs: 'a simulation with Sentinels' };
   const evaluation = { held: nextCrash.survives, observed: crashFigureText(nextCrash) };
@@ -175,14 +173,14 @@ function evaluateNextCrash({ nextCrash }: EvaluatedRun): Evaluation {
   return evaluation;
 }
 
-function clientsOf(run: EvaluatedRun, name: string | null): readonly RunClient[] {
+function clientsOf(run: UnevaluatedRun, name: string | null): readonly RunClient[] {
   return name === null ? run.clients : run.clients.filter((client) => client.name === name);
 }
 
 function evaluateCount(
   value: number,
   { atLeast, atMost }: Record<'atLeast' | 'atMost', number | null>,
-): Evaluation {
+): ExpectationResult {
   return { held: isWithin(value, atLeast, atMost), observed: String(value), value };
 }
 
@@ -191,13 +189,17 @@ interface SpanBounds {
   readonly atMostUs: number | null;
 }
 
-function evaluateDuration(ms: number, { atLeastUs, atMostUs }: SpanBounds, isOpen = false): Evaluation {
+function evaluateDuration(
+  ms: number,
+  { atLeastUs, atMostUs }: SpanBounds,
+  isOpen = false,
+): ExpectationResult {
   const held = isWithin(ms * 1000, atLeastUs, atMostUs) && !(isOpen && atMostUs !== null);
   const observed = isOpen ? `over ${seconds(ms)}: writes have not resumed` : seconds(ms);
   return { held, observed, value: ms, ...(isOpen && { isOpen }) };
 }
 
-function evaluateInSync(withinUs: number, run: EvaluatedRun, scenario: Scenario): Evaluation {
+function evaluateInSync(withinUs: number, run: UnevaluatedRun, scenario: Scenario): ExpectationResult {
   const time = timeToSyncOf(run, scenario);
   if (time === null)
     return { held: false, observed: 'a fault does not end', needs: 'faults that end, as with for 30s' };
@@ -210,7 +212,10 @@ function evaluateInSync(withinUs: number, run: EvaluatedRun, scenario: Scenario)
   return { ...unmet, observed, ...(isInTime && { needs: 'a longer duration' }) };
 }
 
-function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: EvaluatedRun): Evaluation {
+function evaluateRefused(
+  expectation: Expectation & { kind: 'refused' },
+  run: UnevaluatedRun,
+): ExpectationResult {
   const clients = applicationClientsOf(run, expectation.client);
   if (!clients.some(hasSentRequests)) return NO_WRITER;
   const spans = clients.flatMap(({ refusedAt, hasOpenOutage: isDown, gaps }) => {
@@ -231,7 +236,7 @@ function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: Ev
 }
 
 /** Returns, in order, the events with this name and, if given, this node and message prefix. */
-function occurrences({ event, node, message }: EventMatcher, run: EvaluatedRun): RunEvent[] {
+function occurrences({ event, node, message }: EventMatcher, run: UnevaluatedRun): RunEvent[] {
   return run.events.filter(
     (candidate) =>
       candidate.event === event &&
@@ -240,7 +245,7 @@ function occurrences({ event, node, message }: EventMatcher, run: EvaluatedRun):
   );
 }
 
-function matchesNode(node: string, wanted: string, run: EvaluatedRun): boolean {
+function matchesNode(node: string, wanted: string, run: UnevaluatedRun): boolean {
   if (!wanted.startsWith('@')) return node === wanted;
   const leader = promotionsOf(run)[0]?.leader;
   return leader !== undefined && (node === leader) === (wanted === '@leader');
@@ -248,8 +253,8 @@ function matchesNode(node: string, wanted: string, run: EvaluatedRun): boolean {
 
 function evaluateElapsed(
   { from, to, ...bounds }: Expectation & { kind: 'elapsed' },
-  run: EvaluatedRun,
-): Evaluation {
+  run: UnevaluatedRun,
+): ExpectationResult {
   const [first] = occurrences(from, run);
   if (first === undefined) return { held: false, observed: `never ${from.event}` };
   const after = run.events.indexOf(first);
@@ -258,7 +263,7 @@ function evaluateElapsed(
   return evaluateDuration(next.t - first.t, bounds);
 }
 
-function evaluateFailover(happens: boolean, withinUs: number | null, run: EvaluatedRun): Evaluation {
+function evaluateFailover(happens: boolean, withinUs: number | null, run: UnevaluatedRun): ExpectationResult {
   const [completed] = promotionsOf(run);
   if (completed === undefined) {
     const attempt = run.failovers[0];
@@ -275,7 +280,7 @@ function evaluateFailover(happens: boolean, withinUs: number | null, run: Evalua
 }
 
 /** For each monitored master, the nodes that most running Sentinels report: several in a tie. */
-function mostReportedMasters({ final }: EvaluatedRun): string[][] {
+function mostReportedMasters({ final }: UnevaluatedRun): string[][] {
   const views = final.filter((view) => 'configEpoch' in view);
   return [...groupBy(views, ({ name }) => name).values()].map((ofMaster) => {
     const reports = [...groupBy(ofMaster, ({ master }) => master ?? 'none')];
@@ -285,7 +290,7 @@ function mostReportedMasters({ final }: EvaluatedRun): string[][] {
 }
 
 /** The node must also run as a master. Without a running Sentinel, it must be the only one that does. */
-function evaluateMaster(node: string, run: EvaluatedRun): Evaluation {
+function evaluateMaster(node: string, run: UnevaluatedRun): ExpectationResult {
   const running = run.final.flatMap((view) => ('role' in view && view.role === 'master' ? view.node : []));
   const reported = mostReportedMasters(run);
   const groups = reported.length > 0 ? reported : [running];

@@ -69,11 +69,11 @@ function runsClientModel({ world, processByName }: Cluster, name: string): boole
   return 'task' in (world.plan.programs[processByName.get(name)!]!.spec as object);
 }
 
-interface Simulation extends SimulationContext {
+interface IdleTimeContext extends SimulationContext {
   every(fromUs: number, intervalUs: number, act: () => void): void;
 }
 
-export function recordIdleTime(simulation: Simulation): void {
+export function recordIdleTime(simulation: IdleTimeContext): void {
   const { cluster, zeroUs } = simulation;
   const { world, scenario } = cluster;
   for (const plan of scenario.clients.filter(({ writeUs }) => writesRarely(writeUs))) {

@@ -3,9 +3,9 @@
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import {
+  type AnyConfig,
   applyConfigChanges,
   changedSettings,
-  type ServerConfig,
 } from '../../domain/deployment/config/configChanges.ts';
 import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { ComposeLifecycle, Deployment } from '../../domain/deployment/deployment.ts';
@@ -25,12 +25,12 @@ export const lifecycleIn = (deployment: Deployment, node: string): ComposeLifecy
 const diskOf = (cluster: Cluster, node: string) => processOf(cluster, node).disk as RedisDisk | SentinelDisk;
 
 /** The config that a node has saved, or that a script has started it with. */
-export function savedConfigOf(cluster: Cluster, node: string): ServerConfig | null {
+export function savedConfigOf(cluster: Cluster, node: string): AnyConfig | null {
   const disk = diskOf(cluster, node);
   return 'saved' in disk ? disk.saved : disk.config;
 }
 
-function setSavedConfig(cluster: Cluster, node: string, config: ServerConfig | null): void {
+function setSavedConfig(cluster: Cluster, node: string, config: AnyConfig | null): void {
   const disk = diskOf(cluster, node);
   Object.assign(disk, 'saved' in disk ? { saved: config } : { config });
 }

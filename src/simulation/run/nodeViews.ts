@@ -30,11 +30,17 @@ export function detailedViewsOf(cluster: Cluster, name: string): FinalView[] {
   );
 }
 
-type History = Required<
+type ReplicationHistory = Required<
   Pick<Extract<FinalView, { role: unknown }>, 'replId' | 'replId2' | 'secondOffset' | 'backlog'>
 >;
 
-export function historyOf({ replId, replId2, secondOffset, backlog, config }: RedisState): History {
+export function historyOf({
+  replId,
+  replId2,
+  secondOffset,
+  backlog,
+  config,
+}: RedisState): ReplicationHistory {
   const sizeBytes = config.replBacklogSizeBytes;
   return {
     replId,

@@ -13,7 +13,7 @@ import { runningRedis, runningSentinels } from './nodeRoles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 import { type Timeline, timelineEndUs } from './timeline.ts';
 
-interface Simulation extends SimulationContext {
+interface OutageWaitContext extends SimulationContext {
   readonly timeline: Timeline;
   readonly nowUs: number;
 }
@@ -36,7 +36,7 @@ function hasWaitingClient(cluster: Cluster): boolean {
   );
 }
 
-function mayRecover({ cluster, timeline, nowUs }: Simulation): boolean {
+function mayRecover({ cluster, timeline, nowUs }: OutageWaitContext): boolean {
   const repairedAt = timeline.actions().findLast(isRepair)?.t ?? -Infinity;
   return (
     hasMasterFlag(cluster, O_DOWN | FAILOVER_IN_PROGRESS) ||
@@ -51,7 +51,7 @@ function mayRecover({ cluster, timeline, nowUs }: Simulation): boolean {
  * Call the returned function about once a second from the planned end on. It is true while the run must go on: through
  * two retries of the failover at most, and then until the roles have settled.
  */
-export function outageWaitOf(simulation: Simulation): () => boolean {
+export function outageWaitOf(simulation: OutageWaitContext): () => boolean {
   const { cluster } = simulation;
   const { scenario } = cluster;
   const limitUs = timelineEndUs(simulation) + 1000 * recoveryMs(scenario, 'secondRetry');

@@ -14,7 +14,7 @@ import type { SimulationContext } from './simulationContext.ts';
 import { type Timeline, timelineEndUs } from './timeline.ts';
 import { laggingReplicasOf } from './writeLoad.ts';
 
-interface Simulation extends SimulationContext {
+interface ResyncWaitContext extends SimulationContext {
   readonly prepared: PreparedRun;
   readonly timeline: Timeline;
   readonly nowUs: number;
@@ -28,7 +28,7 @@ const IN_SYNC_US = 30 * SECOND_US;
  * The returned function is true once a server begins yet another full resync or load after several that failed,
  * although all faults have ended. It reads each event once.
  */
-export function loopDetectorOf(simulation: Simulation): () => boolean {
+export function loopDetectorOf(simulation: ResyncWaitContext): () => boolean {
   const { cluster, zeroUs, recorder } = simulation;
   if (!hasDataOrLoad(cluster.scenario)) return () => false;
   const fromUs = zeroUs + timelineEndUs(simulation);
@@ -69,7 +69,7 @@ export interface ResyncWait {
 }
 
 /** Null if the run has no such wait. It is over when the cluster is in sync, in a loop, or stuck without moving any data. */
-export function resyncWaitOf(simulation: Simulation): ResyncWait | null {
+export function resyncWaitOf(simulation: ResyncWaitContext): ResyncWait | null {
   const { cluster, endUs } = simulation;
   const { scenario } = simulation.prepared;
   const { deployment } = scenario;

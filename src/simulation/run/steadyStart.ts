@@ -16,9 +16,13 @@ import { loadStartUs } from './writeLoad.ts';
 
 const AGE_STEPS = 1_000_000;
 
-type Server = { readonly name: string; readonly state: RedisState };
+type NamedServerState = { readonly name: string; readonly state: RedisState };
 
-function change(cluster: Cluster, { name }: Server, act: (state: RedisState, host: Host) => void): void {
+function change(
+  cluster: Cluster,
+  { name }: NamedServerState,
+  act: (state: RedisState, host: Host) => void,
+): void {
   cluster.world.interact<RedisState>(cluster.processByName.get(name)!, (state, host) => {
     act(state, host);
     reschedule(state, host);
@@ -40,7 +44,11 @@ export function constructSteadyState(context: SimulationContext): void {
     ageGroup(context, group, loadBytesPerSecond);
 }
 
-function ageGroup(context: SimulationContext, group: readonly Server[], loadBytesPerSecond: number): void {
+function ageGroup(
+  context: SimulationContext,
+  group: readonly NamedServerState[],
+  loadBytesPerSecond: number,
+): void {
   const { cluster, seed, zeroUs } = context;
   const leadSec = (zeroUs - loadStartUs(context)) / SECOND_US;
   const servers = group.map((server) => {

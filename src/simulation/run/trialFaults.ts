@@ -9,7 +9,7 @@ import type { MasterGroup } from './masterGroups.ts';
 import { isPresent } from './nodeRoles.ts';
 
 /** What a fault is aimed at, when it begins. */
-export interface FaultTarget {
+export interface TrialTarget {
   readonly cluster: Cluster;
   readonly group: MasterGroup;
   readonly master: string;
@@ -22,7 +22,7 @@ export interface TrialFault {
   /** Set if the master does not return, so that another must take over. */
   readonly removesMaster?: true;
   /** `option` is the same as a value of `--fault`, without its start. Undefined if there is nothing to aim at. */
-  aimAt(target: FaultTarget): { readonly verb: Action; readonly option: string } | undefined;
+  aimAt(target: TrialTarget): { readonly verb: Action; readonly option: string } | undefined;
 }
 
 /** It has a duration, in which no platform restarts the master. */
@@ -36,7 +36,7 @@ export const MASTER_CRASH: TrialFault = {
 
 /** The nodes that share the master's host, itself included. */
 export function nodesOnHostOf(
-  { cluster, master }: FaultTarget,
+  { cluster, master }: TrialTarget,
   deployment = cluster.scenario.deployment,
 ): string[] {
   const host = placementOf(deployment).hosts.find(({ nodes }) => nodes.includes(master));

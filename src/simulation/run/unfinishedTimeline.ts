@@ -5,9 +5,9 @@ import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, platformWorkMs, promptFailoverMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
 import { isReplacingPods } from './podReplacement.ts';
 
-type Run = Pick<RunDocument, 'actions' | 'events' | 'final' | 'failovers'>;
+type TimelineRun = Pick<RunDocument, 'actions' | 'events' | 'final' | 'failovers'>;
 
-function isFailoverDue(run: Run, { deployment, durationUs }: Scenario): boolean {
+function isFailoverDue(run: TimelineRun, { deployment, durationUs }: Scenario): boolean {
   const endAt = durationUs / 1000;
   const recentAt = endAt - promptFailoverMs(deployment);
   if (!run.actions.some(({ t }) => t > recentAt)) return false;
@@ -26,7 +26,7 @@ function isFailoverDue(run: Run, { deployment, durationUs }: Scenario): boolean 
   );
 }
 
-function mayBeOperating({ actions }: Run, scenario: Scenario): boolean {
+function mayBeOperating({ actions }: TimelineRun, scenario: Scenario): boolean {
   const endAt = scenario.durationUs / 1000;
   return (
     actions.some(({ t }) => t > endAt - WAITS_MS.restart()) &&
@@ -37,7 +37,7 @@ function mayBeOperating({ actions }: Run, scenario: Scenario): boolean {
 }
 
 /** Completes "the run ends …". Null if the run is not cut short. The scenario must be that of `withEventTimes`. */
-export function unfinishedPartOf(run: Run, scenario: Scenario): string | null {
+export function unfinishedPartOf(run: TimelineRun, scenario: Scenario): string | null {
   const { timeline, durationUs } = scenario;
   if (timeline.length === 0) return null;
   const waiting = timeline.find(({ after }) => after !== undefined);

@@ -18,7 +18,7 @@ import type { SimulationContext } from './simulationContext.ts';
 export const WRITE_LOAD = 'write-load';
 
 /** The load of one master and its replicas. */
-interface Writer {
+interface GroupLoad {
   readonly firstMaster: string;
   /** Null if no Sentinel monitors it. */
   readonly masterName: string | null;
@@ -33,7 +33,7 @@ interface Writer {
 
 const rateOf = ({ scenario }: Cluster): number => scenario.workload?.loadBytesPerSecond ?? 0;
 
-function writersOf(cluster: Cluster): Writer[] {
+function writersOf(cluster: Cluster): GroupLoad[] {
   const { deployment } = cluster.scenario;
   return cluster.world.controllerState(WRITE_LOAD, () =>
     configuredMastersOf(deployment).map((firstMaster) => ({
@@ -71,7 +71,7 @@ export function startWriteLoad(context: SimulationContext): void {
 }
 
 /** Returns the time of the next step. */
-function step(cluster: Cluster, writer: Writer, startUs: number): number {
+function step(cluster: Cluster, writer: GroupLoad, startUs: number): number {
   const nextUs = startUs + (writer.steps + 1.5) * FLOW_STEP_US;
   const target = targetOf(cluster, writer);
   const busyUntilUs = target === null ? 0 : processOf(cluster, target).busyUntilUs;
@@ -94,7 +94,7 @@ function step(cluster: Cluster, writer: Writer, startUs: number): number {
 }
 
 /** The server that most running Sentinels report. Without any, clients keep their connections. */
-function targetOf(cluster: Cluster, { firstMaster, masterName, target }: Writer): string | null {
+function targetOf(cluster: Cluster, { firstMaster, masterName, target }: GroupLoad): string | null {
   if (masterName === null) return singleMaster(cluster, firstMaster) ?? target;
   const votes = new Map<string | null, number>([[target, 0]]);
   const roots = rootsByServer(cluster);

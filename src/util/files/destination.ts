@@ -12,7 +12,7 @@ import {
 import { basename, dirname, isAbsolute, join, sep } from 'node:path';
 import { isSystemError, writeError } from '../environmentError.ts';
 
-export type Destination =
+export type OutputDestination =
   /** An open descriptor of this process, such as `/dev/stdout`. Opening it again would truncate its file. */
   | { readonly kind: 'descriptor'; readonly descriptor: number }
   /** A device or FIFO. */
@@ -44,7 +44,7 @@ export function writing<Result>(label: string, act: () => Result): Result {
 }
 
 /** @throws EnvironmentError if the path is known to be unwritable. */
-export function destinationOf(path: string, label: string): Destination {
+export function destinationOf(path: string, label: string): OutputDestination {
   if (path === '' || path.includes('\0')) throw writeError(label, 'it is not a file name');
   const descriptor = descriptorOf(path);
   if (descriptor !== undefined) {

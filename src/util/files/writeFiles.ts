@@ -20,7 +20,7 @@ import { EnvironmentError, isSystemError } from '../environmentError.ts';
 import { firstReadOf, readPaths } from '../firstReads.ts';
 import { withExampleNames } from '../text/exampleNames.ts';
 import { type Content, createTemporaryFile, writeAll, writeToPath } from './descriptors.ts';
-import { type Destination, destinationOf, labelOf, writing } from './destination.ts';
+import { destinationOf, labelOf, type OutputDestination, writing } from './destination.ts';
 
 /** A write that is prepared, but has not yet changed its destination. */
 interface StagedWrite {
@@ -86,7 +86,7 @@ function readIfAllowed(path: string): Uint8Array | null {
   }
 }
 
-function stage(destination: Destination, content: Content): StagedWrite {
+function stage(destination: OutputDestination, content: Content): StagedWrite {
   const direct = (commit: () => void) => ({ commit, discard: () => {} });
   if (destination.kind === 'descriptor')
     return direct(() => writeToDescriptor(destination.descriptor, content));

@@ -6,7 +6,7 @@
 import { formatNumber } from '../text/format.ts';
 import { SECOND_MS } from '../time.ts';
 
-export type Unit = 'ms' | 'count';
+export type AxisUnit = 'ms' | 'count';
 
 interface Tick {
   readonly value: number;
@@ -32,7 +32,7 @@ const UNITS = [
 ] as const;
 
 /** Candidate tick values, roundest first. */
-const TICK_CANDIDATES: Readonly<Record<Unit, readonly number[]>> = {
+const TICK_CANDIDATES: Readonly<Record<AxisUnit, readonly number[]>> = {
   ms: [
     ...[SECOND_MS, MINUTE, HOUR, DAY, 10 * SECOND_MS, 10 * MINUTE, 10 * HOUR, 10 * DAY, 10, 100, 1],
     ...[
@@ -54,14 +54,14 @@ const TICK_CANDIDATES: Readonly<Record<Unit, readonly number[]>> = {
 
 const formatTickNumber = (value: number) => formatNumber(Number(value.toPrecision(6)));
 
-function tickLabel(value: number, unit: Unit): string {
+function tickLabel(value: number, unit: AxisUnit): string {
   if (unit === 'count' || value === 0) return formatTickNumber(value);
   const [name, length] = UNITS.find(([, each]) => value >= each) ?? UNITS[4];
   return `${formatTickNumber(value / length)} ${name}`;
 }
 
 /** All ticks use the same unit, which only the last label shows. */
-function linearAxis(max: number, unit: Unit, maxTicks: number): Axis {
+function linearAxis(max: number, unit: AxisUnit, maxTicks: number): Axis {
   const steps = [...TICK_CANDIDATES[unit]].sort((a, b) => a - b);
   const step = steps.find((each) => max / each <= maxTicks) ?? max;
   const count = Math.max(1, Math.ceil(max / step - 1e-9));
@@ -74,7 +74,7 @@ function linearAxis(max: number, unit: Unit, maxTicks: number): Axis {
   return { at: (value) => value / end, ticks };
 }
 
-function logAxis(min: number, max: number, unit: Unit, maxTicks: number): Axis {
+function logAxis(min: number, max: number, unit: AxisUnit, maxTicks: number): Axis {
   const at = (value: number) => Math.log1p(value / min) / Math.log1p(max / min);
   const chosen = [0];
   for (const value of TICK_CANDIDATES[unit]) {
@@ -89,7 +89,7 @@ function logAxis(min: number, max: number, unit: Unit, maxTicks: number): Axis {
 const MAX_LINEAR_RATIO = 12;
 
 /** Builds an axis from zero to the largest value, with roughly `maxTicks` ticks at most. */
-export function axisOf(values: readonly number[], unit: Unit, maxTicks: number): Axis {
+export function axisOf(values: readonly number[], unit: AxisUnit, maxTicks: number): Axis {
   const positive = values.filter((value) => value > 0).sort((a, b) => a - b);
   const max = positive.at(-1) ?? 1;
   const median = positive[Math.floor(positive.length / 2)] ?? 1;

@@ -1,7 +1,7 @@
 /** A chart of rows, each with a stacked bar and a dot for every sample. */
 
 import { wrap } from '../text/wrap.ts';
-import { axisOf, type Unit } from './axis.ts';
+import { type AxisUnit, axisOf } from './axis.ts';
 import { html, type Markup } from './markup.ts';
 import { CHAR_WIDTH, CHART_WIDTHS, renderChart, roundPixels, svgText } from './plot.ts';
 
@@ -36,7 +36,7 @@ class BarDrawing {
   readonly #kinds: readonly string[];
   readonly #axis: ReturnType<typeof axisOf>;
 
-  constructor(rows: readonly BarRow[], unit: Unit, width: number) {
+  constructor(rows: readonly BarRow[], unit: AxisUnit, width: number) {
     const ends = rows.flatMap(({ parts, dots }) => [
       parts.reduce((sum, { value }) => sum + value, 0),
       ...dots.map(({ value }) => value),
@@ -111,7 +111,7 @@ class BarDrawing {
   }
 }
 
-export function renderBarChart(label: string, rows: readonly BarRow[], unit: Unit): Markup {
+export function renderBarChart(label: string, rows: readonly BarRow[], unit: AxisUnit): Markup {
   const wide = new BarDrawing(rows, unit, CHART_WIDTHS.wide);
   const narrow = new BarDrawing(rows, unit, CHART_WIDTHS.narrow);
   const heights = { wide: wide.height, narrow: narrow.height };

@@ -6,7 +6,7 @@ export interface Cell {
   readonly verdict?: 'met' | 'missed' | 'open';
 }
 
-export interface Row {
+export interface HtmlRow {
   readonly head: HtmlContent;
   readonly cells: readonly Cell[];
   /** Highlights the row as the recommended choice. */
@@ -18,7 +18,7 @@ export interface Table {
   readonly caption: string;
   /** Column headers. The first belongs to the column of row headers. */
   readonly heads: readonly HtmlContent[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly HtmlRow[];
   /** Draws lines between rows, which helps when rows span several lines. */
   readonly isRuled?: boolean;
   /** Set if the cells hold sentences instead of figures. They are left-aligned, and stacked on a phone. */

@@ -12,7 +12,7 @@ import { typoSuggestion } from './typoSuggestion.ts';
 import { toPlain, type YamlNode } from './yamlTree.ts';
 
 type Issue = z.core.$ZodIssue;
-type Path = readonly PropertyKey[];
+type KeyPath = readonly PropertyKey[];
 
 function childAt(node: YamlNode, key: PropertyKey): YamlNode | undefined {
   if (node.kind === 'mapping') return node.entries.get(String(key))?.value;
@@ -20,7 +20,7 @@ function childAt(node: YamlNode, key: PropertyKey): YamlNode | undefined {
 }
 
 /** Returns the deepest node along the path that exists. */
-function locate(root: YamlNode, path: Path): YamlNode {
+function locate(root: YamlNode, path: KeyPath): YamlNode {
   let node = root;
   for (const key of path) {
     const next = childAt(node, key);
@@ -36,7 +36,7 @@ function textOf(node: YamlNode): string {
 }
 
 /** Follows wrappers, lists, records and unions to the schemas that a path may lead to. */
-function schemasAt(schema: z.core.$ZodType, path: Path): readonly z.core.$ZodType[] {
+function schemasAt(schema: z.core.$ZodType, path: KeyPath): readonly z.core.$ZodType[] {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodNullable) {
     return schemasAt(schema.unwrap(), path);
   }
@@ -51,7 +51,7 @@ function schemasAt(schema: z.core.$ZodType, path: Path): readonly z.core.$ZodTyp
   return schema instanceof z.ZodRecord ? schemasAt(schema.valueType, rest) : [];
 }
 
-function knownKeys(schema: z.core.$ZodType, path: Path): readonly string[] {
+function knownKeys(schema: z.core.$ZodType, path: KeyPath): readonly string[] {
   const keys = schemasAt(schema, path).flatMap((known) =>
     known instanceof z.ZodObject ? Object.keys(known.shape) : [],
   );
@@ -62,7 +62,7 @@ function knownKeys(schema: z.core.$ZodType, path: Path): readonly string[] {
  * Finds an object schema at `path` that knows every key of the mapping. If there is one, the real error is
  * not an unknown key.
  */
-function intendedSchema(schema: z.core.$ZodType, node: YamlNode, path: Path): z.ZodObject | undefined {
+function intendedSchema(schema: z.core.$ZodType, node: YamlNode, path: KeyPath): z.ZodObject | undefined {
   const keys = node.kind === 'mapping' ? [...node.entries.keys()] : [];
   return schemasAt(schema, path)
     .filter((known) => known instanceof z.ZodObject)
@@ -115,7 +115,7 @@ function closestUnionBranch(issue: Issue): readonly Issue[] | undefined {
 function reportUnknownKeys(
   schema: z.core.$ZodType,
   root: YamlNode,
-  path: Path,
+  path: KeyPath,
   keys: readonly string[],
   problems: Problems,
 ): void {
@@ -148,7 +148,7 @@ function reportIssue(
   schema: z.core.$ZodType,
   root: YamlNode,
   issue: Issue,
-  path: Path,
+  path: KeyPath,
   problems: Problems,
 ): void {
   const branch = closestUnionBranch(issue);

@@ -48,23 +48,23 @@ const TELLTALE_LINES: readonly (readonly [line: RegExp, hint: string])[] = [
   [/^ *(?:- )?[^\S \t]|^ *(?:-|(?:- )?[\w.-]+:)[^\S \t]|^ *\p{Cf}/u, ''],
 ];
 
-interface Line {
+interface YamlLine {
   readonly start: number;
   readonly text: string;
 }
 
-function lineAt(text: string, offset: number): Line {
+function lineAt(text: string, offset: number): YamlLine {
   const start = offset <= 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
   const end = text.indexOf('\n', start);
   return { start, text: text.slice(start, end < 0 ? text.length : end).replace(/\r$/, '') };
 }
 
-const indentOf = ({ text }: Line) => Math.max(0, text.search(/[^ ]/));
+const indentOf = ({ text }: YamlLine) => Math.max(0, text.search(/[^ ]/));
 
-type Advice = Pick<YamlMistake, 'offset' | 'hint'>;
+type YamlHint = Pick<YamlMistake, 'offset' | 'hint'>;
 
 /** The parser reports a missing closer where the text ends, which may be far from the opener. */
-function adviseOnUnclosed({ message, pos }: YAMLError, text: string): Advice | null {
+function adviseOnUnclosed({ message, pos }: YAMLError, text: string): YamlHint | null {
   const quote = /Missing closing (["'])/.exec(message)?.[1];
   if (quote !== undefined) {
     const opener = text.lastIndexOf(quote, pos[0] - 1);
@@ -82,14 +82,14 @@ function adviseOnUnclosed({ message, pos }: YAMLError, text: string): Advice | n
 }
 
 /** A value that runs into a colon: either it contains one, or the next line is indented too far. */
-function adviseOnNestedMapping(offset: number, line: Line, next: Line): Advice {
+function adviseOnNestedMapping(offset: number, line: YamlLine, next: YamlLine): YamlHint {
   if (/:(?:\s|$)/.test(line.text.slice(offset - line.start))) {
     return { offset, hint: `${QUOTE_VALUE} (it contains a colon), or start the second key on its own line` };
   }
   return { offset: next.start + indentOf(next), hint: ALIGN };
 }
 
-function advise(error: YAMLError, text: string, line: Line, next: Line): Advice {
+function advise(error: YAMLError, text: string, line: YamlLine, next: YamlLine): YamlHint {
   const [offset] = error.pos;
   if (error.message.startsWith('Nested mappings')) return adviseOnNestedMapping(offset, line, next);
   const isLineStart = offset <= line.start + indentOf(line);

@@ -38,7 +38,7 @@ export interface YamlScalar {
   readonly unset?: readonly string[];
 }
 
-interface YamlList {
+export interface YamlList {
   readonly kind: 'list';
   readonly at: Position;
   readonly items: readonly YamlNode[];
@@ -73,7 +73,7 @@ interface Anchored {
 /** Aliases may repeat text up to this many times the largest file. */
 const MAX_TEXT_EXPANSION = 4;
 
-interface ParseContext {
+interface YamlParseContext {
   readonly file: string;
   readonly text: string;
   readonly lines: LineCounter;
@@ -89,7 +89,7 @@ interface ParseContext {
   deepest: number;
 }
 
-function positionOf(context: ParseContext, offset: number | undefined): Position {
+function positionOf(context: YamlParseContext, offset: number | undefined): Position {
   const { line, col } = context.lines.linePos(offset ?? 0);
   const column = col - (context.moved.get(line) ?? 0);
   return { file: context.file, line: Math.max(1, line), column: Math.max(1, column) };
@@ -126,7 +126,7 @@ function localTag(node: unknown): { readonly tag?: string } {
   return typeof tag === 'string' && /^!\w/.test(tag) ? { tag } : {};
 }
 
-function reportDuplicateKey(context: ParseContext, at: Position, key: string): void {
+function reportDuplicateKey(context: YamlParseContext, at: Position, key: string): void {
   addError(context.problems, at, `invalid YAML: duplicate key ${key}`, {
     code: 'duplicate-key',
     expected: 'unique keys',
@@ -135,7 +135,7 @@ function reportDuplicateKey(context: ParseContext, at: Position, key: string): v
 }
 
 /** Reads a mapping. Its own entries override those from a merge key. */
-function readMapping(context: ParseContext, map: YAMLMap, at: Position, depth: number): YamlMapping {
+function readMapping(context: YamlParseContext, map: YAMLMap, at: Position, depth: number): YamlMapping {
   const merged = new Map<string, YamlEntry>();
   const own = new Map<string, YamlEntry>();
   let merges = 0;
@@ -169,7 +169,7 @@ function mergeInto(merged: Map<string, YamlEntry>, value: YamlNode): void {
   }
 }
 
-function count(context: ParseContext, size: Omit<Anchored, 'node'>, depth: number, offset = 0): void {
+function count(context: YamlParseContext, size: Omit<Anchored, 'node'>, depth: number, offset = 0): void {
   context.values += size.values;
   context.characters += size.characters;
   context.deepest = Math.max(context.deepest, depth + size.height);
@@ -182,7 +182,7 @@ function count(context: ParseContext, size: Omit<Anchored, 'node'>, depth: numbe
   }
 }
 
-function readAlias(context: ParseContext, alias: Alias, at: Position, depth: number): YamlNode {
+function readAlias(context: YamlParseContext, alias: Alias, at: Position, depth: number): YamlNode {
   const target = context.anchors.get(alias.source);
   if (target !== undefined) {
     count(context, target, depth, rangeStart(alias));
@@ -196,7 +196,7 @@ function readAlias(context: ParseContext, alias: Alias, at: Position, depth: num
   return readScalar(null, at);
 }
 
-function readNode(context: ParseContext, node: unknown, depth: number, parentStart?: number): YamlNode {
+function readNode(context: YamlParseContext, node: unknown, depth: number, parentStart?: number): YamlNode {
   const offset = rangeStart(node) ?? parentStart;
   const at = positionOf(context, offset);
   if (isAlias(node)) return readAlias(context, node, at, depth);
@@ -217,7 +217,7 @@ function readNode(context: ParseContext, node: unknown, depth: number, parentSta
   return result;
 }
 
-function readValue(context: ParseContext, node: unknown, at: Position, depth: number): YamlNode {
+function readValue(context: YamlParseContext, node: unknown, at: Position, depth: number): YamlNode {
   if (isMap(node)) return readMapping(context, node, at, depth);
   if (isSeq(node)) {
     return {
@@ -229,7 +229,7 @@ function readValue(context: ParseContext, node: unknown, at: Position, depth: nu
   return readScalar(node, at);
 }
 
-function readDocument(context: ParseContext, document: Document.Parsed): YamlNode | null {
+function readDocument(context: YamlParseContext, document: Document.Parsed): YamlNode | null {
   // Errors after the first are mostly its consequences.
   const [error] = [...document.errors].sort((a, b) => a.pos[0] - b.pos[0]);
   context.anchors.clear();
@@ -247,7 +247,7 @@ function readDocument(context: ParseContext, document: Document.Parsed): YamlNod
 function readAll({ text, columns }: ReindentedYaml, file: string, problems: Problems): readonly YamlNode[] {
   const lines = new LineCounter();
   const totals = { values: 0, characters: 0, deepest: 0 };
-  const context: ParseContext = {
+  const context: YamlParseContext = {
     file,
     text,
     lines,

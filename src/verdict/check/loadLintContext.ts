@@ -11,7 +11,7 @@ import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarning
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../lint/lintContext.ts';
-import type { DeploymentSource } from '../../load/deploymentSource.ts';
+import type { SourcedDeployment } from '../../load/deploymentSource.ts';
 import { cachedLoad } from '../../load/loadCache.ts';
 import { composeDetailsOf, readDeploymentSource } from '../../load/loadDeployment.ts';
 import { prepare } from '../../load/prepare.ts';
@@ -88,7 +88,7 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
 
 interface UnchangedFiles {
   readonly context: LintContext;
-  readonly placement?: DeploymentSource['placement'];
+  readonly placement?: SourcedDeployment['placement'];
   readonly proxied?: DeploymentDraft | undefined;
 }
 
@@ -115,7 +115,7 @@ function loadFiles(path: string, options: LoadOptions): LintContext {
   };
 }
 
-function contextFromFiles({ draft: rawDraft, placement, compose }: DeploymentSource): LintContext {
+function contextFromFiles({ draft: rawDraft, placement, compose }: SourcedDeployment): LintContext {
   const { sentinels, redis, problems } = rawDraft;
   // If no Sentinel could be read because of errors, the monitored masters are unknown.
   const areSentinelsRead = sentinels.length === 0 ? !hasErrors(problems) : true;

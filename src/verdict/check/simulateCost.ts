@@ -81,7 +81,7 @@ export function faultContextOf(
   };
 }
 
-interface Attempt {
+interface OutageAttempt {
   readonly seed: number;
   readonly isProof: boolean;
   readonly corner: Corner | null;
@@ -89,7 +89,7 @@ interface Attempt {
   readonly isRemedied?: true;
 }
 
-interface CachedRun {
+interface CachedOutageRun {
   readonly scenario: Scenario;
   readonly run: RunDocument;
 }
@@ -102,7 +102,7 @@ class CostSimulator {
   readonly #withContainers: () => Deployment | null;
   /** Nodes that do not start still count for the placement. */
   readonly #configured: Deployment;
-  readonly #runs = new Map<string, CachedRun>();
+  readonly #runs = new Map<string, CachedOutageRun>();
   readonly #proofs = new Map<FindingFault, SimulatedCost>();
   #runCount = 0;
   #events = 0;
@@ -147,14 +147,14 @@ class CostSimulator {
     );
   }
 
-  #attempt(fault: FindingFault, attempt: Attempt): SimulatedCost | null {
+  #attempt(fault: FindingFault, attempt: OutageAttempt): SimulatedCost | null {
     if (OUTAGES[fault.outage].remedy === undefined) return this.#costWithSeed(fault, attempt);
     const cost = this.#avoidableCost(fault, attempt);
     // Two runs also differ by chance, so a second seed must agree.
     return cost && this.#avoidableCost(fault, { ...attempt, seed: attempt.seed + 1 }) && cost;
   }
 
-  #costWithSeed(fault: FindingFault, attempt: Attempt): SimulatedCost | null {
+  #costWithSeed(fault: FindingFault, attempt: OutageAttempt): SimulatedCost | null {
     const base = OUTAGES[fault.outage].startsContainers ? this.#withContainers() : this.#deployment;
     if (base === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
@@ -207,7 +207,7 @@ class CostSimulator {
   }
 
   /** Null unless the outage's remedy avoids most of the write downtime. */
-  #avoidableCost(fault: FindingFault, attempt: Attempt): SimulatedCost | null {
+  #avoidableCost(fault: FindingFault, attempt: OutageAttempt): SimulatedCost | null {
     const cost = this.#costWithSeed(fault, attempt);
     const downtimeMs = cost?.withoutWritesMs ?? 0;
     if (cost === null || downtimeMs < MIN_SAVED_MS) return null;
@@ -223,8 +223,8 @@ class CostSimulator {
     client: string,
     fault: FindingFault,
     context: FaultContext,
-    { seed, isProof, isRemedied }: Attempt,
-  ): CachedRun | null {
+    { seed, isProof, isRemedied }: OutageAttempt,
+  ): CachedOutageRun | null {
     const { nextMaster, nodes } = context;
     const { isDecided, endsWhenHealthy, startsContainers } = OUTAGES[fault.outage];
     const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];

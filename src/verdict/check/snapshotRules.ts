@@ -1,7 +1,7 @@
 /** The rules of `check` for a snapshot: what its replies show, and those other rules that it settles. */
 
 import { join } from 'node:path';
-import type { Snapshot } from '../../domain/liveState/snapshot.ts';
+import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
 import { adviceText } from '../../explain/incidents/diagnosis/advice.ts';
 import { shortList } from '../../explain/incidents/diagnosis/notes.ts';
 import { pointText } from '../../explain/incidents/diagnosis/requests.ts';
@@ -104,7 +104,7 @@ const ABOUT_SERVER_SETTINGS = [
 ];
 
 /** Other rules are about restarts, mounts, logins or applications. Assumed settings are not judged either. */
-function judgedIds({ files }: Snapshot): string[] {
+function judgedIds({ files }: LiveSnapshot): string[] {
   const isKnown = (kind: string) => files.some(({ name, isAssumed }) => name.startsWith(kind) && !isAssumed);
   return [
     ...ABOUT_NODES,
@@ -113,11 +113,11 @@ function judgedIds({ files }: Snapshot): string[] {
   ];
 }
 
-export function notJudgedIn(snapshot: Snapshot): string[] {
+export function notJudgedIn(snapshot: LiveSnapshot): string[] {
   return LINT_RULES.map(({ id }) => id).filter((id) => !judgedIds(snapshot).includes(id));
 }
 
-export function rulesForSnapshot(snapshot: Snapshot): LintRule[] {
+export function rulesForSnapshot(snapshot: LiveSnapshot): LintRule[] {
   return [...LIVE_RULES, ...LINT_RULES.filter(({ id }) => judgedIds(snapshot).includes(id))];
 }
 

@@ -10,7 +10,7 @@ import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts
 import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
-import type { Application } from '../../experiment/runner/applications.ts';
+import type { ApplicationUnderTest } from '../../experiment/runner/applications.ts';
 import {
   CLIENT_FAULT_NAMES,
   type ClientExperimentSetup,
@@ -24,7 +24,7 @@ import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/fai
 import type { RunResult } from '../../simulation/run/simulate.ts';
 
 /** The simulated outcome of each fault for one application and its client library. */
-export interface Forecast extends Application {
+export interface Forecast extends ApplicationUnderTest {
   readonly outcomes: Readonly<Record<ClientFaultName, ClientOutcome>>;
   /** True if the client finds the new master promptly under every fault. */
   readonly recoversPromptly: boolean;
@@ -74,7 +74,7 @@ export function findWorkingFailover({
 export function forecastsOf(
   { scenario }: PreparedRun,
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
-  applications: readonly Application[],
+  applications: readonly ApplicationUnderTest[],
 ): Forecasts | null {
   const test = findWorkingFailover({ document, tests });
   if (test === undefined || applications.length === 0) return null;
@@ -101,7 +101,7 @@ type Outcomes = Forecast['outcomes'];
 function forecastsFor(
   trial: ClientExperimentSetup,
   baseClient: ClientPlan,
-  applications: readonly Application[],
+  applications: readonly ApplicationUnderTest[],
 ): Forecast[] {
   const cases = applications.map((application) => {
     const client = clientOf(baseClient, application.library);
@@ -152,7 +152,7 @@ function forecastsFor(
   );
 }
 
-type Clients = readonly Pick<ObservedClient, 'client'>[];
+type ForecastClients = readonly Pick<ObservedClient, 'client'>[];
 
 /**
  * Simulates all clients together and returns the outcomes by client name. A client in `fixCandidates` is
@@ -160,8 +160,8 @@ type Clients = readonly Pick<ObservedClient, 'client'>[];
  */
 function simulateClients(
   trial: ClientExperimentSetup,
-  applications: Clients,
-  fixCandidates: Clients,
+  applications: ForecastClients,
+  fixCandidates: ForecastClients,
 ): ReadonlyMap<string, Outcomes> {
   const candidates = new Map<string, ObservedClient>();
   for (const { client } of fixCandidates) candidates.set(client.name, { client, dropsIfSlow: true });

@@ -2,7 +2,7 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isThresholdName, THRESHOLDS } from '../../domain/scenario/thresholdTable.ts';
-import { type Evidence, evidenceOfRun } from '../../explain/evidence.ts';
+import { evidenceOfRun, type RunEvidence } from '../../explain/evidence.ts';
 import { explanationOf } from '../../explain/explain.ts';
 import type { Finding as Cause } from '../../explain/explanation.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -36,7 +36,7 @@ function isRelevant({ requirement, name }: Check, { kind, outcome }: Cause): boo
 export function findRelevantCauses(
   check: Check,
   counterexample: Counterexample,
-  loadFiles: Evidence['loadFiles'] = () => null,
+  loadFiles: RunEvidence['loadFiles'] = () => null,
 ): Cause[] {
   const all = explanationOf({ ...evidenceOf(counterexample), loadFiles }).findings;
   const isOvercome = ({ kind, at, until }: Cause) =>
@@ -66,7 +66,7 @@ export interface ExplainedCounterexample {
 export function explainCounterexample(
   check: Check,
   counterexample: Counterexample,
-  loadFiles: Evidence['loadFiles'],
+  loadFiles: RunEvidence['loadFiles'],
 ): ExplainedCounterexample {
   return {
     document: evidenceOf(counterexample).run!.document,

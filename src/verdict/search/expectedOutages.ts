@@ -12,7 +12,11 @@ import { REPAIR_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { monitorsOf } from '../../experiment/runner/elections.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import { OUTAGE_CHECKS, type Outage, outagesUntilRepairOf } from '../../simulation/run/builtInChecks.ts';
+import {
+  type ClientOutage,
+  OUTAGE_CHECKS,
+  outagesUntilRepairOf,
+} from '../../simulation/run/builtInChecks.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { type MasterGroup, masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
@@ -89,7 +93,11 @@ function withoutActionsFrom(untilUs: number, scenario: Scenario): Scenario {
   };
 }
 
-function needsRepairAt(atUs: number, outages: readonly Outage[], { prepared, seed }: ArbitraryRun): boolean {
+function needsRepairAt(
+  atUs: number,
+  outages: readonly ClientOutage[],
+  { prepared, seed }: ArbitraryRun,
+): boolean {
   const waiting = outages.flatMap(({ client, from, to }) =>
     atUs > 1000 * from && atUs <= 1000 * to ? client.name : [],
   );

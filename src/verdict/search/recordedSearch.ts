@@ -26,7 +26,7 @@ export function faultClassOf(plan: SearchPlan, index: number): string {
   return `${kind} ${scope} ${nodes.includes(master)} ${isAfterFailover}`;
 }
 
-export interface CheckedRun extends PropertyVerdict {
+export interface RecordedVerdict extends PropertyVerdict {
   readonly index: number;
   readonly faultClass: string;
   readonly hasSplitVote: boolean;
@@ -40,7 +40,7 @@ export const verdictOfCheck = (
 ): PropertyVerdict | undefined => verdicts[checksOf(plan).findIndex(({ name }) => name === check)];
 
 /** The runs that exercised the check, the highest figure first. */
-export function runsOfCheck({ plan, outcomes }: RecordedSearch, check: string): CheckedRun[] {
+export function runsOfCheck({ plan, outcomes }: RecordedSearch, check: string): RecordedVerdict[] {
   return outcomes
     .flatMap(({ index, verdicts, reached = [] }) => {
       const verdict = verdictOfCheck(plan, verdicts, check);

@@ -11,7 +11,7 @@ import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
 
-interface EndedRun {
+interface FinishedRun {
   readonly document: RunDocument;
   readonly prepared: PreparedRun;
   readonly strandedWrites?: number;
@@ -32,7 +32,7 @@ export interface RunEnding {
 }
 
 /** The time in which the lost writes were written, by which a loss compares with a downtime. */
-export function lostMsOf({ document, prepared, strandedWrites = 0 }: EndedRun): number {
+export function lostMsOf({ document, prepared, strandedWrites = 0 }: FinishedRun): number {
   const times = prepared.scenario.clients.map(({ name, writeUs, connections = 1 }) => {
     const count = document.clients.find((each) => each.name === name)?.lost?.count ?? strandedWrites;
     return (count * (writeUs ?? 0)) / 1000 / connections;
@@ -40,7 +40,7 @@ export function lostMsOf({ document, prepared, strandedWrites = 0 }: EndedRun): 
   return Math.max(1000 * (lostLoadOf(document)?.seconds ?? 0), ...times);
 }
 
-export function endingOf(run: EndedRun): RunEnding {
+export function endingOf(run: FinishedRun): RunEnding {
   const { document } = run;
   const { scenario } = run.prepared;
   const downtime = writeDowntimeOf(document);

@@ -9,7 +9,7 @@ import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts'
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
-import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
+import { type ApplicationUnderTest, withClientLibraries } from '../../experiment/runner/applications.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import {
   caseAt,
@@ -39,7 +39,7 @@ export interface RunVerdict {
   readonly verdict: PropertyVerdict;
 }
 
-type CachedRun = Pick<JudgedRun, 'run' | 'verdicts'> & { readonly outcome?: CaseOutcome | undefined };
+type SharedRun = Pick<JudgedRun, 'run' | 'verdicts'> & { readonly outcome?: CaseOutcome | undefined };
 
 export class SharedRuns {
   readonly checks: readonly Check[];
@@ -53,14 +53,14 @@ export class SharedRuns {
   readonly plan: () => SingleFaultPlan | null;
   readonly #base: PreparedRun;
   readonly #runChecks: RunChecks;
-  readonly #cache = new Map<string, CachedRun>();
+  readonly #cache = new Map<string, SharedRun>();
 
   constructor(
     target: PreparedRun,
     faults: 'single' | 'timeline',
     thresholds: readonly string[],
     protocol: ProtocolChecks,
-    libraries: readonly Application[] = [],
+    libraries: readonly ApplicationUnderTest[] = [],
   ) {
     const base = faults === 'single' ? withTestClients(target) : withWritingClient(target);
     const questions = builtInChecksFor(base.scenario.deployment).flatMap(({ name, canFail }) =>
@@ -133,11 +133,11 @@ export class SharedRuns {
       );
   }
 
-  #judged(index: number, seed = FIRST_SEED + index): CachedRun {
+  #judged(index: number, seed = FIRST_SEED + index): SharedRun {
     const key = `${index} ${seed}`;
     if (this.#cache.has(key)) return this.#cache.get(key)!;
     const plan = this.plan();
-    const { run, verdicts, outcome, document, scriptAssumptions, badEnds }: JudgedRun & CachedRun =
+    const { run, verdicts, outcome, document, scriptAssumptions, badEnds }: JudgedRun & SharedRun =
       isNamedFaultRun(index)
         ? judgeNamedFault(this.#base, this.#runChecks, index, FIRST_SEED)
         : plan

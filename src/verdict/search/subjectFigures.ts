@@ -23,7 +23,7 @@ export const SUBJECT_PROPERTIES = {
 } as const satisfies Record<OutageCause, readonly string[]>;
 
 /** The smallest and largest value. Null if nothing was measured. */
-type Span = readonly [number, number] | null;
+type FigureSpan = readonly [number, number] | null;
 
 export interface SubjectFigures {
   /** The number of runs in which writes stopped, by cause. */
@@ -32,13 +32,13 @@ export interface SubjectFigures {
   readonly elections: number;
   readonly splitVotes: number;
   /** From the fault to the first SDOWN. */
-  readonly detectionMs: Span;
+  readonly detectionMs: FigureSpan;
   /** From the fault until the leader has confirmed the promotion. */
-  readonly promotionMs: Span;
+  readonly promotionMs: FigureSpan;
   /** From the partition of a master until it refuses writes. */
-  readonly refusalMs: Span;
+  readonly refusalMs: FigureSpan;
   /** The durations of the partitions throughout which a replaced master accepted writes. */
-  readonly unrefusedMs: Span;
+  readonly unrefusedMs: FigureSpan;
   /** The figures that a longer fault would have raised in some run. */
   readonly unbounded: readonly string[];
   /** The first old master of a split brain that no client could reach. */
@@ -71,7 +71,7 @@ export const NO_FIGURES: SubjectFigures = {
   lostLoad: null,
 };
 
-const spanOf = (values: readonly number[]): Span =>
+const spanOf = (values: readonly number[]): FigureSpan =>
   values.length === 0 ? null : [Math.min(...values), Math.max(...values)];
 
 /** Null unless the run's first fault partitions a master. */
@@ -128,7 +128,7 @@ export function subjectFiguresOf(
 }
 
 export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures {
-  const join = (one: Span, other: Span) => spanOf([...(one ?? []), ...(other ?? [])]);
+  const join = (one: FigureSpan, other: FigureSpan) => spanOf([...(one ?? []), ...(other ?? [])]);
   return {
     outages: Object.fromEntries(sumByName([a.outages, b.outages])),
     runsWithOdown: a.runsWithOdown + b.runsWithOdown,

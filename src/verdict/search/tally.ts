@@ -46,7 +46,7 @@ export interface RunOutcome {
   readonly figures?: SubjectFigures;
 }
 
-interface Violation extends Pick<PropertyVerdict, 'outcome'>, Pick<RunOutcome, 'isPlainCrash'> {
+interface RunViolation extends Pick<PropertyVerdict, 'outcome'>, Pick<RunOutcome, 'isPlainCrash'> {
   readonly index: number;
   readonly faults: number;
   readonly violation: string;
@@ -75,9 +75,9 @@ export interface CheckTally {
   /** Number of runs that violated the check. */
   readonly violations: number;
   /** The violating run with the lowest index. */
-  readonly first: Violation | null;
+  readonly first: RunViolation | null;
   /** A plain crash, if one violates it. Otherwise, of the violating runs with the worst outcome, that with the fewest faults, which needs the least shrinking. */
-  readonly smallest: Violation | null;
+  readonly smallest: RunViolation | null;
   /** The run whose observed time came closest to the limit. */
   readonly tightest: ClosestToLimit | null;
 }
@@ -221,7 +221,7 @@ function isSmaller(a: RunSize, b: RunSize): boolean {
   return a.faults === b.faults ? a.index < b.index : a.faults < b.faults;
 }
 
-function isBetterExample(a: Violation, b: Violation): boolean {
+function isBetterExample(a: RunViolation, b: RunViolation): boolean {
   if (a.isPlainCrash !== b.isPlainCrash) return a.isPlainCrash === true;
   if (a.outcome !== b.outcome) return outcomeRankOf(a.outcome) < outcomeRankOf(b.outcome);
   return isSmaller(a, b);

@@ -3,7 +3,7 @@
  * store.
  */
 import fc from 'fast-check';
-import { type Labels, NAME_LABEL } from '../../../src/addons/alerts/promql/labels.ts';
+import { NAME_LABEL, type SeriesLabels } from '../../../src/addons/alerts/promql/labels.ts';
 import { SeriesStore } from '../../../src/addons/alerts/promql/seriesStore.ts';
 
 export const STEP_SEC = 15;
@@ -103,7 +103,7 @@ export function toSeriesStore(all: readonly RandomSeries[]): SeriesStore {
   return store;
 }
 
-export function labelText({ [NAME_LABEL]: name = '', ...labels }: Labels): string {
+export function labelText({ [NAME_LABEL]: name = '', ...labels }: SeriesLabels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');
   return `${name}{${pairs.map(([label, text]) => `${label}="${text}"`).join(',')}}`;
 }

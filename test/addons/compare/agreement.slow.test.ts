@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateAgreement, type Unit } from '../../../src/addons/compare/agreement.ts';
+import { evaluateAgreement, type MeasureUnit } from '../../../src/addons/compare/agreement.ts';
 
 const sample = (values: readonly number[], runs = values.length) => ({ values, runs });
 const spread = (from: number, step: number, length = 200) =>
   Array.from({ length }, (_, index) => from + index * step);
 
-function agreementOf(unit: Unit, recorded: readonly number[], simulated: readonly number[]) {
+function agreementOf(unit: MeasureUnit, recorded: readonly number[], simulated: readonly number[]) {
   return evaluateAgreement(unit, sample(recorded), sample(simulated));
 }
 

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { enumerateFailures, type Failure, topologiesOf } from '../../../src/commands/survive/failures.ts';
+import {
+  type ComponentFailure,
+  enumerateFailures,
+  topologiesOf,
+} from '../../../src/commands/survive/failures.ts';
 import { analyzeSurvivors } from '../../../src/commands/survive/survivors.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { prepare } from '../../../src/load/prepare.ts';
@@ -11,7 +15,7 @@ function failuresWith(boxes: Deployment['boxes']) {
   return { topology: topology!, failures: enumerateFailures(topology!) };
 }
 
-const namesOf = ({ parts }: Failure) => parts.map(({ name }) => name);
+const namesOf = ({ parts }: ComponentFailure) => parts.map(({ name }) => name);
 
 test('1 master, 2 replicas, 3 Sentinels without host groups: each server shares a machine with a Sentinel', () => {
   const { failures } = failuresWith(new Map());

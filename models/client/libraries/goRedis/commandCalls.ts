@@ -3,50 +3,44 @@
  * `MaxRetries` times.
  */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { bulkStringsOf } from '../../discovery.ts';
 import { type ClientErrorKind, errorKind } from '../../refusals.ts';
-import {
-  acknowledge,
-  type Endpoint,
-  isSameEndpoint,
-  reject,
-  sendHandshake,
-  sendWrite,
-} from '../application.ts';
+import { acknowledge, isSameEndpoint, reject, sendHandshake, sendWrite } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
 import { abandonDial, hasFreeSlot, nextWaitingCall, releaseConnection, startDial, takeIdle } from './pool.ts';
 import {
-  type Call,
-  type Client,
   createCall,
-  type Failure,
+  type GoRedisCall,
+  type GoRedisClient,
+  type GoRedisFailure,
   type GoRedisState,
   type MasterLookup,
   type Pool,
   setCallStep,
 } from './state.ts';
 
-export function startWrite(client: Client, host: Host): void {
+export function startWrite(client: GoRedisClient, host: Host): void {
   const call = client.state.calls[0]!;
   call.attempt = 0;
   attemptCall(client, host, call);
 }
 
 export function startSentinelQuery(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
   pool: Pool,
   lookup: MasterLookup,
-  query: Call['query'],
+  query: GoRedisCall['query'],
 ): void {
   const call = createCall(pool, lookup, query);
   client.state.calls.push(call);
   attemptCall(client, host, call);
 }
 
-export function attemptCall(client: Client, host: Host, call: Call): void {
+export function attemptCall(client: GoRedisClient, host: Host, call: GoRedisCall): void {
   const { pool } = call;
   const { PoolSize } = client.state.options;
   if (pool.isClosed) {
@@ -67,17 +61,17 @@ export function attemptCall(client: Client, host: Host, call: Call): void {
   }
 }
 
-export function resumeWaitingCall(client: Client, host: Host, pool: Pool): void {
+export function resumeWaitingCall(client: GoRedisClient, host: Host, pool: Pool): void {
   const next = nextWaitingCall(client.state, pool);
   if (next !== null && hasFreeSlot(client, pool)) attemptCall(client, host, next);
 }
 
-function poolTimeoutUs({ state }: Client): number {
+function poolTimeoutUs({ state }: GoRedisClient): number {
   const { PoolTimeout, ReadTimeout } = state.options;
   return PoolTimeout ?? (ReadTimeout === null ? 30_000_000 : ReadTimeout + 1_000_000);
 }
 
-export function useConnection(client: Client, host: Host, call: Call): void {
+export function useConnection(client: GoRedisClient, host: Host, call: GoRedisCall): void {
   const { link, address, isHandshakeSent } = call.pooled!;
   const { sentinel } = call.pool;
   if (sentinel === null) client.connectedTo = address;
@@ -90,7 +84,7 @@ export function useConnection(client: Client, host: Host, call: Call): void {
   awaitReply(client, host, call, 'greeting');
 }
 
-function transmit(client: Client, host: Host, call: Call): void {
+function transmit(client: GoRedisClient, host: Host, call: GoRedisCall): void {
   const { connection } = call.pooled!.link;
   if (call.query === null) sendWrite(client, host, connection, client.sequence);
   else {
@@ -100,7 +94,12 @@ function transmit(client: Client, host: Host, call: Call): void {
   awaitReply(client, host, call, 'reply');
 }
 
-function awaitReply({ state }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
+function awaitReply(
+  { state }: GoRedisClient,
+  host: Host,
+  call: GoRedisCall,
+  step: 'greeting' | 'reply',
+): void {
   setCallStep(call, host, step, state.options.ReadTimeout);
   if (state.options.ContextTimeoutEnabled && call.lookup !== null)
     call.dueUs = Math.min(call.dueUs, Math.max(host.nowUs, call.lookup.endsUs));
@@ -112,7 +111,12 @@ function awaitReply({ state }: Client, host: Host, call: Call, step: 'greeting' 
  * Retries a failed command after a backoff, or ends it. A Sentinel query is not retried once its master
  * lookup is over.
  */
-export function onCallFailed(client: Client, host: Host, call: Call, failure: Failure): void {
+export function onCallFailed(
+  client: GoRedisClient,
+  host: Host,
+  call: GoRedisCall,
+  failure: GoRedisFailure,
+): void {
   const isObsolete = call.lookup?.isOver === true;
   if (failure.isFinal || isObsolete || call.attempt >= client.state.options.MaxRetries) {
     endCall(client, host, call, failure.endsLookup === true);
@@ -123,7 +127,7 @@ export function onCallFailed(client: Client, host: Host, call: Call, failure: Fa
   setCallStep(call, host, 'pause', backoffUs(client, call.attempt));
 }
 
-function backoffUs({ state, rng }: Client, attempts: number): number {
+function backoffUs({ state, rng }: GoRedisClient, attempts: number): number {
   const { MinRetryBackoff, MaxRetryBackoff } = state.options;
   if (MinRetryBackoff === null) return 0;
   return Math.min(MinRetryBackoff + drawBelow(rng, MinRetryBackoff * 2 ** attempts), MaxRetryBackoff ?? 0);
@@ -131,9 +135,9 @@ function backoffUs({ state, rng }: Client, attempts: number): number {
 
 /** Handles a lost connection or a read timeout during a command. */
 export function onCallConnectionFailed(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
-  call: Call,
+  call: GoRedisCall,
   reason: ClientErrorKind,
 ): void {
   releaseConnection(client, host, call, true);
@@ -145,7 +149,12 @@ export function onCallConnectionFailed(
  * Handles a failed handshake. Real go-redis first retries the handshake `MaxRetries` times on the dead
  * connection. The model only adds the backoffs of those retries to the delay before the command is retried.
  */
-function onHandshakeFailed(client: Client, host: Host, call: Call, reason: ClientErrorKind): void {
+function onHandshakeFailed(
+  client: GoRedisClient,
+  host: Host,
+  call: GoRedisCall,
+  reason: ClientErrorKind,
+): void {
   onCallFailed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });
   if (call.step !== 'pause') return;
   for (let attempts = 1; attempts <= client.state.options.MaxRetries; attempts++)
@@ -154,11 +163,11 @@ function onHandshakeFailed(client: Client, host: Host, call: Call, reason: Clien
 
 /** Ends a command. For a Sentinel query, queues the result for its master lookup. */
 function endCall(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
-  call: Call,
+  call: GoRedisCall,
   endsLookup: boolean,
-  master: Endpoint | null = null,
+  master: HostPort | null = null,
 ): void {
   const { state } = client;
   releaseConnection(client, host, call, false);
@@ -173,14 +182,14 @@ function endCall(
  * Cancels the Sentinel queries of a master lookup, except those that are already waiting for a handshake or a
  * reply.
  */
-export function cancelUnsentQueries(client: Client, host: Host, lookup: MasterLookup): void {
+export function cancelUnsentQueries(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   for (const call of client.state.calls) {
     const isAsking = call.step === 'greeting' || call.step === 'reply';
     if (call.lookup === lookup && !isAsking) endCall(client, host, call, false);
   }
 }
 
-export function onReply(client: Client, host: Host, call: Call, reply: Reply): void {
+export function onReply(client: GoRedisClient, host: Host, call: GoRedisCall, reply: Reply): void {
   const { link } = call.pooled!;
   if (link.handshakeReplies > 0) {
     if (--link.handshakeReplies === 0) transmit(client, host, call);
@@ -199,7 +208,7 @@ function learnSentinels({ sentinels }: GoRedisState, reply: Reply, { sentinel }:
     if (!sentinels.some((one) => isSameEndpoint(one, each))) sentinels.push({ ...sentinel!, ...each });
 }
 
-function onWriteReply(client: Client, host: Host, call: Call, reply: Reply): void {
+function onWriteReply(client: GoRedisClient, host: Host, call: GoRedisCall, reply: Reply): void {
   const reason = reply.kind === 'error' ? errorKind(reply.text) : null;
   releaseConnection(client, host, call, reason === 'READONLY');
   if (reason !== null) {

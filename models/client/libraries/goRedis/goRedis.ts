@@ -25,16 +25,22 @@ import {
 import { expireLookup, onSentinelQueryResult, startMasterLookup } from './masterLookup.ts';
 import { OPTIONS, OPTIONS_9_17 } from './options.ts';
 import { fillPool, onDialAttemptFailed, onDialConnected, onDialDeadline } from './pool.ts';
-import { type Call, type Client, createState, type DeferredStep, type GoRedisState } from './state.ts';
+import {
+  createState,
+  type DeferredStep,
+  type GoRedisCall,
+  type GoRedisClient,
+  type GoRedisState,
+} from './state.ts';
 import { onListenerLost, onListenerMessage, openListener, sendListenerHandshake } from './switchListener.ts';
 
 /** Runs the deferred steps that the pool, command and lookup modules have queued for each other, in order. */
-function runDeferredSteps(client: Client, host: Host): void {
+function runDeferredSteps(client: GoRedisClient, host: Host): void {
   const { deferredSteps } = client.state;
   while (deferredSteps.length > 0) runStep(client, host, deferredSteps.shift()!);
 }
 
-function runStep(client: Client, host: Host, step: DeferredStep): void {
+function runStep(client: GoRedisClient, host: Host, step: DeferredStep): void {
   switch (step.kind) {
     case 'turn':
       resumeWaitingCall(client, host, step.pool);
@@ -53,13 +59,13 @@ function runStep(client: Client, host: Host, step: DeferredStep): void {
   }
 }
 
-function afterEvent(client: Client, host: Host): void {
+function afterEvent(client: GoRedisClient, host: Host): void {
   runDeferredSteps(client, host);
   schedule(client, host);
 }
 
 /** Handles all expired deadlines in the order in which they were due, however late the process wakes. */
-function wake(client: Client, host: Host): void {
+function wake(client: GoRedisClient, host: Host): void {
   for (
     let dueUs = earliestDeadlineUs(client.state);
     dueUs <= host.nowUs;
@@ -74,7 +80,7 @@ function wake(client: Client, host: Host): void {
  * Handles the deadlines at `dueUs`. If a dial and a master lookup expire at the same instant, a random draw
  * decides which is handled first ({@link GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT}).
  */
-function handleDeadlines(client: Client, host: Host, dueUs: number): void {
+function handleDeadlines(client: GoRedisClient, host: Host, dueUs: number): void {
   const { state, rng } = client;
   const dials = state.dials.filter((dial) => dial.dueUs === dueUs);
   const expiring = state.lookups.filter((each) => !each.isOver && each.endsUs === dueUs);
@@ -109,7 +115,7 @@ function earliestDeadlineUs({ listenerRetryUs, calls, dials, lookups }: GoRedisS
  * Sets the timer for the earliest deadline. A timer is never moved later, because most deadlines are
  * cancelled before they expire; the process may therefore wake with nothing due.
  */
-function schedule(client: Client, host: Host): void {
+function schedule(client: GoRedisClient, host: Host): void {
   const { state } = client;
   const dueUs = earliestDeadlineUs(state);
   if (dueUs >= state.sleepsUntilUs) return;
@@ -117,7 +123,7 @@ function schedule(client: Client, host: Host): void {
   setTimer(client, host, 0, Math.max(0, dueUs - host.nowUs));
 }
 
-function callOf({ calls }: GoRedisState, connection: ConnectionId): Call | undefined {
+function callOf({ calls }: GoRedisState, connection: ConnectionId): GoRedisCall | undefined {
   return calls.find(({ pooled }) => pooled?.link.connection === connection);
 }
 

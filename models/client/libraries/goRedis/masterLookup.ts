@@ -3,22 +3,30 @@
  * that fails, the lookup waits for a lock, asks that Sentinel once more, and then asks all Sentinels at once.
  * The first Sentinel to answer becomes the current one.
  */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
-import type { Endpoint } from '../application.ts';
 import { cancelUnsentQueries, startSentinelQuery } from './commandCalls.ts';
 import { closePool, connectDial, fillPool, onDialAttemptFailed } from './pool.ts';
-import { type Call, type Client, createPool, type Dial, type Failure, type MasterLookup } from './state.ts';
+import {
+  createPool,
+  type Dial,
+  type GoRedisCall,
+  type GoRedisClient,
+  type GoRedisFailure,
+  type MasterLookup,
+} from './state.ts';
 import { changeMaster, leaveSentinel, openListener } from './switchListener.ts';
 
-export function startMasterLookup(client: Client, host: Host, dial: Dial, endsUs: number): void {
+export function startMasterLookup(client: GoRedisClient, host: Host, dial: Dial, endsUs: number): void {
   const { state } = client;
   const lookup: MasterLookup = { dial, endsUs, isOver: false, stage: 'waits', masterAddress: null };
   state.lookups.push(lookup);
   if (state.lockHolder === null) askCurrentSentinel(client, host, lookup);
 }
 
-function askCurrentSentinel(client: Client, host: Host, lookup: MasterLookup): void {
+function askCurrentSentinel(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   const { sentinelPool } = client.state;
   lookup.stage = 'once';
   if (sentinelPool === null) enqueue(client, host, lookup);
@@ -26,7 +34,7 @@ function askCurrentSentinel(client: Client, host: Host, lookup: MasterLookup): v
   else startSentinelQuery(client, host, sentinelPool, lookup, 'master');
 }
 
-function enqueue(client: Client, host: Host, lookup: MasterLookup): void {
+function enqueue(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   lookup.stage = 'queues';
   client.state.queue.push(lookup);
   admitNext(client, host);
@@ -36,7 +44,7 @@ function enqueue(client: Client, host: Host, lookup: MasterLookup): void {
  * Lets the next queued lookup ask the current Sentinel once more, or all Sentinels if there is no current
  * one.
  */
-function admitNext(client: Client, host: Host): void {
+function admitNext(client: GoRedisClient, host: Host): void {
   const { state } = client;
   if (state.lockHolder !== null) return;
   const next = state.queue.shift();
@@ -52,7 +60,7 @@ function admitNext(client: Client, host: Host): void {
 }
 
 /** Asks all Sentinels concurrently. The order in which the queries are sent is random. */
-function askAll(client: Client, host: Host, lookup: MasterLookup): void {
+function askAll(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   const { state, rng } = client;
   lookup.stage = 'all';
   if (lookup.isOver) {
@@ -73,10 +81,10 @@ function askAll(client: Client, host: Host, lookup: MasterLookup): void {
  * address.
  */
 export function onSentinelQueryResult(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
-  { pool, lookup: search, query }: Call,
-  master: Endpoint | null,
+  { pool, lookup: search, query }: GoRedisCall,
+  master: HostPort | null,
   endsLookup: boolean,
 ): void {
   const { state } = client;
@@ -105,11 +113,11 @@ export function onSentinelQueryResult(
  * awaited.
  */
 function chooseSentinel(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
   lookup: MasterLookup,
-  pool: Call['pool'],
-  master: Endpoint,
+  pool: GoRedisCall['pool'],
+  master: HostPort,
 ): void {
   lookup.masterAddress = master;
   lookup.isOver = true;
@@ -118,7 +126,7 @@ function chooseSentinel(
   startSentinelQuery(client, host, pool, lookup, 'others');
 }
 
-function endAskAllIfDone(client: Client, host: Host, lookup: MasterLookup): void {
+function endAskAllIfDone(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   const { state } = client;
   if (!state.lookups.includes(lookup) || state.calls.some((call) => call.lookup === lookup)) return;
   finishLookup(client, host, lookup);
@@ -130,18 +138,18 @@ function endAskAllIfDone(client: Client, host: Host, lookup: MasterLookup): void
     });
 }
 
-function dialTo(client: Client, host: Host, { dial, endsUs }: MasterLookup, master: Endpoint): void {
+function dialTo(client: GoRedisClient, host: Host, { dial, endsUs }: MasterLookup, master: HostPort): void {
   changeMaster(client, host, master);
   connectDial(client, host, dial, master, endsUs);
 }
 
-const EXPIRED: Failure = { reason: 'TIMEOUT', isFinal: true };
+const EXPIRED: GoRedisFailure = { reason: 'TIMEOUT', isFinal: true };
 
 /**
  * Fails a lookup that has expired. If it was asking the current Sentinel for the second time, that Sentinel
  * is dropped, whatever the reason for the failure.
  */
-function failLookup(client: Client, host: Host, lookup: MasterLookup): void {
+function failLookup(client: GoRedisClient, host: Host, lookup: MasterLookup): void {
   if (lookup.stage === 'twice' && client.state.sentinelPool !== null) leaveSentinel(client, host);
   finishLookup(client, host, lookup);
   onDialAttemptFailed(client, host, lookup.dial, EXPIRED);
@@ -151,7 +159,7 @@ function failLookup(client: Client, host: Host, lookup: MasterLookup): void {
  * Removes a lookup. If it held the lock on the choice of Sentinel, the blocked lookups resume, and then the
  * next queued one.
  */
-function finishLookup(client: Client, host: Host, ended: MasterLookup): void {
+function finishLookup(client: GoRedisClient, host: Host, ended: MasterLookup): void {
   const { state } = client;
   state.lookups = state.lookups.filter((other) => other !== ended);
   if (state.lockHolder !== ended) return;
@@ -161,7 +169,7 @@ function finishLookup(client: Client, host: Host, ended: MasterLookup): void {
 }
 
 /** Ends a lookup at its dial's deadline. Queries already sent to a Sentinel are still awaited. */
-export function expireLookup(client: Client, host: Host, expired: MasterLookup): void {
+export function expireLookup(client: GoRedisClient, host: Host, expired: MasterLookup): void {
   expired.isOver = true;
   cancelUnsentQueries(client, host, expired);
 }

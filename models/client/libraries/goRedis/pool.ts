@@ -1,14 +1,24 @@
 /** The connection pools of go-redis: taking and releasing connections, and dialling new ones. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { GO_REDIS_CONTEXT_ERROR_ONE_IN, GO_REDIS_DIAL_PAUSE_LATENESS_US } from '../../calibration.ts';
-import { closeLink, type Endpoint, NEVER, openLink } from '../application.ts';
-import type { Call, Client, Dial, Failure, GoRedisState, Pool, PooledConnection } from './state.ts';
+import { closeLink, NEVER, openLink } from '../application.ts';
+import type {
+  Dial,
+  GoRedisCall,
+  GoRedisClient,
+  GoRedisFailure,
+  GoRedisState,
+  Pool,
+  PooledConnection,
+} from './state.ts';
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
 /** True if the pool has a free slot. At most `PoolSize` connections can be in use or being dialled. */
-export function hasFreeSlot({ state }: Client, pool: Pool): boolean {
+export function hasFreeSlot({ state }: GoRedisClient, pool: Pool): boolean {
   const { calls, dials, options } = state;
   return calls.length + dials.length < options.PoolSize || countTakenSlots(state, pool) < options.PoolSize;
 }
@@ -29,7 +39,7 @@ function countInUse({ calls }: GoRedisState, pool: Pool): number {
 const MAX_IDLE_TRIES = 3;
 
 /** Takes a usable idle connection from the pool. Null if there is none. */
-export function takeIdle(client: Client, host: Host, pool: Pool): PooledConnection | null {
+export function takeIdle(client: GoRedisClient, host: Host, pool: Pool): PooledConnection | null {
   for (let tries = 0; tries < MAX_IDLE_TRIES; tries++) {
     const pooled = client.state.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
     fillPool(client, host, pool);
@@ -40,7 +50,11 @@ export function takeIdle(client: Client, host: Host, pool: Pool): PooledConnecti
   return null;
 }
 
-function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: PooledConnection): boolean {
+function isUsable(
+  { state }: GoRedisClient,
+  host: Host,
+  { link, createdUs, usedUs }: PooledConnection,
+): boolean {
   const { ConnMaxLifetime, ConnMaxIdleTime } = state.options;
   return (
     link.connection !== 0 &&
@@ -50,7 +64,12 @@ function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: Po
 }
 
 /** Returns a command's connection to the pool, or closes it if it is broken or the pool is closed. */
-export function releaseConnection(client: Client, host: Host, call: Call, isBroken: boolean): void {
+export function releaseConnection(
+  client: GoRedisClient,
+  host: Host,
+  call: GoRedisCall,
+  isBroken: boolean,
+): void {
   const { pool, pooled } = call;
   if (pooled === null) return;
   call.pooled = null;
@@ -64,21 +83,21 @@ export function releaseConnection(client: Client, host: Host, call: Call, isBrok
   releaseSlot(client, pool);
 }
 
-function releaseSlot({ state }: Client, pool: Pool): void {
+function releaseSlot({ state }: GoRedisClient, pool: Pool): void {
   if (nextWaitingCall(state, pool) !== null) state.deferredSteps.push({ kind: 'turn', pool });
 }
 
 /** Returns the command that has waited longest for a slot in the pool. Null if none is waiting. */
-export function nextWaitingCall({ calls }: GoRedisState, pool: Pool): Call | null {
+export function nextWaitingCall({ calls }: GoRedisState, pool: Pool): GoRedisCall | null {
   return calls.find((call) => call.step === 'turn' && call.pool === pool) ?? null;
 }
 
 /** Dials connections in advance until the pool has `MinIdleConns` idle ones. */
-export function fillPool(client: Client, host: Host, pool: Pool): void {
+export function fillPool(client: GoRedisClient, host: Host, pool: Pool): void {
   if (pool.idle.length < client.state.options.MinIdleConns) dialIdleConnections(client, host, pool);
 }
 
-function dialIdleConnections(client: Client, host: Host, pool: Pool): void {
+function dialIdleConnections(client: GoRedisClient, host: Host, pool: Pool): void {
   const { dials, options } = client.state;
   const { MinIdleConns, PoolSize } = options;
   if (pool.isClosed || pool.failedDials >= PoolSize) return;
@@ -88,7 +107,7 @@ function dialIdleConnections(client: Client, host: Host, pool: Pool): void {
   for (let i = 0; i < wanted && hasFreeSlot(client, pool); i++) startDial(client, host, pool, 'idle', null);
 }
 
-export function closePool({ state }: Client, host: Host, pool: Pool): void {
+export function closePool({ state }: GoRedisClient, host: Host, pool: Pool): void {
   pool.isClosed = true;
   for (const { link } of pool.idle) closeLink(host, link);
   pool.idle.length = 0;
@@ -101,11 +120,11 @@ export function closePool({ state }: Client, host: Host, pool: Pool): void {
 const PROBE_PAUSE_US = 1_000_000;
 
 export function startDial(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
   pool: Pool,
   purpose: Dial['purpose'],
-  call: Call | null,
+  call: GoRedisCall | null,
 ): void {
   const { options, behaviour, dials } = client.state;
   const endsUs =
@@ -117,7 +136,7 @@ export function startDial(
   tryDial(client, host, dial);
 }
 
-function tryDial(client: Client, host: Host, dial: Dial): void {
+function tryDial(client: GoRedisClient, host: Host, dial: Dial): void {
   const { state } = client;
   const { sentinel } = dial.pool;
   const endsUs = Math.min(dial.endsUs, host.nowUs + (state.options.DialTimeout ?? NEVER));
@@ -127,10 +146,10 @@ function tryDial(client: Client, host: Host, dial: Dial): void {
 }
 
 export function connectDial(
-  client: Client,
+  client: GoRedisClient,
   host: Host,
   dial: Dial,
-  endpoint: Endpoint,
+  endpoint: HostPort,
   endsUs: number,
 ): void {
   dial.link = openLink(host, endpoint);
@@ -138,7 +157,12 @@ export function connectDial(
   if (dial.link === null) onDialAttemptFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
 }
 
-export function onDialAttemptFailed(client: Client, host: Host, dial: Dial, failure: Failure): void {
+export function onDialAttemptFailed(
+  client: GoRedisClient,
+  host: Host,
+  dial: Dial,
+  failure: GoRedisFailure,
+): void {
   const { options, behaviour } = client.state;
   const { DialerRetries, DialerRetryTimeout } = options;
   closeLink(host, dial.link);
@@ -153,7 +177,7 @@ export function onDialAttemptFailed(client: Client, host: Host, dial: Dial, fail
   }
 }
 
-function onDialFailed(client: Client, host: Host, dial: Dial): void {
+function onDialFailed(client: GoRedisClient, host: Host, dial: Dial): void {
   const { pool, call } = dial;
   const { state } = client;
   removeDial(client, dial);
@@ -163,11 +187,11 @@ function onDialFailed(client: Client, host: Host, dial: Dial): void {
   releaseSlot(client, pool);
 }
 
-function removeDial({ state }: Client, dial: Dial): void {
+function removeDial({ state }: GoRedisClient, dial: Dial): void {
   state.dials = state.dials.filter((other) => other !== dial);
 }
 
-export function onDialConnected(client: Client, host: Host, dial: Dial): void {
+export function onDialConnected(client: GoRedisClient, host: Host, dial: Dial): void {
   const { pool } = dial;
   removeDial(client, dial);
   if (dial.purpose === 'probe' || pool.isClosed) {
@@ -199,19 +223,19 @@ export function onDialConnected(client: Client, host: Host, dial: Dial): void {
  * Finds a command that is waiting for a new connection. It gets the connection of a dial that outlived the
  * command that started it.
  */
-function findCallAwaitingDial({ state }: Client, pool: Pool): Call | null {
+function findCallAwaitingDial({ state }: GoRedisClient, pool: Pool): GoRedisCall | null {
   return (
     state.calls.find((call) => call.pool === pool && call.step === 'dial' && call.pooled === null) ?? null
   );
 }
 
 /** Detaches a command from its dial. The dial continues and keeps its pool slot until it ends. */
-export function abandonDial({ state }: Client, call: Call): void {
+export function abandonDial({ state }: GoRedisClient, call: GoRedisCall): void {
   for (const dial of state.dials) if (dial.call === call) dial.call = null;
 }
 
 /** Handles a dial's deadline: a running attempt times out, or a pause ends and the next attempt starts. */
-export function onDialDeadline(client: Client, host: Host, dial: Dial): void {
+export function onDialDeadline(client: GoRedisClient, host: Host, dial: Dial): void {
   // Version 9.17 also pauses after the last attempt.
   const isExhausted = dial.purpose !== 'probe' && dial.failures >= client.state.options.DialerRetries;
   if (dial.link !== null) onDialAttemptFailed(client, host, dial, dialTimeoutFailure(client));
@@ -223,7 +247,7 @@ export function onDialDeadline(client: Client, host: Host, dial: Dial): void {
  * The failure for a dial timeout. Go reports either a network timeout or the caller's expired context.
  * Version 9.17 treats the latter as the end of the master lookup.
  */
-function dialTimeoutFailure({ state, rng }: Client): Failure {
+function dialTimeoutFailure({ state, rng }: GoRedisClient): GoRedisFailure {
   const isFinal = state.behaviour.hasTotalDialTimeout;
   return {
     reason: 'TIMEOUT',

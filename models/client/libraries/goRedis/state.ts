@@ -1,14 +1,16 @@
 /** The state of a go-redis client: its pools, dials, commands and master lookups. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import type { ClientErrorKind } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
-import { type Application, type ApplicationSpec, type Endpoint, type Link, NEVER } from '../application.ts';
+import { type Application, type ApplicationSpec, type LibraryLink, NEVER } from '../application.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS, OPTIONS_9_17, VERSION_BEHAVIOURS, type VersionBehaviour } from './options.ts';
 
 /** A connection that belongs to a pool. */
 export interface PooledConnection {
-  readonly link: Link;
+  readonly link: LibraryLink;
   /** `host:port`. */
   readonly address: string;
   /**
@@ -29,7 +31,7 @@ export interface Pool {
    * `PoolSize`, commands fail immediately.
    */
   failedDials: number;
-  lastFailure: Failure;
+  lastFailure: GoRedisFailure;
   isClosed: boolean;
 }
 
@@ -39,9 +41,9 @@ export interface Dial {
   /** A `probe` only tests whether dialling works again; an `idle` dial serves `MinIdleConns`. */
   readonly purpose: 'command' | 'idle' | 'probe';
   /** The command waiting for this dial. Null if there is none. */
-  call: Call | null;
+  call: GoRedisCall | null;
   /** Null between two attempts and during the master lookup. */
-  link: Link | null;
+  link: LibraryLink | null;
   /** When the current attempt times out or the next one starts. */
   dueUs: number;
   /** The deadline for all attempts together. */
@@ -50,7 +52,7 @@ export interface Dial {
 }
 
 /** One command, across all its attempts. */
-export interface Call {
+export interface GoRedisCall {
   readonly pool: Pool;
   /** The master lookup that this Sentinel query belongs to. Null for the application's own command. */
   readonly lookup: MasterLookup | null;
@@ -70,7 +72,7 @@ export interface Call {
   dueUs: number;
 }
 
-export interface Failure {
+export interface GoRedisFailure {
   readonly reason: ClientErrorKind | string;
   /** If true, the command is not retried. */
   readonly isFinal: boolean;
@@ -93,19 +95,19 @@ export interface MasterLookup {
    * Sentinel again. `all`: asking all Sentinels.
    */
   stage: 'waits' | 'once' | 'queues' | 'twice' | 'all';
-  masterAddress: Endpoint | null;
+  masterAddress: HostPort | null;
 }
 
 /** A step that one module of the model queues for another, to be run after the current event. */
 export type DeferredStep =
   | { readonly kind: 'turn'; readonly pool: Pool }
-  | { readonly kind: 'use'; readonly call: Call }
-  | { readonly kind: 'fail'; readonly call: Call; readonly failure: Failure }
+  | { readonly kind: 'use'; readonly call: GoRedisCall }
+  | { readonly kind: 'fail'; readonly call: GoRedisCall; readonly failure: GoRedisFailure }
   | { readonly kind: 'search'; readonly dial: Dial; readonly endsUs: number }
   | {
       readonly kind: 'answer';
-      readonly call: Call;
-      readonly master: Endpoint | null;
+      readonly call: GoRedisCall;
+      readonly master: HostPort | null;
       readonly endsLookup: boolean;
     };
 
@@ -113,17 +115,17 @@ export interface GoRedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly behaviour: VersionBehaviour;
   readonly master: Pool;
-  masterAddress: Endpoint | null;
+  masterAddress: HostPort | null;
   readonly sentinels: SentinelAddress[];
   /** The pool of the current Sentinel, which the client queries and subscribes to. */
   sentinelPool: Pool | null;
-  listener: Link | null;
+  listener: LibraryLink | null;
   /** When the +switch-master listener reconnects. */
   listenerRetryUs: number;
   /**
    * The first entry is reused for each write of the application. The others are Sentinel queries in progress.
    */
-  calls: Call[];
+  calls: GoRedisCall[];
   dials: Dial[];
   lookups: MasterLookup[];
   /** The lookup that holds the lock on replacing the current Sentinel. New lookups wait until it ends. */
@@ -134,7 +136,7 @@ export interface GoRedisState {
   sleepsUntilUs: number;
 }
 
-export type Client = Application<GoRedisState>;
+export type GoRedisClient = Application<GoRedisState>;
 
 export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   sentinel,
@@ -144,7 +146,11 @@ export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   isClosed: false,
 });
 
-export function createCall(pool: Pool, lookup: Call['lookup'], query: Call['query']): Call {
+export function createCall(
+  pool: Pool,
+  lookup: GoRedisCall['lookup'],
+  query: GoRedisCall['query'],
+): GoRedisCall {
   return { pool, lookup, query, step: 'nothing', pooled: null, attempt: 0, dueUs: NEVER };
 }
 
@@ -169,7 +175,12 @@ export function createState({ options, version, sentinels }: ApplicationSpec): G
   };
 }
 
-export function setCallStep(call: Call, host: Host, step: Call['step'], delayUs: number | null): void {
+export function setCallStep(
+  call: GoRedisCall,
+  host: Host,
+  step: GoRedisCall['step'],
+  delayUs: number | null,
+): void {
   call.step = step;
   call.dueUs = delayUs === null ? NEVER : host.nowUs + delayUs;
 }

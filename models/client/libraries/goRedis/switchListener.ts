@@ -3,29 +3,30 @@
  * master.
  */
 import type { Message } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
-import { closeLink, type Endpoint, isSameEndpoint, NEVER, openLink, sendHandshake } from '../application.ts';
+import { closeLink, isSameEndpoint, NEVER, openLink, sendHandshake } from '../application.ts';
 import { onCallConnectionFailed } from './commandCalls.ts';
 import { closePool } from './pool.ts';
-import type { Client } from './state.ts';
+import type { GoRedisClient } from './state.ts';
 
 const RECONNECT_DELAY_US = 100_000;
 
-export function openListener({ state }: Client, host: Host): void {
+export function openListener({ state }: GoRedisClient, host: Host): void {
   state.listener = openLink(host, state.sentinelPool!.sentinel!);
   state.listenerRetryUs = state.listener === null ? host.nowUs + RECONNECT_DELAY_US : NEVER;
 }
 
-export function sendListenerHandshake({ state }: Client, host: Host): void {
+export function sendListenerHandshake({ state }: GoRedisClient, host: Host): void {
   sendHandshake(host, state.listener!, state.sentinelPool!.sentinel!);
 }
 
-export function onListenerLost({ state }: Client, host: Host): void {
+export function onListenerLost({ state }: GoRedisClient, host: Host): void {
   state.listener = null;
   state.listenerRetryUs = host.nowUs + RECONNECT_DELAY_US;
 }
 
-export function leaveSentinel(client: Client, host: Host): void {
+export function leaveSentinel(client: GoRedisClient, host: Host): void {
   const { state } = client;
   closePool(client, host, state.sentinelPool!);
   for (const call of state.calls)
@@ -37,7 +38,7 @@ export function leaveSentinel(client: Client, host: Host): void {
   state.listenerRetryUs = NEVER;
 }
 
-export function onListenerMessage(client: Client, host: Host, message: Message): void {
+export function onListenerMessage(client: GoRedisClient, host: Host, message: Message): void {
   const { state, spec } = client;
   const link = state.listener!;
   if (link.handshakeReplies > 0) {
@@ -50,7 +51,7 @@ export function onListenerMessage(client: Client, host: Host, message: Message):
 }
 
 /** Sets the master's address and closes all connections to any other address, whether idle or in use. */
-export function changeMaster(client: Client, host: Host, master: Endpoint): void {
+export function changeMaster(client: GoRedisClient, host: Host, master: HostPort): void {
   const { state } = client;
   if (state.masterAddress !== null && isSameEndpoint(state.masterAddress, master)) return;
   state.masterAddress = master;

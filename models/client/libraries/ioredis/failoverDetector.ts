@@ -1,10 +1,10 @@
 /** The `failoverDetector` of ioredis: subscriptions to +switch-master. */
 import type { Host } from '../../../process.ts';
 import { closeLink, isSameEndpoint, openLink, sendHandshake, stopTimer } from '../application.ts';
-import { type Client, scheduleRetry, TIMER } from './state.ts';
+import { type IoredisClient, scheduleRetry, TIMER } from './state.ts';
 
 /** Subscribes at up to `sentinelMaxConnections` Sentinels, starting with the one that reported the master. */
-export function listen(client: Client, host: Host): void {
+export function listen(client: IoredisClient, host: Host): void {
   const { state } = client;
   const first = Math.max(0, state.cursor - 1);
   const inOrder = [...state.sentinels.slice(first), ...state.sentinels.slice(0, first)];
@@ -19,12 +19,12 @@ export function listen(client: Client, host: Host): void {
   }
 }
 
-export function stopListening(client: Client, host: Host): void {
+export function stopListening(client: IoredisClient, host: Host): void {
   stopTimer(client, TIMER.listen);
   for (const link of client.state.listeners.splice(0)) closeLink(host, link);
 }
 
-export function onListenerLost(client: Client, host: Host, index: number): void {
+export function onListenerLost(client: IoredisClient, host: Host, index: number): void {
   const { state } = client;
   state.listeners.splice(index, 1);
   scheduleRetry(client, host, TIMER.listen, state.options.sentinelReconnectStrategy, 1);

@@ -6,7 +6,7 @@
 
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
-import { type Library, type Link, reject, setTimer, settleWrite } from '../application.ts';
+import { type Library, type LibraryLink, reject, setTimer, settleWrite } from '../application.ts';
 import { credentialsOr } from '../credentials.ts';
 import { resolveOptions } from '../options.ts';
 import { listen, onListenerLost } from './failoverDetector.ts';
@@ -27,19 +27,19 @@ import {
   skipSentinel,
 } from './masterLookup.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
-import { type Client, createState, type IoredisState, TIMER } from './state.ts';
+import { createState, type IoredisClient, type IoredisState, TIMER } from './state.ts';
 
 /**
  * The client-side limit for a blocking command; null unless `blockingTimeout` is set. If the command has a
  * server-side timeout, the limit is that timeout plus the grace period.
  */
-function blockingLimitUs({ task, state }: Client): number | null {
+function blockingLimitUs({ task, state }: IoredisClient): number | null {
   const { blockingTimeout, blockingTimeoutGrace } = state.options;
   if (blockingTimeout === null || task.command !== 'BLPOP') return null;
   return task.timeoutMs === 0 ? blockingTimeout : task.timeoutMs * 1000 + blockingTimeoutGrace;
 }
 
-function write(client: Client, host: Host): void {
+function write(client: IoredisClient, host: Host): void {
   const { state, sequence } = client;
   const limitUs = state.options.commandTimeout ?? blockingLimitUs(client);
   if (limitUs !== null) setTimer(client, host, TIMER.command, limitUs);
@@ -54,7 +54,7 @@ const NO_ITEM: Reply = { kind: 'array', items: null };
  * After `commandTimeout` the command fails. After `blockingTimeout` it returns null, as if Redis had found
  * nothing. The connection stays open in both cases.
  */
-function onCommandTimeout(client: Client, host: Host): void {
+function onCommandTimeout(client: IoredisClient, host: Host): void {
   if (client.state.options.commandTimeout !== null) settleWrite(client, host, client.sequence, 'TIMEOUT');
   else {
     client.lastMessage = NO_ITEM;
@@ -66,13 +66,13 @@ function onCommandTimeout(client: Client, host: Host): void {
  * Handles +switch-master (`<name> <old address> <old port> <new address> <new port>`). Disconnects only once
  * per failover.
  */
-function onListenerMessage(client: Client, host: Host, message: Message): void {
+function onListenerMessage(client: IoredisClient, host: Host, message: Message): void {
   if (message.kind !== 'message' || typeof message.payload !== 'string') return;
   const name = message.payload.split(' ').slice(0, -4).join(' ');
   if (name === client.spec.masterName && client.state.status !== 'ending') endStream(client, host);
 }
 
-const hasConnection = (link: Link | null, connection: ConnectionId) => link?.connection === connection;
+const hasConnection = (link: LibraryLink | null, connection: ConnectionId) => link?.connection === connection;
 
 export const ioredis: Library<IoredisState> = {
   versions: { 5: OPTIONS_5, '6.2': OPTIONS },

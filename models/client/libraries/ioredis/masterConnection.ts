@@ -1,11 +1,11 @@
 /** ioredis's connection to the master (its `stream`), and the writes that wait for that connection. */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { IOREDIS_CONNECTION_FAILURE_CPU_US, IOREDIS_CONNECTION_READY_CPU_US } from '../../calibration.ts';
 import type { ClientErrorKind } from '../../refusals.ts';
 import {
   closeLink,
-  type Endpoint,
   NEVER,
   openLink,
   sendHandshake,
@@ -17,9 +17,9 @@ import {
 } from '../application.ts';
 import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './failoverDetector.ts';
-import { type Client, type IoredisState, isReader, scheduleRetry, TIMER } from './state.ts';
+import { type IoredisClient, type IoredisState, isReader, scheduleRetry, TIMER } from './state.ts';
 
-export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
+export function openStream(client: IoredisClient, host: Host, endpoint: HostPort): void {
   const { state } = client;
   state.stream = openLink(host, endpoint, nodeKeepAlive(state.options.keepAlive));
   state.status = 'connecting';
@@ -27,7 +27,7 @@ export function openStream(client: Client, host: Host, endpoint: Endpoint): void
   else setTimer(client, host, TIMER.connecting, state.options.connectTimeout || null);
 }
 
-export function onStreamConnected(client: Client, host: Host): void {
+export function onStreamConnected(client: IoredisClient, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.connecting);
   state.status = 'greeting';
@@ -37,7 +37,7 @@ export function onStreamConnected(client: Client, host: Host): void {
   if (state.options.failoverDetector) listen(client, host);
 }
 
-export function checkReadiness(client: Client, host: Host): void {
+export function checkReadiness(client: IoredisClient, host: Host): void {
   if (client.state.options.enableReadyCheck) {
     host.send(client.state.stream!.connection, { kind: 'INFO', sections: [] });
   } else {
@@ -46,7 +46,7 @@ export function checkReadiness(client: Client, host: Host): void {
 }
 
 /** Handles the ready check's INFO reply. If an ACL denies INFO, the client trusts the Sentinel. */
-function onInfo(client: Client, host: Host, reply: Reply): void {
+function onInfo(client: IoredisClient, host: Host, reply: Reply): void {
   if (reply.kind === 'error' && !reply.text.startsWith('NOPERM')) {
     rejectAll(client, host, 'CLOSED');
     endStream(client, host);
@@ -60,7 +60,7 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
   }
 }
 
-function becomeReady(client: Client, host: Host): void {
+function becomeReady(client: IoredisClient, host: Host): void {
   const { state } = client;
   const { endpoint } = state.stream!;
   spendCpuTime(client, host, IOREDIS_CONNECTION_READY_CPU_US);
@@ -96,19 +96,19 @@ function skipAfterRoleMismatch(state: IoredisState): void {
  * Half-closes the connection. A real server then closes its side after reading all input. The model imitates
  * this by sending a PING and treating the reply as the server's close.
  */
-export function endStream(client: Client, host: Host): void {
+export function endStream(client: IoredisClient, host: Host): void {
   const { state } = client;
   state.status = 'ending';
   host.send(state.stream!.connection, { kind: 'PING' });
   setTimer(client, host, TIMER.ending, state.options.disconnectTimeout);
 }
 
-export function destroyStream(client: Client, host: Host): void {
+export function destroyStream(client: IoredisClient, host: Host): void {
   closeLink(host, client.state.stream);
   onStreamClosed(client, host, 'TIMEOUT');
 }
 
-export function onStreamClosed(client: Client, host: Host, reason: ClientErrorKind): void {
+export function onStreamClosed(client: IoredisClient, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   for (const timer of [TIMER.connecting, TIMER.socketTimeout, TIMER.ending, TIMER.readyCheck])
     stopTimer(client, timer);
@@ -125,12 +125,12 @@ export function onStreamClosed(client: Client, host: Host, reason: ClientErrorKi
   rejectAll(client, host, 'CLOSED');
 }
 
-export function giveUp(client: Client, host: Host, reason: ClientErrorKind): void {
+export function giveUp(client: IoredisClient, host: Host, reason: ClientErrorKind): void {
   client.state.status = 'given-up';
   rejectAll(client, host, reason);
 }
 
-function rejectAll(client: Client, host: Host, reason: ClientErrorKind): void {
+function rejectAll(client: IoredisClient, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   const rejected = state.hasOrphanedWrites
     ? state.offline.splice(0)
@@ -138,7 +138,7 @@ function rejectAll(client: Client, host: Host, reason: ClientErrorKind): void {
   for (const sequence of rejected) settleWrite(client, host, sequence, reason);
 }
 
-export function onStreamReply(client: Client, host: Host, reply: Reply): void {
+export function onStreamReply(client: IoredisClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.stream!;
   if (state.status === 'greeting') {
@@ -158,7 +158,7 @@ export function onStreamReply(client: Client, host: Host, reply: Reply): void {
   }
 }
 
-export function transmit(client: Client, host: Host, sequence: number): void {
+export function transmit(client: IoredisClient, host: Host, sequence: number): void {
   const { state } = client;
   sendWrite(client, host, state.stream!.connection, sequence);
   state.sent.push(sequence);

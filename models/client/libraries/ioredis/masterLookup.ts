@@ -16,9 +16,9 @@ import {
 } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
 import { giveUp, openStream } from './masterConnection.ts';
-import { type Client, isReader, scheduleRetry, TIMER } from './state.ts';
+import { type IoredisClient, isReader, scheduleRetry, TIMER } from './state.ts';
 
-export function connect(client: Client, host: Host): void {
+export function connect(client: IoredisClient, host: Host): void {
   const { state } = client;
   if (state.rotates) {
     state.sentinels.unshift(...state.sentinels.splice(state.cursor));
@@ -28,7 +28,7 @@ export function connect(client: Client, host: Host): void {
   askNextSentinel(client, host);
 }
 
-export function askNextSentinel(client: Client, host: Host): void {
+export function askNextSentinel(client: IoredisClient, host: Host): void {
   const { state } = client;
   state.sentinelLink = null;
   const endpoint = state.sentinels[state.cursor++];
@@ -52,7 +52,7 @@ export function askNextSentinel(client: Client, host: Host): void {
   setTimer(client, host, TIMER.sentinelQuery, Math.min(connectTimeout, sentinelCommandTimeout ?? NEVER));
 }
 
-export function onSentinelConnected(client: Client, host: Host): void {
+export function onSentinelConnected(client: IoredisClient, host: Host): void {
   const { state } = client;
   sendHandshake(host, state.sentinelLink!, client.spec.sentinels[0]!);
   const { sentinelCommandTimeout } = state.options;
@@ -61,14 +61,14 @@ export function onSentinelConnected(client: Client, host: Host): void {
   setTimer(client, host, TIMER.sentinelQuery, remainingUs);
 }
 
-function sendQuery(client: Client, host: Host, subcommand: string): void {
+function sendQuery(client: IoredisClient, host: Host, subcommand: string): void {
   host.send(client.state.sentinelLink!.connection, {
     kind: 'SENTINEL',
     words: [subcommand, client.spec.masterName],
   });
 }
 
-export function onSentinelReply(client: Client, host: Host, reply: Reply): void {
+export function onSentinelReply(client: IoredisClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.sentinelLink!;
   if (link.handshakeReplies > 0) {
@@ -103,7 +103,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
  * Closes the connection to the queried Sentinel, then connects to the reported server or asks the next
  * Sentinel.
  */
-function finishQuery(client: Client, host: Host): void {
+function finishQuery(client: IoredisClient, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.sentinelQuery);
   spendCpuTime(client, host, IOREDIS_SENTINEL_QUERY_CPU_US);
@@ -113,7 +113,7 @@ function finishQuery(client: Client, host: Host): void {
   else openStream(client, host, state.reportedAddress);
 }
 
-export function skipSentinel(client: Client, host: Host): void {
+export function skipSentinel(client: IoredisClient, host: Host): void {
   client.state.reportedAddress = null;
   finishQuery(client, host);
 }

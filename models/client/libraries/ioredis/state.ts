@@ -1,13 +1,9 @@
 /** The state of an ioredis client. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
-import {
-  type Application,
-  type ApplicationSpec,
-  type Endpoint,
-  type Link,
-  setTimer,
-} from '../application.ts';
+import { type Application, type ApplicationSpec, type LibraryLink, setTimer } from '../application.ts';
 import { type Delay, delayUs } from '../delayFunction.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
@@ -41,7 +37,7 @@ export interface IoredisState {
    * Version 5 first continues to the end of the list.
    */
   readonly rotates: boolean;
-  readonly sentinels: Endpoint[];
+  readonly sentinels: HostPort[];
   /** The index of the next Sentinel to ask. */
   cursor: number;
   /**
@@ -49,11 +45,11 @@ export interface IoredisState {
    * side, the server has not.
    */
   status: 'away' | 'connecting' | 'greeting' | 'ready' | 'ending' | 'given-up';
-  sentinelLink: Link | null;
+  sentinelLink: LibraryLink | null;
   queryStartUs: number;
   /** The address that the queried Sentinel has reported. */
-  reportedAddress: Endpoint | null;
-  stream: Link | null;
+  reportedAddress: HostPort | null;
+  stream: LibraryLink | null;
   /**
    * Connection attempts since the client was last ready, and rounds through the Sentinel list in the current
    * attempt.
@@ -72,10 +68,10 @@ export interface IoredisState {
    */
   hasOrphanedWrites: boolean;
   /** Sentinel connections that are subscribed to +switch-master. */
-  readonly listeners: Link[];
+  readonly listeners: LibraryLink[];
 }
 
-export type Client = Application<IoredisState>;
+export type IoredisClient = Application<IoredisState>;
 
 export function createState({ options, version, sentinels }: ApplicationSpec): IoredisState {
   return {
@@ -98,7 +94,7 @@ export function createState({ options, version, sentinels }: ApplicationSpec): I
 }
 
 export function scheduleRetry(
-  client: Client,
+  client: IoredisClient,
   host: Host,
   timer: number,
   strategy: Delay,
@@ -110,4 +106,4 @@ export function scheduleRetry(
 }
 
 /** True if the application reads from a replica (`role: 'slave'`). */
-export const isReader = ({ task }: Client) => task.command === 'GET';
+export const isReader = ({ task }: IoredisClient) => task.command === 'GET';

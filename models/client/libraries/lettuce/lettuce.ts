@@ -11,7 +11,7 @@ import { drawBelow } from '../../../random.ts';
 import {
   isSameEndpoint,
   type Library,
-  type Link,
+  type LibraryLink,
   NEVER,
   reject,
   sendHandshake,
@@ -113,6 +113,6 @@ export const lettuce: Library<LettuceState> = {
   ],
 };
 
-function findListener({ listeners }: LettuceState, connection: ConnectionId): Link | undefined {
+function findListener({ listeners }: LettuceState, connection: ConnectionId): LibraryLink | undefined {
   return listeners.find((link) => link.connection === connection);
 }

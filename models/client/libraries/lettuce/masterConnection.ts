@@ -1,20 +1,12 @@
 /** Lettuce's connection to the master, and the commands on it. */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import type { ClientErrorKind } from '../../refusals.ts';
-import {
-  closeLink,
-  type Endpoint,
-  openLink,
-  reject,
-  sendWrite,
-  setTimer,
-  settleWrite,
-  stopTimer,
-} from '../application.ts';
-import { type Client, connectTimeout, TIMER } from './state.ts';
+import { closeLink, openLink, reject, sendWrite, setTimer, settleWrite, stopTimer } from '../application.ts';
+import { connectTimeout, type LettuceClient, TIMER } from './state.ts';
 
-export function connect(client: Client, host: Host, endpoint: Endpoint): void {
+export function connect(client: LettuceClient, host: Host, endpoint: HostPort): void {
   const { state } = client;
   state.masterAddress = endpoint;
   state.master = openLink(host, endpoint, state.options.clientOptions.socketOptions.keepAlive);
@@ -22,7 +14,7 @@ export function connect(client: Client, host: Host, endpoint: Endpoint): void {
   else setTimer(client, host, TIMER.connecting, connectTimeout(state));
 }
 
-export function dropMaster(client: Client, host: Host): void {
+export function dropMaster(client: LettuceClient, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.connecting);
   closeLink(host, state.master);
@@ -31,7 +23,7 @@ export function dropMaster(client: Client, host: Host): void {
   state.sent = [];
 }
 
-export function onMasterLost(client: Client, host: Host): void {
+export function onMasterLost(client: LettuceClient, host: Host): void {
   dropMaster(client, host);
   if (client.state.options.clientOptions.autoReconnect) reconnectLater(client, host);
   if (client.isWriting) bufferOrReject(client, host);
@@ -42,7 +34,7 @@ const MAX_RECONNECT_DELAY_US = 30_000_000;
 /** The tick interval of Lettuce's timer; a reconnect starts only on a tick. */
 export const TICK_US = 100_000;
 
-export function reconnectLater({ state, timers }: Client, host: Host): void {
+export function reconnectLater({ state, timers }: LettuceClient, host: Host): void {
   const { reconnectDelay } = state.options.clientResources;
   const delayUs = reconnectDelay ?? Math.min(1000 * 2 ** state.attempts, MAX_RECONNECT_DELAY_US);
   state.attempts++;
@@ -50,7 +42,7 @@ export function reconnectLater({ state, timers }: Client, host: Host): void {
   timers[TIMER.reconnect] = state.startedUs + ticks * TICK_US;
 }
 
-export function onMasterReply(client: Client, host: Host, reply: Reply): void {
+export function onMasterReply(client: LettuceClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.master!;
   if (link.handshakeReplies === 0) {
@@ -69,7 +61,7 @@ export function onMasterReply(client: Client, host: Host, reply: Reply): void {
 
 // --- Writes -----------------------------------------------------------------------------------------------------
 
-export function send(client: Client, host: Host): void {
+export function send(client: LettuceClient, host: Host): void {
   sendWrite(client, host, client.state.master!.connection, client.sequence);
   client.state.sent.push(client.sequence);
 }
@@ -78,14 +70,14 @@ export function send(client: Client, host: Host): void {
  * Buffers the current command until the client reconnects, or rejects it if `disconnectedBehavior` and
  * `autoReconnect` require that.
  */
-export function bufferOrReject(client: Client, host: Host): void {
+export function bufferOrReject(client: LettuceClient, host: Host): void {
   const { autoReconnect, disconnectedBehavior } = client.state.options.clientOptions;
   const isBuffered =
     disconnectedBehavior === 'DEFAULT' ? autoReconnect : disconnectedBehavior === 'ACCEPT_COMMANDS';
   if (!isBuffered) fail(client, host, 'CLOSED');
 }
 
-export function fail(client: Client, host: Host, reason: ClientErrorKind): void {
+export function fail(client: LettuceClient, host: Host, reason: ClientErrorKind): void {
   stopTimer(client, TIMER.command);
   reject(client, host, reason);
 }

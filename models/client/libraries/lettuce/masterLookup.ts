@@ -1,39 +1,32 @@
 /** How Lettuce asks the Sentinels for the master, and how a `MasterReplica` connection switches to a new one. */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { LETTUCE_RECONNECT_CPU_US } from '../../calibration.ts';
 import { bulkStringsOf } from '../../discovery.ts';
 import { errorKind } from '../../refusals.ts';
-import {
-  closeLink,
-  type Endpoint,
-  isSameEndpoint,
-  openLink,
-  setTimer,
-  spendCpuTime,
-  stopTimer,
-} from '../application.ts';
+import { closeLink, isSameEndpoint, openLink, setTimer, spendCpuTime, stopTimer } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
 import { connect, dropMaster, fail, reconnectLater } from './masterConnection.ts';
-import { type Client, connectTimeout, type LettuceState, TIMER } from './state.ts';
+import { connectTimeout, type LettuceClient, type LettuceState, TIMER } from './state.ts';
 
 /**
  * Reconnects. A `MasterReplica` connection is bound to one server; `RedisClient` asks the Sentinels again.
  */
-export function reconnect(client: Client, host: Host): void {
+export function reconnect(client: LettuceClient, host: Host): void {
   spendCpuTime(client, host, LETTUCE_RECONNECT_CPU_US);
   const { masterAddress, followsTopology } = client.state;
   if (followsTopology && masterAddress !== null) connect(client, host, masterAddress);
   else askSentinel(client, host, 0);
 }
 
-export function refresh(client: Client, host: Host): void {
+export function refresh(client: LettuceClient, host: Host): void {
   closeSentinel(client, host);
   client.state.newMaster = null;
   askSentinel(client, host, 0);
 }
 
-export function askSentinel(client: Client, host: Host, index: number): void {
+export function askSentinel(client: LettuceClient, host: Host, index: number): void {
   const { state } = client;
   const sentinel = state.sentinels[index];
   state.sentinelIndex = index;
@@ -47,21 +40,21 @@ export function askSentinel(client: Client, host: Host, index: number): void {
   else setTimer(client, host, TIMER.sentinelQuery, connectTimeout(state));
 }
 
-function closeSentinel(client: Client, host: Host): void {
+function closeSentinel(client: LettuceClient, host: Host): void {
   stopTimer(client, TIMER.sentinelQuery);
   closeLink(host, client.state.sentinel);
   client.state.sentinel = null;
 }
 
 /** Handles a failed Sentinel query. The next Sentinel is asked only if the connection or its handshake failed. */
-export function onSentinelFailed(client: Client, host: Host): void {
+export function onSentinelFailed(client: LettuceClient, host: Host): void {
   closeSentinel(client, host);
   if (client.state.isReached) onLookupFailed(client, host);
   else askSentinel(client, host, client.state.sentinelIndex + 1);
 }
 
 /** Falls back to the last known master when no Sentinel has reported one. */
-function onLookupFailed(client: Client, host: Host): void {
+function onLookupFailed(client: LettuceClient, host: Host): void {
   const { state } = client;
   if (state.master !== null) return;
   if (state.masterAddress !== null) {
@@ -73,7 +66,7 @@ function onLookupFailed(client: Client, host: Host): void {
   reconnectLater(client, host);
 }
 
-export function onSentinelReply(client: Client, host: Host, reply: Reply): void {
+export function onSentinelReply(client: LettuceClient, host: Host, reply: Reply): void {
   const { state, spec } = client;
   const link = state.sentinel!;
   if (link.handshakeReplies > 0) {
@@ -105,7 +98,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
 /** Lettuce logs in with HELLO, which accepts any password if the default user has none. */
 const isLoginRefused = (reply: Reply) => reply.kind === 'error' && errorKind(reply.text) === 'NOAUTH';
 
-const isNewMaster = ({ followsTopology, masterAddress }: LettuceState, reported: Endpoint) =>
+const isNewMaster = ({ followsTopology, masterAddress }: LettuceState, reported: HostPort) =>
   followsTopology && masterAddress !== null && !isSameEndpoint(masterAddress, reported);
 
 // --- Switching to a new master (MasterReplica) ------------------------------------------------------------------
@@ -115,7 +108,7 @@ const isNewMaster = ({ followsTopology, masterAddress }: LettuceState, reported:
  * down, and waits until each answers or fails to connect. A paused old master in that list does neither,
  * which delays the switch until a timeout.
  */
-function onReplicas(client: Client, host: Host, reply: Reply): void {
+function onReplicas(client: LettuceClient, host: Host, reply: Reply): void {
   const { state } = client;
   closeSentinel(client, host);
   closeLink(host, state.oldMasterCheck);
@@ -127,7 +120,7 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
 }
 
 /** Switches to the new master. A command that is waiting for the old master fails. */
-export function changeMaster(client: Client, host: Host): void {
+export function changeMaster(client: LettuceClient, host: Host): void {
   const { state } = client;
   const newMaster = state.newMaster!;
   closeLink(host, state.oldMasterCheck);

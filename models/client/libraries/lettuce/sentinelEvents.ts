@@ -1,8 +1,8 @@
 /** The subscriptions of a `MasterReplica` connection to the events of all Sentinels. */
 import type { Message } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
-import { type Link, NEVER, openLink, setTimer } from '../application.ts';
-import { type Client, TIMER } from './state.ts';
+import { type LibraryLink, NEVER, openLink, setTimer } from '../application.ts';
+import { type LettuceClient, TIMER } from './state.ts';
 
 const REFRESH_DELAY_US = 5_000_000;
 const MASTER_EVENTS = ['+elected-leader', '+reset-master', '+switch-master'];
@@ -15,13 +15,18 @@ const REPLICA_EVENTS = [
   '+role-change',
 ];
 
-export function listen({ state }: Client, host: Host): void {
+export function listen({ state }: LettuceClient, host: Host): void {
   const links = state.sentinels.map((sentinel) => openLink(host, sentinel));
   state.listeners = links.filter((link) => link !== null);
 }
 
 /** Schedules a topology refresh on a relevant event. Further events before the refresh do not postpone it. */
-export function onSentinelEvent(client: Client, host: Host, link: Link, message: Message): void {
+export function onSentinelEvent(
+  client: LettuceClient,
+  host: Host,
+  link: LibraryLink,
+  message: Message,
+): void {
   if (message.kind !== 'message') {
     if (link.handshakeReplies > 0 && --link.handshakeReplies === 0)
       host.send(link.connection, { kind: 'PSUBSCRIBE', patterns: ['*'] });

@@ -1,6 +1,8 @@
 /** The state and timers of the Lettuce model. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { SentinelAddress } from '../../state.ts';
-import type { Application, ApplicationSpec, Endpoint, Link } from '../application.ts';
+import type { Application, ApplicationSpec, LibraryLink } from '../application.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { type LettuceOptions, VERSIONS } from './options.ts';
 
@@ -27,21 +29,21 @@ export interface LettuceState {
   /** The index of the queried Sentinel, and whether its handshake has succeeded. */
   sentinelIndex: number;
   isReached: boolean;
-  sentinel: Link | null;
+  sentinel: LibraryLink | null;
   /** Connections subscribed to Sentinel events (`MasterReplica` only). */
-  listeners: Link[];
+  listeners: LibraryLink[];
   /** The newly reported master, while the client is still trying to reach the old one before it switches. */
-  newMaster: Endpoint | null;
-  oldMasterCheck: Link | null;
-  masterAddress: Endpoint | null;
-  master: Link | null;
+  newMaster: HostPort | null;
+  oldMasterCheck: LibraryLink | null;
+  masterAddress: HostPort | null;
+  master: LibraryLink | null;
   isReady: boolean;
   attempts: number;
   /** Sequence numbers of the writes that the master has not answered, oldest first. */
   sent: number[];
 }
 
-export type Client = Application<LettuceState>;
+export type LettuceClient = Application<LettuceState>;
 
 export function createState({ options: given, sentinels, task, version }: ApplicationSpec): LettuceState {
   const options = resolveOptions(VERSIONS[version]!, given);

@@ -6,17 +6,10 @@
  */
 
 import type { Message, Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import type { ClientErrorKind } from '../../refusals.ts';
-import {
-  type Endpoint,
-  isSameEndpoint,
-  type Library,
-  reject,
-  setTimer,
-  settleWrite,
-  stopTimer,
-} from '../application.ts';
+import { isSameEndpoint, type Library, reject, setTimer, settleWrite, stopTimer } from '../application.ts';
 import { credentialsOr } from '../credentials.ts';
 import { resolveOptions } from '../options.ts';
 import { endpointsOf, hasFlag, parseInstance } from '../sentinelReplies.ts';
@@ -33,10 +26,10 @@ import {
   sendCommand,
 } from './peerConnections.ts';
 import {
-  type Client,
   createState,
+  type InnerClient,
+  type NodeRedisClient,
   type NodeRedisState,
-  type Peer,
   type PeerPurpose,
   TIMER,
 } from './state.ts';
@@ -47,7 +40,7 @@ const REDISCOVERY_RETRY_US = 1_000_000;
 // --- Rediscovery ------------------------------------------------------------------------------------------------
 
 /** Starts a rediscovery. If one is already running, it is repeated when it ends. */
-function rediscover(client: Client, host: Host): void {
+function rediscover(client: NodeRedisClient, host: Host): void {
   const { state } = client;
   if (state.rediscovery !== null) {
     state.rediscovery.mustRepeat = true;
@@ -57,7 +50,7 @@ function rediscover(client: Client, host: Host): void {
   beginRediscovery(client, host);
 }
 
-function beginRediscovery(client: Client, host: Host): void {
+function beginRediscovery(client: NodeRedisClient, host: Host): void {
   client.state.rediscovery!.mustRepeat = false;
   restoreSentinels(client.state);
   askSentinel(client, host, 0);
@@ -67,7 +60,7 @@ function restoreSentinels(state: NodeRedisState): void {
   if (state.sentinels.length === 0) state.sentinels = [...state.seeds];
 }
 
-function askSentinel(client: Client, host: Host, sentinelIndex: number): void {
+function askSentinel(client: NodeRedisClient, host: Host, sentinelIndex: number): void {
   const { state } = client;
   const rediscovery = state.rediscovery!;
   const endpoint = state.sentinels[sentinelIndex];
@@ -80,19 +73,24 @@ function askSentinel(client: Client, host: Host, sentinelIndex: number): void {
   createPeer(client, host, 'survey', endpoint);
 }
 
-function askNextSentinel(client: Client, host: Host): void {
+function askNextSentinel(client: NodeRedisClient, host: Host): void {
   askSentinel(client, host, client.state.rediscovery!.sentinelIndex + 1);
 }
 
 const SUBCOMMANDS = ['SENTINELS', 'MASTER', 'REPLICAS'];
 
-function sendQueries({ spec }: Client, host: Host, { link }: Peer): void {
+function sendQueries({ spec }: NodeRedisClient, host: Host, { link }: InnerClient): void {
   for (const subcommand of SUBCOMMANDS) {
     host.send(link!.connection, { kind: 'SENTINEL', words: [subcommand, spec.masterName] });
   }
 }
 
-function onRediscoveryReply(client: Client, host: Host, sentinel: Peer, reply: Message): void {
+function onRediscoveryReply(
+  client: NodeRedisClient,
+  host: Host,
+  sentinel: InnerClient,
+  reply: Message,
+): void {
   const { replies } = client.state.rediscovery!;
   replies.push(reply as Reply);
   if (reply.kind !== 'error' && replies.length < SUBCOMMANDS.length) return;
@@ -107,7 +105,7 @@ const UNUSABLE_FLAGS = ['s_down', 'disconnected', 'failover_in_progress'];
  * Adjusts the connections to a Sentinel's replies. If the Sentinel flags the master as down, disconnected or
  * in failover, the rediscovery fails without asking another Sentinel.
  */
-function matchConnections(client: Client, host: Host, sentinel: Endpoint): void {
+function matchConnections(client: NodeRedisClient, host: Host, sentinel: HostPort): void {
   const { state } = client;
   const rediscovery = state.rediscovery!;
   const [sentinels, masterReply, replicas] = rediscovery.replies as [Reply, Reply, Reply];
@@ -129,14 +127,14 @@ function matchConnections(client: Client, host: Host, sentinel: Endpoint): void 
 }
 
 /** Notes that a connection is ready. A rediscovery ends when all connections that it opened are ready. */
-function onUsable(client: Client, host: Host, peer: Peer): void {
+function onUsable(client: NodeRedisClient, host: Host, peer: InnerClient): void {
   const rediscovery = client.state.rediscovery;
   if (!rediscovery?.awaited.includes(peer)) return;
   rediscovery.awaited = rediscovery.awaited.filter((other) => other !== peer);
   if (rediscovery.awaited.length === 0) endRediscovery(client, host);
 }
 
-function endRediscovery(client: Client, host: Host): void {
+function endRediscovery(client: NodeRedisClient, host: Host): void {
   const { state } = client;
   if (state.rediscovery!.mustRepeat) {
     beginRediscovery(client, host);
@@ -148,7 +146,7 @@ function endRediscovery(client: Client, host: Host): void {
   if (client.isWriting && !isInFlight) execute(client, host);
 }
 
-function onRediscoveryFailed(client: Client, host: Host): void {
+function onRediscoveryFailed(client: NodeRedisClient, host: Host): void {
   const { state } = client;
   const rediscovery = state.rediscovery!;
   rediscovery.awaited = [];
@@ -168,18 +166,23 @@ function onRediscoveryFailed(client: Client, host: Host): void {
  */
 const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odown', '+slave-reconf-done'];
 
-function matchListener(client: Client, host: Host, sentinel: Endpoint): Peer[] {
+function matchListener(client: NodeRedisClient, host: Host, sentinel: HostPort): InnerClient[] {
   const listener = client.state.peers.find(({ purpose }) => purpose === 'listener');
   if (listener !== undefined && isSameEndpoint(listener.endpoint, sentinel)) return [];
   if (listener !== undefined) destroy(client, host, listener);
   return [createPeer(client, host, 'listener', sentinel)];
 }
 
-function subscribe(_client: Client, host: Host, { link }: Peer): void {
+function subscribe(_client: NodeRedisClient, host: Host, { link }: InnerClient): void {
   host.send(link!.connection, { kind: 'PSUBSCRIBE', patterns: PATTERNS });
 }
 
-function onListenerMessage(client: Client, host: Host, listener: Peer, message: Message): void {
+function onListenerMessage(
+  client: NodeRedisClient,
+  host: Host,
+  listener: InnerClient,
+  message: Message,
+): void {
   if (message.kind === 'message') rediscover(client, host);
   else onUsable(client, host, listener);
 }
@@ -188,7 +191,7 @@ function onListenerMessage(client: Client, host: Host, listener: Peer, message: 
  * Removes the disconnected Sentinel from the list, until another Sentinel reports it, and starts a
  * rediscovery.
  */
-function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
+function onListenerLost(client: NodeRedisClient, host: Host, { endpoint }: InnerClient): void {
   const { state } = client;
   state.sentinels = state.sentinels.filter((each) => !isSameEndpoint(each, endpoint));
   restoreSentinels(state);
@@ -197,28 +200,28 @@ function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
 
 // --- Pools ------------------------------------------------------------------------------------------------------
 
-function countReady(pool: readonly Peer[], address: Endpoint): number {
+function countReady(pool: readonly InnerClient[], address: HostPort): number {
   return pool.filter(({ status, endpoint }) => status === 'ready' && isSameEndpoint(endpoint, address))
     .length;
 }
 
 function createPeers(
-  client: Client,
+  client: NodeRedisClient,
   host: Host,
   purpose: PeerPurpose,
-  address: Endpoint,
+  address: HostPort,
   length: number,
-): Peer[] {
+): InnerClient[] {
   return Array.from({ length }, () => createPeer(client, host, purpose, address));
 }
 
-function closePeer(client: Client, host: Host, peer: Peer): void {
+function closePeer(client: NodeRedisClient, host: Host, peer: InnerClient): void {
   destroy(client, host, peer);
   failCommand(client, host, peer, 'CLOSED');
 }
 
 /** Replaces the whole master pool, unless one of its connections to `master` is ready. */
-function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
+function matchMasters(client: NodeRedisClient, host: Host, master: HostPort): InnerClient[] {
   const { state } = client;
   if (countReady(state.masters, master) > 0) return [];
   for (const peer of state.masters) closePeer(client, host, peer);
@@ -230,7 +233,7 @@ function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
  * Adjusts the replica pool to the reported replicas. Right after a failover that list includes the old
  * master, so all commands, including writes, wait while the rediscovery connects to it.
  */
-function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]): Peer[] {
+function matchReplicas(client: NodeRedisClient, host: Host, usable: readonly HostPort[]): InnerClient[] {
   const { state } = client;
   for (const peer of state.replicas) {
     if (!usable.some((each) => isSameEndpoint(each, peer.endpoint))) closePeer(client, host, peer);
@@ -252,7 +255,7 @@ function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]):
 // --- Commands ---------------------------------------------------------------------------------------------------
 
 /** Picks a connection round-robin. A resent command for the master keeps its index in the pool. */
-function nextPeer({ state, task, sequence }: Client): Peer | 'NOREPLICA' | undefined {
+function nextPeer({ state, task, sequence }: NodeRedisClient): InnerClient | 'NOREPLICA' | undefined {
   const { replicaPoolSize, masterPoolSize, reserveClient } = state.options;
   if (replicaPoolSize === 0 || task.command !== 'GET')
     return state.masters[reserveClient ? 0 : sequence % masterPoolSize];
@@ -260,7 +263,7 @@ function nextPeer({ state, task, sequence }: Client): Peer | 'NOREPLICA' | undef
   return state.replicas[state.replicaIndex++] ?? 'NOREPLICA';
 }
 
-function execute(client: Client, host: Host): void {
+function execute(client: NodeRedisClient, host: Host): void {
   const { state } = client;
   if (state.rediscovery !== null) return;
   const peer = nextPeer(client);
@@ -273,7 +276,7 @@ function execute(client: Client, host: Host): void {
   }
 }
 
-function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): void {
+function onReply(client: NodeRedisClient, host: Host, { sent }: InnerClient, reply: Message): void {
   const sequence = sent.shift()!;
   const isRefused = reply.kind === 'error' && reply.text.startsWith('READONLY');
   if (isRefused && client.isWriting) retry(client, host, 'READONLY');
@@ -284,13 +287,18 @@ function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): vo
  * Handles a command on a lost connection: one for the master is resent after a rediscovery, and a read from a
  * replica fails.
  */
-function failCommand(client: Client, host: Host, { purpose, sent }: Peer, reason: ClientErrorKind): void {
+function failCommand(
+  client: NodeRedisClient,
+  host: Host,
+  { purpose, sent }: InnerClient,
+  reason: ClientErrorKind,
+): void {
   if (!sent.splice(0).includes(client.sequence) || !client.isWriting) return;
   if (purpose === 'master') retry(client, host, reason);
   else reject(client, host, reason);
 }
 
-function retry(client: Client, host: Host, reason: ClientErrorKind | string): void {
+function retry(client: NodeRedisClient, host: Host, reason: ClientErrorKind | string): void {
   stopTimer(client, TIMER.command);
   if (++client.state.failures > client.state.options.maxCommandRediscovers) reject(client, host, reason);
   else rediscover(client, host);
@@ -299,9 +307,9 @@ function retry(client: Client, host: Host, reason: ClientErrorKind | string): vo
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
 interface Handlers {
-  ready(client: Client, host: Host, peer: Peer): void;
-  message(client: Client, host: Host, peer: Peer, message: Message): void;
-  lost(client: Client, host: Host, peer: Peer, reason: ClientErrorKind): void;
+  ready(client: NodeRedisClient, host: Host, peer: InnerClient): void;
+  message(client: NodeRedisClient, host: Host, peer: InnerClient, message: Message): void;
+  lost(client: NodeRedisClient, host: Host, peer: InnerClient, reason: ClientErrorKind): void;
 }
 
 const SERVER_HANDLERS: Handlers = { ready: onUsable, message: onReply, lost: failCommand };
@@ -313,7 +321,7 @@ const HANDLERS: Readonly<Record<PeerPurpose, Handlers>> = {
   replica: SERVER_HANDLERS,
 };
 
-function peerOf({ state }: Client, connection: ConnectionId): Peer | undefined {
+function peerOf({ state }: NodeRedisClient, connection: ConnectionId): InnerClient | undefined {
   return state.peers.find(({ link }) => link?.connection === connection);
 }
 
@@ -321,7 +329,7 @@ function peerOf({ state }: Client, connection: ConnectionId): Peer | undefined {
  * Handles a lost connection. A rediscovery that is waiting for the connection fails without waiting for a
  * reconnect.
  */
-function onPeerLost(client: Client, host: Host, peer: Peer, reason: ClientErrorKind): void {
+function onPeerLost(client: NodeRedisClient, host: Host, peer: InnerClient, reason: ClientErrorKind): void {
   disconnect(client, host, peer, reason === 'TIMEOUT' && peer.status !== 'connecting');
   HANDLERS[peer.purpose].lost(client, host, peer, reason);
   if (client.state.rediscovery?.awaited.includes(peer)) onRediscoveryFailed(client, host);
@@ -393,7 +401,7 @@ export const nodeRedis: Library<NodeRedisState> = {
   ],
 };
 
-function scheduleScan(client: Client, host: Host): void {
+function scheduleScan(client: NodeRedisClient, host: Host): void {
   const { scanInterval } = client.state.options;
   setTimer(client, host, TIMER.scan, scanInterval || null);
 }

@@ -1,6 +1,7 @@
 /** The state of a node-redis Sentinel client. */
 import type { Reply } from '../../../commands.ts';
-import type { Application, ApplicationSpec, Endpoint, Link } from '../application.ts';
+import type { HostPort } from '../../../network/address.ts';
+import type { Application, ApplicationSpec, LibraryLink } from '../application.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS } from './options.ts';
 
@@ -20,12 +21,12 @@ export const TIMER = {
 export type PeerPurpose = 'survey' | 'listener' | 'master' | 'replica';
 
 /** An inner client object of node-redis: one connection, which keeps its address across reconnects. */
-export interface Peer {
+export interface InnerClient {
   readonly purpose: PeerPurpose;
-  readonly endpoint: Endpoint;
+  readonly endpoint: HostPort;
   /** `host:port`. */
   readonly address: string;
-  link: Link | null;
+  link: LibraryLink | null;
   /** `greeting`: in the handshake. `away`: waiting to reconnect. `closed`: closed permanently. */
   status: 'connecting' | 'greeting' | 'ready' | 'away' | 'closed';
   reconnects: number;
@@ -46,28 +47,28 @@ export interface Rediscovery {
   /** True if another rediscovery was requested while this one was running. */
   mustRepeat: boolean;
   /** Connections that this rediscovery opened and that are not ready yet. */
-  awaited: Peer[];
+  awaited: InnerClient[];
 }
 
 export interface NodeRedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
-  readonly seeds: readonly Endpoint[];
+  readonly seeds: readonly HostPort[];
   /** The `host:port` of the most recently created client object. */
   lastPeerAddress: string;
-  sentinels: Endpoint[];
+  sentinels: HostPort[];
   rediscovery: Rediscovery | null;
   /** All peers that are not closed. */
-  peers: Peer[];
+  peers: InnerClient[];
   /** The master and replica pools. A closed peer keeps its index until a rediscovery replaces it. */
-  masters: Peer[];
-  replicas: Peer[];
+  masters: InnerClient[];
+  replicas: InnerClient[];
   /** The round-robin index into `replicas`. */
   replicaIndex: number;
   /** The number of failed attempts of the current command. */
   failures: number;
 }
 
-export type Client = Application<NodeRedisState>;
+export type NodeRedisClient = Application<NodeRedisState>;
 
 export function createState({ options, sentinels }: ApplicationSpec): NodeRedisState {
   const seeds = sentinels.map(({ host, port }) => ({ host, port }));

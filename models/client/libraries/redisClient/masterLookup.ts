@@ -8,51 +8,51 @@ import { bulkStringsOf } from '../../discovery.ts';
 import { errorKind } from '../../refusals.ts';
 import { closeLink, isSameEndpoint, setTimer, stopTimer } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
-import { type Client, connect, SENTINEL_DELAY_US, sendHello, TIMER } from './state.ts';
+import { connect, type RubyClient, SENTINEL_DELAY_US, sendHello, TIMER } from './state.ts';
 
-export function startLookup(client: Client, host: Host): void {
+export function startLookup(client: RubyClient, host: Host): void {
   const { state } = client;
   state.lookup = { remaining: [...state.sentinels], link: null, failures: 0, master: null, refusal: null };
   askNextSentinel(client, host);
 }
 
 /** True once the Sentinels have all been asked, or one of them has named the master. */
-export function isLookupOver({ state }: Client): boolean {
+export function isLookupOver({ state }: RubyClient): boolean {
   return state.lookup!.remaining.length === 0;
 }
 
-function askNextSentinel(client: Client, host: Host): void {
+function askNextSentinel(client: RubyClient, host: Host): void {
   const lookup = client.state.lookup!;
   lookup.failures = 0;
   lookup.master = null;
   if (!isLookupOver(client)) connectToSentinel(client, host);
 }
 
-export function skipSentinel(client: Client, host: Host): void {
+export function skipSentinel(client: RubyClient, host: Host): void {
   client.state.lookup!.remaining.shift();
   askNextSentinel(client, host);
 }
 
-export function connectToSentinel(client: Client, host: Host): void {
+export function connectToSentinel(client: RubyClient, host: Host): void {
   const lookup = client.state.lookup!;
   lookup.link = connect(client, host, lookup.remaining[0]!, TIMER.sentinel);
   if (lookup.link === null) onSentinelLost(client, host);
 }
 
-export function onSentinelConnected(client: Client, host: Host): void {
+export function onSentinelConnected(client: RubyClient, host: Host): void {
   const { link, remaining } = client.state.lookup!;
   sendHello(host, link!, remaining[0]!);
   sendQuery(client, host);
 }
 
-function sendQuery(client: Client, host: Host): void {
+function sendQuery(client: RubyClient, host: Host): void {
   const { link, master } = client.state.lookup!;
   const question = master === null ? 'GET-MASTER-ADDR-BY-NAME' : 'SENTINELS';
   host.send(link!.connection, { kind: 'SENTINEL', words: [question, client.spec.masterName] });
   setTimer(client, host, TIMER.sentinel, client.state.settings.readTimeoutUs);
 }
 
-export function onSentinelReply(client: Client, host: Host, reply: Reply): void {
+export function onSentinelReply(client: RubyClient, host: Host, reply: Reply): void {
   const { state } = client;
   const lookup = state.lookup!;
   if (reply.kind === 'error') {
@@ -69,7 +69,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
   }
 }
 
-function onMasterAddress(client: Client, host: Host, reply: Reply): void {
+function onMasterAddress(client: RubyClient, host: Host, reply: Reply): void {
   const lookup = client.state.lookup!;
   const [address, port] = bulkStringsOf(reply);
   if (typeof address !== 'string') {
@@ -82,7 +82,7 @@ function onMasterAddress(client: Client, host: Host, reply: Reply): void {
   sendQuery(client, host);
 }
 
-function addSentinels({ state }: Client, reply: Reply): void {
+function addSentinels({ state }: RubyClient, reply: Reply): void {
   const { user, password } = state.lookup!.remaining[0]!;
   for (const endpoint of endpointsOf(reply, [])) {
     const isKnown = state.sentinels.some((each) => isSameEndpoint(each, endpoint));
@@ -91,14 +91,14 @@ function addSentinels({ state }: Client, reply: Reply): void {
 }
 
 /** Disconnects from the Sentinel that has answered, and moves it to the front of the list. */
-function preferSentinel(client: Client, host: Host): void {
+function preferSentinel(client: RubyClient, host: Host): void {
   const { state } = client;
   const sentinel = state.lookup!.remaining[0]!;
   disconnect(client, host);
   state.sentinels = [sentinel, ...state.sentinels.filter((each) => !isSameEndpoint(each, sentinel))];
 }
 
-export function onSentinelLost(client: Client, host: Host): void {
+export function onSentinelLost(client: RubyClient, host: Host): void {
   const { lookup, settings } = client.state;
   const pauseUs = settings.pausesUs[lookup!.failures++];
   if (pauseUs === undefined) {
@@ -109,13 +109,13 @@ export function onSentinelLost(client: Client, host: Host): void {
   setTimer(client, host, TIMER.sentinelAttempt, pauseUs);
 }
 
-function giveUpSentinel(client: Client, host: Host, refusal: string | null): void {
+function giveUpSentinel(client: RubyClient, host: Host, refusal: string | null): void {
   disconnect(client, host);
   client.state.lookup!.refusal = refusal;
   setTimer(client, host, TIMER.nextSentinel, SENTINEL_DELAY_US);
 }
 
-function disconnect(client: Client, host: Host): void {
+function disconnect(client: RubyClient, host: Host): void {
   const lookup = client.state.lookup!;
   stopTimer(client, TIMER.sentinel);
   closeLink(host, lookup.link);

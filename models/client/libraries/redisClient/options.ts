@@ -61,7 +61,7 @@ export const OPTIONS = {
 };
 
 /** The effective settings, which apply to the Sentinels as well as to the master. */
-export interface Settings {
+export interface RubyClientSettings {
   readonly connectTimeoutUs: number;
   readonly readTimeoutUs: number;
   /** A connection that has been idle for longer is tested with PING before use. Null: never. */
@@ -70,7 +70,7 @@ export interface Settings {
   readonly pausesUs: readonly number[];
 }
 
-export function settingsOf(input: unknown): Settings {
+export function settingsOf(input: unknown): RubyClientSettings {
   const options = resolveOptions(OPTIONS, input);
   const timeoutUs = options.network_timeout ?? options.timeout;
   return {

@@ -26,14 +26,21 @@ import {
   startLookup,
 } from './masterLookup.ts';
 import { credentialsOf, OPTIONS, settingsOf } from './options.ts';
-import { type Client, connect, type RedisClientState, SENTINEL_DELAY_US, sendHello, TIMER } from './state.ts';
+import {
+  connect,
+  type RedisClientState,
+  type RubyClient,
+  SENTINEL_DELAY_US,
+  sendHello,
+  TIMER,
+} from './state.ts';
 
 /** The error replies that the library treats as a broken connection. */
 const CONNECTION_ERRORS = ['READONLY', 'MASTERDOWN'];
 
 // --- Attempts ---------------------------------------------------------------------------------------------------
 
-function attempt(client: Client, host: Host): void {
+function attempt(client: RubyClient, host: Host): void {
   const { state } = client;
   const { idleTimeoutUs, readTimeoutUs } = state.settings;
   const needsPing = idleTimeoutUs !== null && host.nowUs > state.lastUsedUs + idleTimeoutUs;
@@ -48,12 +55,12 @@ function attempt(client: Client, host: Host): void {
 }
 
 /** Handles a connection error: forgets the master's address, and tries again if attempts remain. */
-function failAttempt(client: Client, host: Host, kind: ClientErrorKind | string): void {
+function failAttempt(client: RubyClient, host: Host, kind: ClientErrorKind | string): void {
   client.state.master = null;
   retry(client, host, kind);
 }
 
-function retry(client: Client, host: Host, kind: ClientErrorKind | string): void {
+function retry(client: RubyClient, host: Host, kind: ClientErrorKind | string): void {
   const { state } = client;
   disconnect(client, host);
   const pauseUs = state.settings.pausesUs[state.failures++];
@@ -63,7 +70,7 @@ function retry(client: Client, host: Host, kind: ClientErrorKind | string): void
 
 // --- The connection to the master -------------------------------------------------------------------------------
 
-function connectToMaster(client: Client, host: Host): void {
+function connectToMaster(client: RubyClient, host: Host): void {
   const { state } = client;
   disconnect(client, host);
   if (state.master === null) {
@@ -78,7 +85,7 @@ function connectToMaster(client: Client, host: Host): void {
 }
 
 /** Continues the command if the lookup is over. A Sentinel's error reply ends it without another attempt. */
-function afterLookupStep(client: Client, host: Host): void {
+function afterLookupStep(client: RubyClient, host: Host): void {
   if (!isLookupOver(client)) return;
   const { state } = client;
   const { refusal } = state.lookup!;
@@ -88,7 +95,7 @@ function afterLookupStep(client: Client, host: Host): void {
   else reject(client, host, refusal);
 }
 
-function disconnect(client: Client, host: Host): void {
+function disconnect(client: RubyClient, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.master);
   closeLink(host, state.link);
@@ -97,7 +104,7 @@ function disconnect(client: Client, host: Host): void {
   state.isStale = false;
 }
 
-function onHandshakeReply(client: Client, host: Host, reply: Reply): void {
+function onHandshakeReply(client: RubyClient, host: Host, reply: Reply): void {
   const { state } = client;
   if (reply.kind === 'error') state.handshakeError ??= errorKind(reply.text);
   if (state.link!.handshakeReplies-- > 0) return;
@@ -114,7 +121,7 @@ function onHandshakeReply(client: Client, host: Host, reply: Reply): void {
 }
 
 /** A BLPOP is sent with `blocking_call`, which waits for BLPOP's own timeout and then for `read_timeout`. */
-function sendCommand(client: Client, host: Host): void {
+function sendCommand(client: RubyClient, host: Host): void {
   const { state, task } = client;
   state.awaited = 'command';
   sendWrite(client, host, state.link!.connection, client.sequence);
@@ -123,7 +130,7 @@ function sendCommand(client: Client, host: Host): void {
   setTimer(client, host, TIMER.master, blocksForever ? null : timeoutUs);
 }
 
-function onReply(client: Client, host: Host, reply: Reply): void {
+function onReply(client: RubyClient, host: Host, reply: Reply): void {
   const { state } = client;
   const kind = reply.kind === 'error' ? errorKind(reply.text) : null;
   if (kind !== null && CONNECTION_ERRORS.includes(kind)) onConnectionError(client, host, kind);
@@ -139,12 +146,12 @@ function onReply(client: Client, host: Host, reply: Reply): void {
 }
 
 /** A failed PING costs no attempt, and the cached address stays. */
-function onConnectionError(client: Client, host: Host, kind: ClientErrorKind | string): void {
+function onConnectionError(client: RubyClient, host: Host, kind: ClientErrorKind | string): void {
   if (client.state.awaited === 'ping') connectToMaster(client, host);
   else failAttempt(client, host, kind);
 }
 
-function onTimeout(client: Client, host: Host): void {
+function onTimeout(client: RubyClient, host: Host): void {
   if (client.state.awaited !== 'command') onConnectionError(client, host, 'TIMEOUT');
   else if (client.task.command !== 'BLPOP') retry(client, host, 'TIMEOUT');
   else {
@@ -157,7 +164,7 @@ function onTimeout(client: Client, host: Host): void {
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
 /** Turns a step of the lookup into a timer handler. */
-const inLookup = (step: (client: Client, host: Host) => void) => (client: Client, host: Host) => {
+const inLookup = (step: (client: RubyClient, host: Host) => void) => (client: RubyClient, host: Host) => {
   step(client, host);
   afterLookupStep(client, host);
 };

@@ -1,9 +1,11 @@
 /** The state of the redis-client model, and the connections that it opens to Sentinels and to the master. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host, KeepAlive } from '../../../process.ts';
 import { authenticate } from '../../authenticate.ts';
 import type { SentinelAddress } from '../../state.ts';
-import { type Application, type Endpoint, type Link, openLink, setTimer } from '../application.ts';
-import type { Settings } from './options.ts';
+import { type Application, type LibraryLink, openLink, setTimer } from '../application.ts';
+import type { RubyClientSettings } from './options.ts';
 
 /** The library blocks its thread, so at most one timer runs. */
 export const TIMER = {
@@ -21,26 +23,26 @@ export const SENTINEL_DELAY_US = 250_000;
 const KEEP_ALIVE: KeepAlive = { idleUs: 120_000_000, intervalUs: 15_000_000, probes: 7 };
 
 /** One pass over the Sentinels in search of the master. */
-export interface Lookup {
+export interface SentinelPass {
   /** The Sentinels that have not failed or answered yet; the first is being asked. */
   readonly remaining: SentinelAddress[];
-  link: Link | null;
+  link: LibraryLink | null;
   /** The failed attempts of the current command to the current Sentinel. */
   failures: number;
   /** The address that the Sentinel has named, while it is asked for the other Sentinels. */
-  master: Endpoint | null;
+  master: HostPort | null;
   /** The error reply of the last Sentinel that failed. Null if it failed to reply, or if none failed. */
   refusal: string | null;
 }
 
 export interface RedisClientState {
-  readonly settings: Settings;
+  readonly settings: RubyClientSettings;
   /** The Sentinel that answered last comes first. */
   sentinels: SentinelAddress[];
   /** The cached address of the master. */
-  master: Endpoint | null;
-  lookup: Lookup | null;
-  link: Link | null;
+  master: HostPort | null;
+  lookup: SentinelPass | null;
+  link: LibraryLink | null;
   /** The reply that the connection to the master waits for. `role` includes connecting. */
   awaited: 'role' | 'ping' | 'command' | null;
   /** The first error in the replies to the handshake. */
@@ -52,10 +54,15 @@ export interface RedisClientState {
   failures: number;
 }
 
-export type Client = Application<RedisClientState>;
+export type RubyClient = Application<RedisClientState>;
 
 /** Starts connecting, with `timer` as the timeout. Returns null if the hostname does not resolve. */
-export function connect(client: Client, host: Host, endpoint: Endpoint, timer: number): Link | null {
+export function connect(
+  client: RubyClient,
+  host: Host,
+  endpoint: HostPort,
+  timer: number,
+): LibraryLink | null {
   const link = openLink(host, endpoint, KEEP_ALIVE);
   if (link !== null) setTimer(client, host, timer, client.state.settings.connectTimeoutUs);
   return link;
@@ -67,7 +74,7 @@ export function connect(client: Client, host: Host, endpoint: Endpoint, timer: n
  */
 export function sendHello(
   host: Host,
-  link: Link,
+  link: LibraryLink,
   { user, password }: Pick<SentinelAddress, 'user' | 'password'>,
 ): void {
   link.handshakeReplies = authenticate(host, link.connection, password, user ?? 'default');

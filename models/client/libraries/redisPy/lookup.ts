@@ -1,33 +1,34 @@
 /** How redis-py finds the master or a replica: it asks the Sentinels in order, each over a persistent connection. */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { REDIS_PY_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
 import { errorKind } from '../../refusals.ts';
-import { closeLink, type Endpoint, openLink, spendCpuTime } from '../application.ts';
+import { closeLink, openLink, spendCpuTime } from '../application.ts';
 import { endpointsOf, hasFlag, parseInstances } from '../sentinelReplies.ts';
 import {
   backOff,
   beginHandshake,
   block,
-  type Client,
   closesConnection,
+  type RedisPyClient,
   resetCall,
   retriesCommand,
   takeHandshakeReply,
 } from './state.ts';
 
 /** The result of a step of the lookup: the address, or that no Sentinel gave one. */
-export type Lookup = Endpoint | 'failed' | 'pending';
+export type LookupResult = HostPort | 'failed' | 'pending';
 
-const currentSentinel = ({ state }: Client) => state.sentinels[state.sentinelIndex]!;
+const currentSentinel = ({ state }: RedisPyClient) => state.sentinels[state.sentinelIndex]!;
 
-export function startLookup(client: Client, host: Host): Lookup {
+export function startLookup(client: RedisPyClient, host: Host): LookupResult {
   client.state.wantedRole = client.task.command === 'GET' ? 'replica' : 'master';
   return askSentinel(client, host, 0);
 }
 
-function askSentinel(client: Client, host: Host, index: number): Lookup {
+function askSentinel(client: RedisPyClient, host: Host, index: number): LookupResult {
   const { state } = client;
   if (index < state.sentinels.length) {
     state.sentinelIndex = index;
@@ -39,10 +40,10 @@ function askSentinel(client: Client, host: Host, index: number): Lookup {
   return askSentinel(client, host, 0);
 }
 
-const askNextSentinel = (client: Client, host: Host) =>
+const askNextSentinel = (client: RedisPyClient, host: Host) =>
   askSentinel(client, host, client.state.sentinelIndex + 1);
 
-export function attemptQuery(client: Client, host: Host): Lookup {
+export function attemptQuery(client: RedisPyClient, host: Host): LookupResult {
   const { toSentinels, sentinelCall } = client.state;
   const sentinel = currentSentinel(client);
   if (sentinel.link !== null) return sendQuery(client, host);
@@ -53,7 +54,7 @@ export function attemptQuery(client: Client, host: Host): Lookup {
   return 'pending';
 }
 
-export function onSentinelConnected(client: Client, host: Host): void {
+export function onSentinelConnected(client: RedisPyClient, host: Host): void {
   const { state } = client;
   const { address, link } = currentSentinel(client);
   const login = { user: address.user ?? null, password: address.password };
@@ -62,7 +63,7 @@ export function onSentinelConnected(client: Client, host: Host): void {
   else sendQuery(client, host);
 }
 
-function sendQuery(client: Client, host: Host): Lookup {
+function sendQuery(client: RedisPyClient, host: Host): LookupResult {
   const { state, spec } = client;
   spendCpuTime(client, host, REDIS_PY_SENTINEL_QUERY_CPU_US);
   host.send(currentSentinel(client).link!.connection, {
@@ -75,7 +76,7 @@ function sendQuery(client: Client, host: Host): Lookup {
 }
 
 /** Retries the Sentinel in the innermost loop that has retries left, or else asks the next one. */
-export function onSentinelFailed(client: Client, host: Host, reason: string): Lookup {
+export function onSentinelFailed(client: RedisPyClient, host: Host, reason: string): LookupResult {
   const { sentinelCall: call, toSentinels, traits } = client.state;
   const sentinel = currentSentinel(client);
   const isSocketTimeout = reason === 'TIMEOUT' && !call.isSent && sentinel.link?.handshakeReplies === 0;
@@ -83,7 +84,7 @@ export function onSentinelFailed(client: Client, host: Host, reason: string): Lo
   sentinel.link = null;
   const { retries } = toSentinels.retry;
   const isInCommand = call.isSent || call.commandFailures > 0;
-  const retryAfter = (failures: number): Lookup => {
+  const retryAfter = (failures: number): LookupResult => {
     backOff(client, host, 'sentinel', failures);
     return 'pending';
   };
@@ -94,7 +95,7 @@ export function onSentinelFailed(client: Client, host: Host, reason: string): Lo
   return askNextSentinel(client, host);
 }
 
-export function onSentinelReply(client: Client, host: Host, reply: Reply): Lookup {
+export function onSentinelReply(client: RedisPyClient, host: Host, reply: Reply): LookupResult {
   const { state } = client;
   const link = currentSentinel(client).link!;
   const error = reply.kind === 'error' ? errorKind(reply.text) : null;
@@ -109,7 +110,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): Looku
 const DOWN_FLAGS = ['s_down', 'o_down'];
 
 /** Picks replicas round-robin, starting at a random one. */
-function onReplicas(client: Client, host: Host, reply: Reply): Lookup {
+function onReplicas(client: RedisPyClient, host: Host, reply: Reply): LookupResult {
   const { state } = client;
   const known = endpointsOf(reply, DOWN_FLAGS);
   if (known.length === 0) return askNextSentinel(client, host);
@@ -119,7 +120,7 @@ function onReplicas(client: Client, host: Host, reply: Reply): Lookup {
   return state.replicas.shift()!;
 }
 
-function onMasters(client: Client, host: Host, reply: Reply): Lookup {
+function onMasters(client: RedisPyClient, host: Host, reply: Reply): LookupResult {
   const { state, spec } = client;
   const sentinel = currentSentinel(client);
   const master = parseInstances(reply).find(({ name }) => name === spec.masterName);

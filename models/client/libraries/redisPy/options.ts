@@ -113,9 +113,9 @@ export interface ConnectionSettings {
   readonly usesResp3: boolean;
 }
 
-type ConnectionOptions = OptionsOf<ReturnType<typeof connectionOptions>>;
+type RedisPyConnectionOptions = OptionsOf<ReturnType<typeof connectionOptions>>;
 
-function keepAliveOf(options: ConnectionOptions, given: Arguments, traits: Traits): KeepAlive | null {
+function keepAliveOf(options: RedisPyConnectionOptions, given: Arguments, traits: Traits): KeepAlive | null {
   if (!options.socket_keepalive) return null;
   if (traits.hasDefaultsOf8 && !('socket_keepalive_options' in given)) return KEEP_ALIVE_OF_8;
   const { TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT } = options.socket_keepalive_options;
@@ -123,7 +123,7 @@ function keepAliveOf(options: ConnectionOptions, given: Arguments, traits: Trait
 }
 
 function connectionSettings(
-  options: ConnectionOptions,
+  options: RedisPyConnectionOptions,
   given: Arguments,
   traits: Traits,
 ): ConnectionSettings {
@@ -139,13 +139,13 @@ function connectionSettings(
   };
 }
 
-export interface Settings {
+export interface RedisPySettings {
   readonly toSentinels: ConnectionSettings;
   readonly toMaster: ConnectionSettings;
   readonly minOtherSentinels: number;
 }
 
-export function settingsOf(version: string, options: unknown, isReader: boolean): Settings {
+export function settingsOf(version: string, options: unknown, isReader: boolean): RedisPySettings {
   const traits = traitsOf(version);
   const table = OPTIONS_BY_VERSION[version]!.sentinel;
   const { sentinels, master } = argumentsOf(options, isReader);

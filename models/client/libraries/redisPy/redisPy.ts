@@ -3,12 +3,12 @@
  * next call looks up the master again.
  */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { errorKind } from '../../refusals.ts';
 import {
   acknowledge,
   closeLink,
-  type Endpoint,
   type Library,
   openLink,
   reject,
@@ -17,7 +17,7 @@ import {
 } from '../application.ts';
 import {
   attemptQuery,
-  type Lookup,
+  type LookupResult,
   onSentinelConnected,
   onSentinelFailed,
   onSentinelReply,
@@ -28,9 +28,9 @@ import {
   backOff,
   beginHandshake,
   block,
-  type Client,
   closesConnection,
   createState,
+  type RedisPyClient,
   type RedisPyState,
   resetCall,
   retriesCommand,
@@ -40,17 +40,17 @@ import {
 
 // --- Connecting -------------------------------------------------------------------------------------------------
 
-function lookUp(client: Client, host: Host): void {
+function lookUp(client: RedisPyClient, host: Host): void {
   client.state.masterCall.socketFailures = 0;
   follow(client, host, startLookup(client, host));
 }
 
-function follow(client: Client, host: Host, lookup: Lookup): void {
+function follow(client: RedisPyClient, host: Host, lookup: LookupResult): void {
   if (lookup === 'failed') onConnectFailed(client, host, 'NOMASTER');
   else if (lookup !== 'pending') connectTo(client, host, lookup);
 }
 
-function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
+function connectTo(client: RedisPyClient, host: Host, endpoint: HostPort): void {
   const { state } = client;
   state.lastAddress = endpoint;
   state.masterCall.isSent = false;
@@ -59,7 +59,7 @@ function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
   else block(client, host, 'master', state.toMaster.connectUs);
 }
 
-function onConnected(client: Client, host: Host): void {
+function onConnected(client: RedisPyClient, host: Host): void {
   const { state, spec } = client;
   const link = state.master!;
   client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
@@ -74,7 +74,7 @@ function isResending({ traits, masterCall }: RedisPyState): boolean {
 }
 
 /** Handles a failed TCP connection or handshake. A reader tries the next replica, unless it was a timeout. */
-function onLinkFailed(client: Client, host: Host, reason: string): void {
+function onLinkFailed(client: RedisPyClient, host: Host, reason: string): void {
   const { state } = client;
   const { masterCall: call } = state;
   const repeatsSocket =
@@ -93,7 +93,7 @@ function onLinkFailed(client: Client, host: Host, reason: string): void {
  * Handles a failure before the command is sent by looking up the master again. Once those retries are used up,
  * the error is raised or, if the command was already being retried, counted as another failure of the command.
  */
-function onConnectFailed(client: Client, host: Host, reason: string): void {
+function onConnectFailed(client: RedisPyClient, host: Host, reason: string): void {
   const { state } = client;
   const { masterCall: call } = state;
   if (!isResending(state) && ++call.connectFailures <= state.toMaster.retry.retries)
@@ -102,32 +102,32 @@ function onConnectFailed(client: Client, host: Host, reason: string): void {
   else raise(client, host, reason);
 }
 
-function retryAfter(client: Client, host: Host, failures: number, looksUp: boolean): void {
+function retryAfter(client: RedisPyClient, host: Host, failures: number, looksUp: boolean): void {
   client.state.looksUpNext = looksUp;
   backOff(client, host, 'master', failures);
 }
 
-function tryAgain(client: Client, host: Host): void {
+function tryAgain(client: RedisPyClient, host: Host): void {
   if (client.state.looksUpNext) lookUp(client, host);
   else connectTo(client, host, client.state.lastAddress!);
 }
 
 // --- The command ------------------------------------------------------------------------------------------------
 
-function send(client: Client, host: Host): void {
+function send(client: RedisPyClient, host: Host): void {
   const { state } = client;
   sendWrite(client, host, state.master!.connection, client.sequence);
   state.masterCall.isSent = true;
   awaitReply(client, host);
 }
 
-function awaitReply(client: Client, host: Host): void {
+function awaitReply(client: RedisPyClient, host: Host): void {
   const { traits, toMaster } = client.state;
   const isUnlimited = client.task.command === 'SUBSCRIBE' && traits.listensWithoutTimeout;
   block(client, host, 'master', isUnlimited ? null : toMaster.replyUs);
 }
 
-function onCommandFailed(client: Client, host: Host, reason: string): void {
+function onCommandFailed(client: RedisPyClient, host: Host, reason: string): void {
   const { masterCall: call, toMaster, traits } = client.state;
   dropConnection(client, host);
   const subscribesAgain = client.task.command === 'SUBSCRIBE' && traits.resubscribesAtOnce;
@@ -136,7 +136,7 @@ function onCommandFailed(client: Client, host: Host, reason: string): void {
   else raise(client, host, reason);
 }
 
-function onReply(client: Client, host: Host, reply: Reply): void {
+function onReply(client: RedisPyClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.master!;
   const error = reply.kind === 'error' ? errorKind(reply.text) : null;
@@ -152,19 +152,19 @@ function onReply(client: Client, host: Host, reply: Reply): void {
   else raise(client, host, error);
 }
 
-function dropConnection(client: Client, host: Host): void {
+function dropConnection(client: RedisPyClient, host: Host): void {
   closeLink(host, client.state.master);
   client.state.master = null;
 }
 
-function raise(client: Client, host: Host, reason: string): void {
+function raise(client: RedisPyClient, host: Host, reason: string): void {
   block(client, host, 'nothing', null);
   reject(client, host, reason);
 }
 
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
-function onWaitFailed(client: Client, host: Host, reason: string): void {
+function onWaitFailed(client: RedisPyClient, host: Host, reason: string): void {
   const { awaited, masterCall } = client.state;
   stopTimer(client, TIMER.blocked);
   if (awaited === 'sentinel') follow(client, host, onSentinelFailed(client, host, reason));

@@ -1,4 +1,6 @@
 /** The state of the redis-py model, and the steps that calls to Sentinels and to the master share. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { authenticate } from '../../authenticate.ts';
 import { REDIS_PY_MIN_RETRY_DELAY_US } from '../../calibration.ts';
@@ -6,13 +8,12 @@ import type { SentinelAddress } from '../../state.ts';
 import {
   type Application,
   type ApplicationSpec,
-  type Endpoint,
-  type Link,
+  type LibraryLink,
   sendHandshake,
   setTimer,
 } from '../application.ts';
 import type { Credentials } from '../credentials.ts';
-import { type ConnectionSettings, type Settings, settingsOf } from './options.ts';
+import { type ConnectionSettings, type RedisPySettings, settingsOf } from './options.ts';
 import { backoffUs } from './retry.ts';
 import { type Traits, traitsOf } from './versions.ts';
 
@@ -21,11 +22,11 @@ export const TIMER = { blocked: 0, masterBackoff: 1, sentinelBackoff: 2 } as con
 interface Sentinel {
   readonly address: SentinelAddress;
   /** Null if not connected. */
-  link: Link | null;
+  link: LibraryLink | null;
 }
 
 /** A command to one server. redis-py applies the same retry policy in three nested loops, each with its count. */
-export interface Call {
+export interface RedisPyCall {
   /** The innermost loop repeats a TCP connection attempt that timed out. */
   socketFailures: number;
   /** The next repeats all that precedes the command: master lookup, TCP connection and handshake. */
@@ -36,7 +37,7 @@ export interface Call {
   isSent: boolean;
 }
 
-export interface RedisPyState extends Settings {
+export interface RedisPyState extends RedisPySettings {
   readonly traits: Traits;
   /** The Sentinel that last reported the master comes first. */
   readonly sentinels: Sentinel[];
@@ -47,20 +48,20 @@ export interface RedisPyState extends Settings {
   /** The role being looked up. A reader falls back to the master if no Sentinel reports a replica. */
   wantedRole: 'master' | 'replica';
   /** The replicas still to try, and the round-robin index of the last first choice (-1 initially). */
-  replicas: Endpoint[];
+  replicas: HostPort[];
   replicaIndex: number;
-  master: Link | null;
+  master: LibraryLink | null;
   /** The address of the last connection to the master or, for a reader, to a replica. */
-  lastAddress: Endpoint | null;
+  lastAddress: HostPort | null;
   /** True if the attempt after the current backoff asks the Sentinels, instead of using `lastAddress`. */
   looksUpNext: boolean;
-  readonly sentinelCall: Call;
-  readonly masterCall: Call;
+  readonly sentinelCall: RedisPyCall;
+  readonly masterCall: RedisPyCall;
 }
 
-export type Client = Application<RedisPyState>;
+export type RedisPyClient = Application<RedisPyState>;
 
-const createCall = (): Call => ({
+const createCall = (): RedisPyCall => ({
   socketFailures: 0,
   connectFailures: 0,
   commandFailures: 0,
@@ -68,7 +69,7 @@ const createCall = (): Call => ({
   isSent: false,
 });
 
-export function resetCall(call: Call): void {
+export function resetCall(call: RedisPyCall): void {
   call.socketFailures = 0;
   call.connectFailures = 0;
   call.commandFailures = 0;
@@ -93,7 +94,7 @@ export function createState({ version, options, sentinels, task }: ApplicationSp
 }
 
 export function block(
-  client: Client,
+  client: RedisPyClient,
   host: Host,
   awaited: RedisPyState['awaited'],
   timeoutUs: number | null,
@@ -103,7 +104,12 @@ export function block(
 }
 
 /** Sleeps before the next attempt of the call to `server`. */
-export function backOff(client: Client, host: Host, server: 'sentinel' | 'master', failures: number): void {
+export function backOff(
+  client: RedisPyClient,
+  host: Host,
+  server: 'sentinel' | 'master',
+  failures: number,
+): void {
   const { state } = client;
   const [call, { retry }, timer] =
     server === 'master'
@@ -118,7 +124,7 @@ export function backOff(client: Client, host: Host, server: 'sentinel' | 'master
 export function beginHandshake(
   { traits }: RedisPyState,
   host: Host,
-  link: Link,
+  link: LibraryLink,
   { usesResp3 }: ConnectionSettings,
   { user, password }: Credentials,
 ): boolean {
@@ -130,7 +136,7 @@ export function beginHandshake(
 }
 
 /** Counts a reply to the handshake. Returns true if it answers AUTH; redis-py ignores errors of CLIENT SETINFO. */
-export function takeHandshakeReply({ traits }: RedisPyState, link: Link): boolean {
+export function takeHandshakeReply({ traits }: RedisPyState, link: LibraryLink): boolean {
   return --link.handshakeReplies > 0 || !traits.sendsClientInfo;
 }
 
@@ -151,7 +157,7 @@ export const closesConnection = (reason: string): boolean => reason in EXCEPTION
 
 /** Counts a failure of the command, and returns true if the command is sent again. */
 export function retriesCommand(
-  call: Call,
+  call: RedisPyCall,
   { retry, retriedAfter }: ConnectionSettings,
   reason: string,
 ): boolean {

@@ -1,11 +1,11 @@
 /** Redisson's connection to the master, and the commands on it. */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { type ClientErrorKind, errorKind } from '../../refusals.ts';
 import {
   acknowledge,
   closeLink,
-  type Endpoint,
   isSameEndpoint,
   openLink,
   reject,
@@ -13,12 +13,12 @@ import {
   setTimer,
   stopTimer,
 } from '../application.ts';
-import { type Client, retryDelayUs, TIMER } from './state.ts';
+import { type RedissonClient, retryDelayUs, TIMER } from './state.ts';
 
 /**
  * Switches to the reported master. A command that is waiting for a reply from the old master keeps waiting.
  */
-export function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
+export function changeMaster(client: RedissonClient, host: Host, endpoint: HostPort): void {
   const { state } = client;
   if (state.masterAddress !== null) {
     if (isSameEndpoint(state.masterAddress, endpoint)) return;
@@ -28,7 +28,7 @@ export function changeMaster(client: Client, host: Host, endpoint: Endpoint): vo
   connect(client, host);
 }
 
-function connect(client: Client, host: Host): void {
+function connect(client: RedissonClient, host: Host): void {
   const { state } = client;
   state.master = openLink(host, state.masterAddress!);
   if (state.master === null) onConnectFailed(client, host, 'UNREACHABLE');
@@ -39,7 +39,7 @@ function connect(client: Client, host: Host): void {
  * Closes the connection to the master. A command that was waiting for this connection waits for its next
  * attempt instead.
  */
-function dropMaster(client: Client, host: Host): void {
+function dropMaster(client: RedissonClient, host: Host): void {
   const { state } = client;
   if (state.step === 'connection') state.step = 'pause';
   stopTimer(client, TIMER.connecting);
@@ -49,7 +49,7 @@ function dropMaster(client: Client, host: Host): void {
   state.sent = [];
 }
 
-export function onConnectFailed(client: Client, host: Host, reason: ClientErrorKind): void {
+export function onConnectFailed(client: RedissonClient, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   const isLast = state.step === 'connection' && state.attempt >= state.retryAttempts;
   dropMaster(client, host);
@@ -58,7 +58,7 @@ export function onConnectFailed(client: Client, host: Host, reason: ClientErrorK
 
 // --- Writes -----------------------------------------------------------------------------------------------------
 
-export function execute(client: Client, host: Host): void {
+export function execute(client: RedissonClient, host: Host): void {
   const { state } = client;
   if (state.isReady) {
     send(client, host);
@@ -69,7 +69,7 @@ export function execute(client: Client, host: Host): void {
   if (state.master === null && state.masterAddress !== null) connect(client, host);
 }
 
-function send(client: Client, host: Host): void {
+function send(client: RedissonClient, host: Host): void {
   const { state } = client;
   sendWrite(client, host, state.master!.connection, client.sequence);
   state.sent.push(client.sequence);
@@ -81,7 +81,7 @@ function send(client: Client, host: Host): void {
  * Handles the command timer. If no connection was available in time, the retry is immediate; after a reply
  * timeout, it follows a delay.
  */
-export function onCommandTimer(client: Client, host: Host): void {
+export function onCommandTimer(client: RedissonClient, host: Host): void {
   const { state } = client;
   if (state.step !== 'pause' && state.attempt >= state.retryAttempts) {
     fail(client, host, 'TIMEOUT');
@@ -93,12 +93,12 @@ export function onCommandTimer(client: Client, host: Host): void {
   }
 }
 
-function pause(client: Client, host: Host): void {
+function pause(client: RedissonClient, host: Host): void {
   client.state.step = 'pause';
   setTimer(client, host, TIMER.command, retryDelayUs(client, client.state.attempt));
 }
 
-export function fail(client: Client, host: Host, reason: ClientErrorKind | string): void {
+export function fail(client: RedissonClient, host: Host, reason: ClientErrorKind | string): void {
   stopTimer(client, TIMER.command);
   reject(client, host, reason);
 }
@@ -114,7 +114,7 @@ const RETRYABLE_ERRORS = [
   'BUSY',
 ];
 
-function onCommandReply(client: Client, host: Host, reply: Reply): void {
+function onCommandReply(client: RedissonClient, host: Host, reply: Reply): void {
   const { state } = client;
   const sequence = state.sent.shift()!;
   if (!client.isWriting || sequence !== client.sequence || state.step !== 'reply') return;
@@ -128,7 +128,7 @@ function onCommandReply(client: Client, host: Host, reply: Reply): void {
   else fail(client, host, reason);
 }
 
-export function onMasterReply(client: Client, host: Host, reply: Reply): void {
+export function onMasterReply(client: RedissonClient, host: Host, reply: Reply): void {
   const { state } = client;
   const link = state.master!;
   if (link.handshakeReplies === 0) {

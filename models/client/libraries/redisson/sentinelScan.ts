@@ -3,15 +3,15 @@
  * silent Sentinel costs `timeout` twice, a retry delay and `scanInterval`, until another one reports it down.
  */
 import type { Reply } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { bulkStringsOf } from '../../discovery.ts';
 import { errorKind } from '../../refusals.ts';
 import {
   closeLink,
-  type Endpoint,
   isSameEndpoint,
-  type Link,
+  type LibraryLink,
   openLink,
   sendHandshake,
   setTimer,
@@ -19,14 +19,20 @@ import {
 } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
 import { changeMaster, fail } from './masterConnection.ts';
-import { type Client, type KnownSentinel, type RedissonState, retryDelayUs, TIMER } from './state.ts';
+import {
+  type RedissonClient,
+  type RedissonState,
+  retryDelayUs,
+  type ScannedSentinel,
+  TIMER,
+} from './state.ts';
 
-function findSentinel({ sentinels }: RedissonState, endpoint: Endpoint | null): KnownSentinel | undefined {
+function findSentinel({ sentinels }: RedissonState, endpoint: HostPort | null): ScannedSentinel | undefined {
   return sentinels.find((each) => endpoint !== null && isSameEndpoint(each.endpoint, endpoint));
 }
 
 /** Begins a scan, or continues one whose last query failed. Only the first scan keeps the configured order. */
-export function scan(client: Client, host: Host): void {
+export function scan(client: RedissonClient, host: Host): void {
   const { state, rng } = client;
   if (state.toAsk.length === 0) {
     const remaining = state.sentinels.map(({ endpoint }) => endpoint);
@@ -36,7 +42,7 @@ export function scan(client: Client, host: Host): void {
   askNextSentinel(client, host);
 }
 
-function askNextSentinel(client: Client, host: Host): void {
+function askNextSentinel(client: RedissonClient, host: Host): void {
   const { state } = client;
   const sentinel = findSentinel(state, state.toAsk.shift() ?? null);
   if (sentinel === undefined) {
@@ -55,7 +61,7 @@ function askNextSentinel(client: Client, host: Host): void {
   else setTimer(client, host, TIMER.sentinelQuery, state.options.connectTimeout);
 }
 
-function onScanFailed(client: Client, host: Host): void {
+function onScanFailed(client: RedissonClient, host: Host): void {
   const { state, spec } = client;
   // `Redisson.create` throws, and the application calls it again.
   if (state.masterAddress === null && client.isWriting) fail(client, host, 'NOMASTER');
@@ -65,7 +71,7 @@ function onScanFailed(client: Client, host: Host): void {
   pauseScan(client, host);
 }
 
-function pauseScan(client: Client, host: Host): void {
+function pauseScan(client: RedissonClient, host: Host): void {
   client.state.queried = null;
   client.state.scanStep = 'pause';
   stopTimer(client, TIMER.sentinelQuery);
@@ -74,7 +80,7 @@ function pauseScan(client: Client, host: Host): void {
 
 // --- Queries ----------------------------------------------------------------------------------------------------
 
-export function query(client: Client, host: Host): void {
+export function query(client: RedissonClient, host: Host): void {
   const { state, spec } = client;
   const sentinel = findSentinel(state, state.queried)!;
   if (sentinel.link === null) {
@@ -93,7 +99,7 @@ export function query(client: Client, host: Host): void {
 }
 
 /** A query is repeated once. After that, the next Sentinel is asked only when `scanInterval` has passed. */
-function onQueryFailed(client: Client, host: Host): void {
+function onQueryFailed(client: RedissonClient, host: Host): void {
   const { state } = client;
   findSentinel(state, state.queried)!.pending.fill('abandoned');
   stopTimer(client, TIMER.sentinelQuery);
@@ -107,24 +113,24 @@ function onQueryFailed(client: Client, host: Host): void {
   setTimer(client, host, TIMER.queryRetry, retryDelayUs(client, 0));
 }
 
-export function onSentinelTimeout(client: Client, host: Host): void {
+export function onSentinelTimeout(client: RedissonClient, host: Host): void {
   if (client.state.scanStep === 'reply') onQueryFailed(client, host);
   else onConnectFailed(client, host);
 }
 
-function onConnectFailed(client: Client, host: Host): void {
+function onConnectFailed(client: RedissonClient, host: Host): void {
   stopTimer(client, TIMER.sentinelQuery);
   disconnect(host, findSentinel(client.state, client.state.queried)!);
   askNextSentinel(client, host);
 }
 
-function disconnect(host: Host, sentinel: KnownSentinel): void {
+function disconnect(host: Host, sentinel: ScannedSentinel): void {
   closeLink(host, sentinel.link);
   sentinel.link = null;
   sentinel.pending = [];
 }
 
-function onQueryReply(client: Client, host: Host, sentinel: KnownSentinel, reply: Reply): void {
+function onQueryReply(client: RedissonClient, host: Host, sentinel: ScannedSentinel, reply: Reply): void {
   const subject = sentinel.pending.shift();
   if (subject === 'abandoned') return;
   if (subject === 'master') {
@@ -145,22 +151,27 @@ function onQueryReply(client: Client, host: Host, sentinel: KnownSentinel, reply
 // --- The list of Sentinels --------------------------------------------------------------------------------------
 
 /** Keeps the Sentinel that has answered and those that it reports as up. */
-function updateSentinels(state: RedissonState, host: Host, asked: KnownSentinel, reported: Endpoint[]): void {
-  const isKept = (each: KnownSentinel) =>
+function updateSentinels(
+  state: RedissonState,
+  host: Host,
+  asked: ScannedSentinel,
+  reported: HostPort[],
+): void {
+  const isKept = (each: ScannedSentinel) =>
     each === asked || reported.some((endpoint) => isSameEndpoint(endpoint, each.endpoint));
   for (const each of state.sentinels) if (!isKept(each)) disconnect(host, each);
   state.sentinels = state.sentinels.filter(isKept);
   for (const endpoint of reported) register(state, host, endpoint);
 }
 
-function register(state: RedissonState, host: Host, endpoint: Endpoint): void {
+function register(state: RedissonState, host: Host, endpoint: HostPort): void {
   const isRegistering = state.registering.some((link) => isSameEndpoint(link.endpoint, endpoint));
   if (isRegistering || findSentinel(state, endpoint) !== undefined) return;
   const link = openLink(host, endpoint);
   if (link !== null) state.registering.push(link);
 }
 
-function endRegistration(state: RedissonState, link: Link): void {
+function endRegistration(state: RedissonState, link: LibraryLink): void {
   state.registering = state.registering.filter((each) => each !== link);
 }
 
@@ -172,7 +183,7 @@ const ownerOf = ({ sentinels }: RedissonState, connection: ConnectionId) =>
 const registrationOf = ({ registering }: RedissonState, connection: ConnectionId) =>
   registering.find((link) => link.connection === connection);
 
-export function onSentinelConnected(client: Client, host: Host, connection: ConnectionId): void {
+export function onSentinelConnected(client: RedissonClient, host: Host, connection: ConnectionId): void {
   const { state, spec } = client;
   const sentinel = ownerOf(state, connection);
   const link = sentinel?.link ?? registrationOf(state, connection);
@@ -183,7 +194,7 @@ export function onSentinelConnected(client: Client, host: Host, connection: Conn
 }
 
 /** A query that was already sent keeps waiting for its reply until it times out. */
-export function onSentinelLost(client: Client, host: Host, connection: ConnectionId): void {
+export function onSentinelLost(client: RedissonClient, host: Host, connection: ConnectionId): void {
   const { state } = client;
   const sentinel = ownerOf(state, connection);
   const registration = registrationOf(state, connection);
@@ -194,7 +205,12 @@ export function onSentinelLost(client: Client, host: Host, connection: Connectio
   else disconnect(host, sentinel);
 }
 
-export function onSentinelReply(client: Client, host: Host, connection: ConnectionId, reply: Reply): void {
+export function onSentinelReply(
+  client: RedissonClient,
+  host: Host,
+  connection: ConnectionId,
+  reply: Reply,
+): void {
   const { state } = client;
   const sentinel = ownerOf(state, connection);
   const link = sentinel?.link ?? registrationOf(state, connection);

@@ -1,6 +1,8 @@
 /** The state and timers of the Redisson model. */
+
+import type { HostPort } from '../../../network/address.ts';
 import { drawBelow } from '../../../random.ts';
-import type { Application, ApplicationSpec, Endpoint, Link } from '../application.ts';
+import type { Application, ApplicationSpec, LibraryLink } from '../application.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { COMMON, retriesOf } from './options.ts';
 
@@ -17,9 +19,9 @@ export const TIMER = {
 } as const;
 
 /** A Sentinel that scans may ask. Its connection is kept from one scan to the next. */
-export interface KnownSentinel {
-  readonly endpoint: Endpoint;
-  link: Link | null;
+export interface ScannedSentinel {
+  readonly endpoint: HostPort;
+  link: LibraryLink | null;
   /** The replies still to come on `link`, including those to queries that have timed out. */
   pending: ('master' | 'sentinels' | 'abandoned')[];
 }
@@ -33,17 +35,17 @@ export interface RedissonState {
    */
   readonly baseDelayUs: number | null;
   readonly maxDelayUs: number;
-  sentinels: KnownSentinel[];
+  sentinels: ScannedSentinel[];
   /** Connections to newly reported Sentinels, which join `sentinels` once they answer. */
-  registering: Link[];
+  registering: LibraryLink[];
   /** The Sentinels still to ask in this scan. */
-  toAsk: Endpoint[];
-  queried: Endpoint | null;
+  toAsk: HostPort[];
+  queried: HostPort | null;
   /** What this scan waits for from the queried Sentinel. */
   scanStep: 'connection' | 'reply' | 'pause';
   isQueryRepeated: boolean;
-  masterAddress: Endpoint | null;
-  master: Link | null;
+  masterAddress: HostPort | null;
+  master: LibraryLink | null;
   isReady: boolean;
   step: 'connection' | 'reply' | 'pause';
   attempt: number;
@@ -51,7 +53,7 @@ export interface RedissonState {
   sent: number[];
 }
 
-export type Client = Application<RedissonState>;
+export type RedissonClient = Application<RedissonState>;
 
 export function createState(spec: ApplicationSpec): RedissonState {
   const { options, sentinels } = spec;
@@ -73,7 +75,7 @@ export function createState(spec: ApplicationSpec): RedissonState {
   };
 }
 
-export function retryDelayUs({ state, rng }: Client, attempt: number): number {
+export function retryDelayUs({ state, rng }: RedissonClient, attempt: number): number {
   if (state.baseDelayUs === null) return state.maxDelayUs;
   const half = Math.floor(Math.min(state.baseDelayUs * 2 ** attempt, state.maxDelayUs) / 2);
   return half + drawBelow(rng, half + 1);

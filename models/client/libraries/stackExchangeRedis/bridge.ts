@@ -1,22 +1,15 @@
 /** The connection of StackExchange.Redis to one node (`PhysicalBridge`): connecting, commands and heartbeats. */
 import type { Reply, Request } from '../../../commands.ts';
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { authenticate } from '../../authenticate.ts';
 import { bulkStringsOf } from '../../discovery.ts';
 import { type ClientErrorKind, errorKind } from '../../refusals.ts';
-import {
-  closeLink,
-  type Endpoint,
-  isSameEndpoint,
-  NEVER,
-  openLink,
-  sendWrite,
-  settleWrite,
-} from '../application.ts';
+import { closeLink, isSameEndpoint, NEVER, openLink, sendWrite, settleWrite } from '../application.ts';
 import type { Credentials } from '../credentials.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
-import type { Bridge, Client, Command, Multiplexer, Query } from './state.ts';
+import type { Bridge, Multiplexer, PendingCommand, SentinelQuery, StackExchangeClient } from './state.ts';
 
 const SECOND_US = 1_000_000;
 /** A connection counts as dead if commands time out and it has been silent for this many timeouts. */
@@ -25,10 +18,10 @@ const DEAD_AFTER_TIMEOUTS = 4;
 const MAX_RETRY_DELAY_US = 10_000_000;
 
 export function addBridge(
-  client: Client,
+  client: StackExchangeClient,
   host: Host,
   multiplexer: Multiplexer,
-  endpoint: Endpoint,
+  endpoint: HostPort,
   { user, password }: Credentials,
 ): void {
   if (findBridge(multiplexer, endpoint) !== undefined) return;
@@ -56,15 +49,16 @@ export function addBridge(
   connect(client, host, bridge);
 }
 
-export function findBridge({ bridges }: Multiplexer, endpoint: Endpoint): Bridge | undefined {
+export function findBridge({ bridges }: Multiplexer, endpoint: HostPort): Bridge | undefined {
   return bridges.find((bridge) => isSameEndpoint(bridge.endpoint, endpoint));
 }
 
-export const isSentinel = ({ state }: Client, bridge: Bridge) => state.sentinels.bridges.includes(bridge);
+export const isSentinel = ({ state }: StackExchangeClient, bridge: Bridge) =>
+  state.sentinels.bridges.includes(bridge);
 
 // --- Connecting -------------------------------------------------------------------------------------------------
 
-function connect(client: Client, host: Host, bridge: Bridge): void {
+function connect(client: StackExchangeClient, host: Host, bridge: Bridge): void {
   bridge.phase = 'connecting';
   bridge.connectStartUs = host.nowUs;
   bridge.link = openLink(host, bridge.endpoint);
@@ -83,7 +77,7 @@ export function onConnected(host: Host, bridge: Bridge): void {
   send(host, bridge, 'handshake', { kind: 'PING' });
 }
 
-function onHandshakeReply(client: Client, host: Host, bridge: Bridge, reply: Reply): void {
+function onHandshakeReply(client: StackExchangeClient, host: Host, bridge: Bridge, reply: Reply): void {
   if (reply.kind === 'error') {
     client.state.refusal = errorKind(reply.text);
     failConnection(client, host, bridge, 'CLOSED');
@@ -99,14 +93,19 @@ function onHandshakeReply(client: Client, host: Host, bridge: Bridge, reply: Rep
 }
 
 /** Ends a connection or an attempt on an error of the socket, and notifies the multiplexer. */
-export function failConnection(client: Client, host: Host, bridge: Bridge, reason: ClientErrorKind): void {
+export function failConnection(
+  client: StackExchangeClient,
+  host: Host,
+  bridge: Bridge,
+  reason: ClientErrorKind,
+): void {
   disconnect(client, host, bridge, reason);
   if (!bridge.hasReportedFailure) client.state.events.push({ bridge, kind: 'failed' });
   bridge.hasReportedFailure = true;
 }
 
 /** When a heartbeat gives up a connection, it calls only this: the multiplexer is not notified. */
-function disconnect(client: Client, host: Host, bridge: Bridge, reason: ClientErrorKind): void {
+function disconnect(client: StackExchangeClient, host: Host, bridge: Bridge, reason: ClientErrorKind): void {
   closeLink(host, bridge.link);
   bridge.link = null;
   bridge.phase = 'disconnected';
@@ -122,7 +121,7 @@ function disconnect(client: Client, host: Host, bridge: Bridge, reason: ClientEr
 export function send(
   host: Host,
   bridge: Bridge,
-  purpose: Command['purpose'],
+  purpose: PendingCommand['purpose'],
   request: Request,
   id = 0,
 ): void {
@@ -138,7 +137,12 @@ export function checkRole(host: Host, bridge: Bridge): void {
 }
 
 /** Sends a write or a query, or keeps it until the bridge is connected. */
-export function submit(client: Client, host: Host, bridge: Bridge, command: Command): void {
+export function submit(
+  client: StackExchangeClient,
+  host: Host,
+  bridge: Bridge,
+  command: PendingCommand,
+): void {
   if (bridge.phase !== 'connected') bridge.backlog.push(command);
   else if (command.purpose === 'query') {
     const query = findQuery(client, command.id);
@@ -160,7 +164,7 @@ export function submit(client: Client, host: Host, bridge: Bridge, command: Comm
   }
 }
 
-export function onReply(client: Client, host: Host, bridge: Bridge, reply: Reply): void {
+export function onReply(client: StackExchangeClient, host: Host, bridge: Bridge, reply: Reply): void {
   if (bridge.link!.handshakeReplies > 0) {
     bridge.link!.handshakeReplies--;
     return;
@@ -171,7 +175,7 @@ export function onReply(client: Client, host: Host, bridge: Bridge, reply: Reply
   else if (command !== undefined) settle(client, host, bridge, command, reply);
 }
 
-function onRole(client: Client, bridge: Bridge, reply: Reply): void {
+function onRole(client: StackExchangeClient, bridge: Bridge, reply: Reply): void {
   const { master, events } = client.state;
   if (isSentinel(client, bridge)) return;
   bridge.isRoleDenied = reply.kind === 'error';
@@ -183,10 +187,10 @@ function onRole(client: Client, bridge: Bridge, reply: Reply): void {
 }
 
 function settle(
-  client: Client,
+  client: StackExchangeClient,
   host: Host,
   bridge: Bridge,
-  { purpose, id }: Command,
+  { purpose, id }: PendingCommand,
   outcome: Reply | ClientErrorKind,
 ): void {
   const reply = typeof outcome === 'string' || outcome.kind === 'error' ? null : outcome;
@@ -198,7 +202,12 @@ function settle(
 }
 
 /** Notes the outcome of probe `id`, or of a connection attempt if `id` is null. */
-function settleProbe(client: Client, bridge: Bridge, id: number | null, isAnswered: boolean): void {
+function settleProbe(
+  client: StackExchangeClient,
+  bridge: Bridge,
+  id: number | null,
+  isAnswered: boolean,
+): void {
   const { bridges, reconfiguration } = client.state[isSentinel(client, bridge) ? 'sentinels' : 'servers'];
   if (reconfiguration === null || (id !== null && id !== reconfiguration.id)) return;
   const index = bridges.indexOf(bridge);
@@ -206,20 +215,20 @@ function settleProbe(client: Client, bridge: Bridge, id: number | null, isAnswer
   reconfiguration.outcomes[index] = isAnswered ? 'answered' : 'failed';
 }
 
-function findQuery({ state }: Client, id: number): Query | undefined {
+function findQuery({ state }: StackExchangeClient, id: number): SentinelQuery | undefined {
   return state.switches
     .map(({ waitsFor }) => waitsFor)
-    .find((each): each is Query => typeof each !== 'string' && each.id === id);
+    .find((each): each is SentinelQuery => typeof each !== 'string' && each.id === id);
 }
 
-function settleQuery(client: Client, bridge: Bridge, id: number, reply: Reply | null): void {
+function settleQuery(client: StackExchangeClient, bridge: Bridge, id: number, reply: Reply | null): void {
   const query = findQuery(client, id);
   if (query === undefined) return;
   query.answers[client.state.sentinels.bridges.indexOf(bridge)] =
     reply === null ? 'failed' : answerOf(query, reply);
 }
 
-function answerOf({ question }: Query, reply: Reply): readonly Endpoint[] | 'failed' {
+function answerOf({ question }: SentinelQuery, reply: Reply): readonly HostPort[] | 'failed' {
   if (question !== 'GET-MASTER-ADDR-BY-NAME') return endpointsOf(reply, []);
   const [address, port] = bulkStringsOf(reply);
   return typeof address === 'string' ? [{ host: address, port: Number(port) }] : 'failed';
@@ -228,7 +237,7 @@ function answerOf({ question }: Query, reply: Reply): readonly Endpoint[] | 'fai
 // --- Heartbeats -------------------------------------------------------------------------------------------------
 
 /** Asynchronous commands time out only here, so up to a heartbeat late. */
-export function onHeartbeat(client: Client, host: Host, bridge: Bridge): void {
+export function onHeartbeat(client: StackExchangeClient, host: Host, bridge: Bridge): void {
   const { syncTimeoutUs } = client.state.settings;
   while (bridge.backlog.length > 0 && host.nowUs - bridge.backlog[0]!.createdUs >= syncTimeoutUs) {
     settle(client, host, bridge, bridge.backlog.shift()!, 'TIMEOUT');
@@ -241,7 +250,11 @@ export function onHeartbeat(client: Client, host: Host, bridge: Bridge): void {
   }
 }
 
-function isRetryDue({ state, rng }: Client, host: Host, { retries, connectStartUs }: Bridge): boolean {
+function isRetryDue(
+  { state, rng }: StackExchangeClient,
+  host: Host,
+  { retries, connectStartUs }: Bridge,
+): boolean {
   const leastUs = Math.floor(state.settings.connectTimeoutUs / 2);
   const limitUs = Math.max(leastUs, MAX_RETRY_DELAY_US);
   let mostUs = leastUs;
@@ -249,7 +262,7 @@ function isRetryDue({ state, rng }: Client, host: Host, { retries, connectStartU
   return host.nowUs - connectStartUs >= leastUs + drawBelow(rng, Math.min(mostUs, limitUs) - leastUs + 1);
 }
 
-function watchConnection(client: Client, host: Host, bridge: Bridge): void {
+function watchConnection(client: StackExchangeClient, host: Host, bridge: Bridge): void {
   const { syncTimeoutUs, asyncTimeoutUs, configCheckUs, keepAliveUs } = client.state.settings;
   const overdue = bridge.sent.filter(({ createdUs }) => host.nowUs - createdUs >= asyncTimeoutUs);
   const hasWriteTimedOut = overdue.some(

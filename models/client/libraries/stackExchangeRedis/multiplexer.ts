@@ -2,7 +2,7 @@
 import type { Host } from '../../../process.ts';
 import { drawBelow, type RandomStream } from '../../../random.ts';
 import { checkRole, send } from './bridge.ts';
-import type { Bridge, Client, Multiplexer } from './state.ts';
+import type { Bridge, Multiplexer, StackExchangeClient } from './state.ts';
 
 /** Divisible by every likely number of nodes, so that each is as likely to come first. */
 const OFFSETS = 5040;
@@ -32,7 +32,7 @@ function nextMaster(multiplexer: Multiplexer, mustBeConnected: boolean): Bridge 
 
 /** Starts a reconfiguration. The library drops the request, and returns false, while another one runs. */
 export function reconfigure(
-  { state }: Client,
+  { state }: StackExchangeClient,
   host: Host,
   multiplexer: Multiplexer,
   checksRoles: boolean,

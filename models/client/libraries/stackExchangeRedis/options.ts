@@ -38,7 +38,7 @@ export const OPTIONS = {
 };
 
 /** The effective settings, which apply to the Sentinels as well as to the servers. */
-export interface Settings {
+export interface StackExchangeSettings {
   /** Limits a query to a Sentinel, and the time that a command waits for a connection. */
   readonly syncTimeoutUs: number;
   /** Limits the wait for the reply to a command that has been sent. */
@@ -52,7 +52,7 @@ export interface Settings {
 
 const MIN_DEFAULT_CONNECT_TIMEOUT_US = 5_000_000;
 
-export function settingsOf(input: unknown): Settings {
+export function settingsOf(input: unknown): StackExchangeSettings {
   const options = resolveOptions(OPTIONS, input);
   return {
     syncTimeoutUs: options.syncTimeout,

@@ -10,19 +10,25 @@ import { type Library, NEVER } from '../application.ts';
 import { failConnection, findBridge, isSentinel, onConnected, onHeartbeat, onReply } from './bridge.ts';
 import { createMultiplexer, finishReconfiguration, reconfigure } from './multiplexer.ts';
 import { credentialsOf, OPTIONS, settingsOf } from './options.ts';
-import { type Bridge, type Client, type Command, type StackExchangeState, TIMER } from './state.ts';
+import {
+  type Bridge,
+  type PendingCommand,
+  type StackExchangeClient,
+  type StackExchangeState,
+  TIMER,
+} from './state.ts';
 import { continueSwitches, route, startConnecting, startSwitch, subscribe, unsubscribe } from './switches.ts';
 
 const HEARTBEAT_US = 1_000_000;
 
-const bridgesOf = ({ state }: Client) => [...state.servers.bridges, ...state.sentinels.bridges];
+const bridgesOf = ({ state }: StackExchangeClient) => [...state.servers.bridges, ...state.sentinels.bridges];
 
-function bridgeOn({ state }: Client, connection: ConnectionId): Bridge | undefined {
+function bridgeOn({ state }: StackExchangeClient, connection: ConnectionId): Bridge | undefined {
   const isOn = ({ link }: Bridge) => link?.connection === connection;
   return state.servers.bridges.find(isOn) ?? state.sentinels.bridges.find(isOn);
 }
 
-function handleEvents(client: Client, host: Host): void {
+function handleEvents(client: StackExchangeClient, host: Host): void {
   const { state } = client;
   for (const { bridge, kind } of state.events.splice(0)) {
     if (isSentinel(client, bridge)) {
@@ -44,7 +50,7 @@ function handleEvents(client: Client, host: Host): void {
 }
 
 /** Runs after every event: continues whatever was waiting for it, and sets the timer to the next deadline. */
-function advance(client: Client, host: Host): void {
+function advance(client: StackExchangeClient, host: Host): void {
   const { state } = client;
   const { subscription } = state;
   if (subscription !== null && findBridge(state.sentinels, subscription.endpoint)!.phase !== 'connected')
@@ -66,7 +72,7 @@ function advance(client: Client, host: Host): void {
  * A write that follows a timeout starts at a heartbeat, so its own timeout falls on a later one. How late the
  * two heartbeats are decides whether that one or the next ends it.
  */
-function beat(client: Client, host: Host): void {
+function beat(client: StackExchangeClient, host: Host): void {
   const { state, rng, timerLatenessUs } = client;
   while (state.heartbeatDueUs <= host.nowUs) state.heartbeatDueUs += HEARTBEAT_US;
   client.timers[TIMER.heartbeat] = state.heartbeatDueUs + drawBelow(rng, timerLatenessUs);
@@ -74,7 +80,7 @@ function beat(client: Client, host: Host): void {
   advance(client, host);
 }
 
-function onDeadline(client: Client, host: Host): void {
+function onDeadline(client: StackExchangeClient, host: Host): void {
   const { state } = client;
   for (const bridge of bridgesOf(client)) {
     if (bridge.connectDeadlineUs <= host.nowUs) failConnection(client, host, bridge, 'TIMEOUT');
@@ -86,7 +92,7 @@ function onDeadline(client: Client, host: Host): void {
   advance(client, host);
 }
 
-function onMessage(client: Client, host: Host, bridge: Bridge, message: Message): void {
+function onMessage(client: StackExchangeClient, host: Host, bridge: Bridge, message: Message): void {
   const isWriteReply = bridge.sent[0]?.purpose === 'write';
   bridge.lastReadUs = host.nowUs;
   onReply(client, host, bridge, message as Reply);
@@ -94,7 +100,7 @@ function onMessage(client: Client, host: Host, bridge: Bridge, message: Message)
   if (!isWriteReply) advance(client, host);
 }
 
-function onSubscriptionMessage(client: Client, host: Host, message: Message): void {
+function onSubscriptionMessage(client: StackExchangeClient, host: Host, message: Message): void {
   const { state, spec } = client;
   if (message.kind !== 'message' || state.phase !== 'ready') return;
   findBridge(state.sentinels, state.subscription!.endpoint)!.lastReadUs = host.nowUs;
@@ -168,7 +174,7 @@ export const stackExchangeRedis: Library<StackExchangeState> = {
     const masters = state.servers.bridges.filter(
       ({ phase, isReplica }) => phase === 'connected' && !isReplica,
     );
-    const hasTimedOut = ({ purpose, id }: Command) => purpose === 'write' && id < sequence;
+    const hasTimedOut = ({ purpose, id }: PendingCommand) => purpose === 'write' && id < sequence;
     return masters.length > 1 && masters.some(({ sent }) => sent.some(hasTimedOut));
   },
 

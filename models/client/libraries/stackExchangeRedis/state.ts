@@ -2,14 +2,16 @@
  * The state of the StackExchange.Redis model. As in the library, a multiplexer holds a bridge to each of its
  * nodes; there is one multiplexer for the Sentinels, and one for the master and its replicas.
  */
-import type { Application, Endpoint, Link } from '../application.ts';
+
+import type { HostPort } from '../../../network/address.ts';
+import type { Application, LibraryLink } from '../application.ts';
 import type { Credentials } from '../credentials.ts';
-import type { Settings } from './options.ts';
+import type { StackExchangeSettings } from './options.ts';
 
 export const TIMER = { heartbeat: 0, deadlines: 1 } as const;
 
 /** A command that waits for a connection or for its reply. */
-export interface Command {
+export interface PendingCommand {
   /** `ignored`: no caller waits for the reply. `handshake`: the last command of a new connection. */
   readonly purpose: 'write' | 'role' | 'handshake' | 'probe' | 'query' | 'ignored';
   /** The number of the write, reconfiguration or query that the command belongs to. */
@@ -19,10 +21,10 @@ export interface Command {
 
 /** The library's relation to one node, which outlasts connections. */
 export interface Bridge {
-  readonly endpoint: Endpoint;
+  readonly endpoint: HostPort;
   readonly credentials: Credentials;
   phase: 'disconnected' | 'connecting' | 'handshake' | 'connected';
-  link: Link | null;
+  link: LibraryLink | null;
   connectStartUs: number;
   /** When the running connection attempt times out. */
   connectDeadlineUs: number;
@@ -36,9 +38,9 @@ export interface Bridge {
   lastWriteUs: number;
   lastRoleCheckUs: number;
   /** The commands that have been sent, oldest first. One that has timed out stays until its reply arrives. */
-  sent: Command[];
+  sent: PendingCommand[];
   /** The commands that wait for a connection. */
-  backlog: Command[];
+  backlog: PendingCommand[];
   isReplica: boolean;
   /** An ACL denies ROLE. It still allows the library's HELLO, so the model then takes the Sentinels' word. */
   isRoleDenied: boolean;
@@ -64,27 +66,27 @@ export interface Multiplexer {
 }
 
 /** A question to all Sentinels at once, which ends when each has answered or `syncTimeout` has passed. */
-export interface Query {
+export interface SentinelQuery {
   readonly id: number;
   readonly question: 'GET-MASTER-ADDR-BY-NAME' | 'REPLICAS' | 'SENTINELS';
   readonly deadlineUs: number;
   /** By Sentinel. `failed` includes an empty answer about the master. */
-  readonly answers: (readonly Endpoint[] | 'waiting' | 'failed')[];
+  readonly answers: (readonly HostPort[] | 'waiting' | 'failed')[];
   /** The library asks twice before it gives up. */
   readonly isRepeat: boolean;
 }
 
 /** A thread that compares the Sentinels' master with the multiplexer's (`SwitchPrimary`). */
-export interface Switch {
+export interface PrimarySwitch {
   /** `connect` creates the multiplexer of the servers; `restored` runs twice; `timer` runs again after a second. */
   readonly cause: 'connect' | 'event' | 'restored' | 'timer';
   /** What the thread waits for: a query, or a reconfiguration of the Sentinels or of the servers. */
-  waitsFor: Query | 'sentinels' | 'servers';
-  master: Endpoint | null;
+  waitsFor: SentinelQuery | 'sentinels' | 'servers';
+  master: HostPort | null;
 }
 
 export interface StackExchangeState {
-  readonly settings: Settings;
+  readonly settings: StackExchangeSettings;
   sentinels: Multiplexer;
   servers: Multiplexer;
   /** `ready` once `ConnectAsync` has returned. */
@@ -93,13 +95,13 @@ export interface StackExchangeState {
    * The subscription to +switch-master on one Sentinel. The library uses the bridge's connection, with RESP3;
    * the model uses another one, which ends with it.
    */
-  subscription: Link | null;
-  switches: Switch[];
+  subscription: LibraryLink | null;
+  switches: PrimarySwitch[];
   /** True from a failure of a server's connection until any of them is restored. */
   isPolling: boolean;
   nextPollUs: number;
   /** The master that the Sentinels named last. */
-  master: Endpoint | null;
+  master: HostPort | null;
   /** The last error that refused a handshake. */
   refusal: string | null;
   /** The bridge events that the multiplexers have not handled yet. */
@@ -108,4 +110,4 @@ export interface StackExchangeState {
   lastId: number;
 }
 
-export type Client = Application<StackExchangeState>;
+export type StackExchangeClient = Application<StackExchangeState>;

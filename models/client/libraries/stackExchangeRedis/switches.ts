@@ -1,16 +1,18 @@
 /** How StackExchange.Redis asks the Sentinels for the master: when it connects, and in `SwitchPrimary`. */
+
+import type { HostPort } from '../../../network/address.ts';
 import type { Host } from '../../../process.ts';
 import { authenticate } from '../../authenticate.ts';
-import { closeLink, type Endpoint, NEVER, openLink, reject } from '../application.ts';
+import { closeLink, NEVER, openLink, reject } from '../application.ts';
 import { addBridge, findBridge, submit } from './bridge.ts';
 import { createMultiplexer, reconfigure, selectMaster } from './multiplexer.ts';
-import type { Client, Query, Switch } from './state.ts';
+import type { PrimarySwitch, SentinelQuery, StackExchangeClient } from './state.ts';
 
 /** After a server's connection has failed, the pause between two switches. */
 const POLL_INTERVAL_US = 1_000_000;
 
 /** Starts `ConnectAsync`, which first connects to all Sentinels. */
-export function startConnecting(client: Client, host: Host): void {
+export function startConnecting(client: StackExchangeClient, host: Host): void {
   const { state, spec, rng } = client;
   state.phase = 'connecting';
   state.refusal = null;
@@ -22,7 +24,7 @@ export function startConnecting(client: Client, host: Host): void {
 }
 
 /** `ConnectAsync` throws. The application calls it again for its next write. */
-function failConnecting(client: Client, host: Host): void {
+function failConnecting(client: StackExchangeClient, host: Host): void {
   const { state } = client;
   for (const { link } of [...state.sentinels.bridges, ...state.servers.bridges]) closeLink(host, link);
   state.sentinels = createMultiplexer(null);
@@ -35,7 +37,7 @@ function failConnecting(client: Client, host: Host): void {
 }
 
 /** Listens for +switch-master on one Sentinel, unless it does already. */
-export function subscribe({ state }: Client, host: Host): void {
+export function subscribe({ state }: StackExchangeClient, host: Host): void {
   const bridge = state.subscription === null ? selectMaster(state.sentinels) : undefined;
   if (bridge?.phase !== 'connected') return;
   state.subscription = openLink(host, bridge.endpoint);
@@ -45,22 +47,22 @@ export function subscribe({ state }: Client, host: Host): void {
   host.send(connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
 }
 
-export function unsubscribe({ state }: Client, host: Host): void {
+export function unsubscribe({ state }: StackExchangeClient, host: Host): void {
   closeLink(host, state.subscription);
   state.subscription = null;
 }
 
-export function startSwitch(client: Client, host: Host, cause: Switch['cause']): void {
-  const thread: Switch = { cause, waitsFor: 'sentinels', master: null };
+export function startSwitch(client: StackExchangeClient, host: Host, cause: PrimarySwitch['cause']): void {
+  const thread: PrimarySwitch = { cause, waitsFor: 'sentinels', master: null };
   client.state.switches.push(thread);
   ask(client, host, thread, 'GET-MASTER-ADDR-BY-NAME');
 }
 
 function ask(
-  client: Client,
+  client: StackExchangeClient,
   host: Host,
-  thread: Switch,
-  question: Query['question'],
+  thread: PrimarySwitch,
+  question: SentinelQuery['question'],
   isRepeat = false,
 ): void {
   const { state } = client;
@@ -72,7 +74,7 @@ function ask(
 }
 
 /** Continues the threads whose wait is over. */
-export function continueSwitches(client: Client, host: Host): void {
+export function continueSwitches(client: StackExchangeClient, host: Host): void {
   const { state } = client;
   for (const thread of [...state.switches]) {
     const { waitsFor } = thread;
@@ -87,13 +89,13 @@ export function continueSwitches(client: Client, host: Host): void {
   }
 }
 
-function onSentinelsConnected(client: Client, host: Host, thread: Switch): void {
+function onSentinelsConnected(client: StackExchangeClient, host: Host, thread: PrimarySwitch): void {
   if (client.state.sentinels.bridges.every(({ isUnresponsive }) => isUnresponsive))
     failConnecting(client, host);
   else ask(client, host, thread, 'GET-MASTER-ADDR-BY-NAME');
 }
 
-function onServersConnected(client: Client, host: Host, thread: Switch): void {
+function onServersConnected(client: StackExchangeClient, host: Host, thread: PrimarySwitch): void {
   const { state } = client;
   const isNobodyUp = state.servers.bridges.every(({ isUnresponsive }) => isUnresponsive);
   if (isNobodyUp || findBridge(state.servers, thread.master!)!.isReplica) {
@@ -106,14 +108,19 @@ function onServersConnected(client: Client, host: Host, thread: Switch): void {
 }
 
 /** Hands the current write to a node that the multiplexer takes for the master. */
-export function route(client: Client, host: Host): void {
+export function route(client: StackExchangeClient, host: Host): void {
   const bridge = selectMaster(client.state.servers);
   if (bridge === undefined) reject(client, host, 'NOMASTER');
   else submit(client, host, bridge, { purpose: 'write', id: client.sequence, createdUs: host.nowUs });
 }
 
 /** The answer of the first Sentinel in the list counts, even if it is older than the others. */
-function onAnswers(client: Client, host: Host, thread: Switch, query: Query): void {
+function onAnswers(
+  client: StackExchangeClient,
+  host: Host,
+  thread: PrimarySwitch,
+  query: SentinelQuery,
+): void {
   const { question, answers, isRepeat } = query;
   const answer = answers.find((each) => typeof each !== 'string');
   if (question === 'SENTINELS') {
@@ -126,7 +133,7 @@ function onAnswers(client: Client, host: Host, thread: Switch, query: Query): vo
   else endSwitch(client, host, thread);
 }
 
-function onMaster(client: Client, host: Host, thread: Switch, master: Endpoint): void {
+function onMaster(client: StackExchangeClient, host: Host, thread: PrimarySwitch, master: HostPort): void {
   const { state } = client;
   const named = findBridge(state.servers, master);
   thread.master = master;
@@ -141,26 +148,36 @@ function onMaster(client: Client, host: Host, thread: Switch, master: Endpoint):
   else awaitReconfiguration(client, host, thread, true);
 }
 
-function addServers(client: Client, host: Host, thread: Switch, replicas: readonly Endpoint[]): void {
+function addServers(
+  client: StackExchangeClient,
+  host: Host,
+  thread: PrimarySwitch,
+  replicas: readonly HostPort[],
+): void {
   for (const endpoint of [thread.master!, ...replicas]) {
     addBridge(client, host, client.state.servers, endpoint, client.spec);
   }
   awaitReconfiguration(client, host, thread, false);
 }
 
-function awaitReconfiguration(client: Client, host: Host, thread: Switch, checksRoles: boolean): void {
+function awaitReconfiguration(
+  client: StackExchangeClient,
+  host: Host,
+  thread: PrimarySwitch,
+  checksRoles: boolean,
+): void {
   if (reconfigure(client, host, client.state.servers, checksRoles)) thread.waitsFor = 'servers';
   else ask(client, host, thread, 'SENTINELS');
 }
 
-function addSentinels(client: Client, host: Host, endpoints: readonly Endpoint[]): void {
+function addSentinels(client: StackExchangeClient, host: Host, endpoints: readonly HostPort[]): void {
   const { sentinels } = client.state;
   const known = sentinels.bridges.length;
   for (const endpoint of endpoints) addBridge(client, host, sentinels, endpoint, client.spec.sentinels[0]!);
   if (sentinels.bridges.length > known) reconfigure(client, host, sentinels, true);
 }
 
-function endSwitch(client: Client, host: Host, thread: Switch): void {
+function endSwitch(client: StackExchangeClient, host: Host, thread: PrimarySwitch): void {
   const { state } = client;
   state.switches = state.switches.filter((each) => each !== thread);
   if (thread.cause === 'restored') startSwitch(client, host, 'event');

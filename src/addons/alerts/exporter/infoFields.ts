@@ -8,7 +8,7 @@ export interface InfoField {
   readonly isCounter: boolean;
 }
 
-interface Section {
+interface SectionMetrics {
   /** INFO field → metric name. */
   readonly gauges?: Readonly<Record<string, string>>;
   readonly counters?: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ interface Section {
 
 const sameNames = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, name]));
 
-const SECTIONS: Readonly<Record<string, Section>> = {
+const SECTIONS: Readonly<Record<string, SectionMetrics>> = {
   server: {
     gauges: sameNames('uptime_in_seconds', 'process_id', 'io_threads_active', 'hz', 'configured_hz'),
   },

@@ -5,14 +5,14 @@
 import type { Reply } from '../../../../models/commands.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
 import { memoize } from '../../../util/memoize.ts';
-import type { Labels } from '../promql/labels.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 import type { MasterReplies, Scrape } from './exporter.ts';
 import { INFO_FIELDS } from './infoFields.ts';
 import { CONFIG_METRICS, MASTER_METRICS } from './queries.ts';
 import { type ExporterSettings, releaseHas } from './settings.ts';
 
 /** Receives one sample. `name` is the metric name without the `redis_` prefix. */
-export type EmitSample = (name: string, value: number, labels?: Labels) => void;
+export type EmitSample = (name: string, value: number, labels?: SeriesLabels) => void;
 
 /** The number of databases that the exporter assumes if CONFIG GET fails. */
 const DEFAULT_DATABASES = 16;

@@ -13,7 +13,7 @@ export const SWITCH_VARIABLES = {
   'append-instance-role-label': 'APPEND_INSTANCE_ROLE_LABEL',
 } as const;
 
-export type Switch = keyof typeof SWITCH_VARIABLES;
+export type ExporterSwitch = keyof typeof SWITCH_VARIABLES;
 
 export interface ExporterSettings {
   /** The Compose service that the settings were read from. Null if they are assumed. */
@@ -21,7 +21,7 @@ export interface ExporterSettings {
   /** Empty if the image names no version. */
   readonly version: readonly number[];
   /** The boolean flags that are on. */
-  readonly switches: readonly Switch[];
+  readonly switches: readonly ExporterSwitch[];
   readonly namespace: string;
   /** False with `--config-command=-`. */
   readonly readsConfig: boolean;
@@ -58,7 +58,7 @@ const FIRST_RELEASES: Readonly<Record<string, string>> = {
   config_repl_backlog_size: '1.84',
 };
 
-const SWITCH_OF_METRIC: Readonly<Record<string, Switch>> = {
+const SWITCH_OF_METRIC: Readonly<Record<string, ExporterSwitch>> = {
   total_system_memory_bytes: 'include-system-metrics',
   sentinel_peer_info: 'include-sentinel-peer-info',
 };

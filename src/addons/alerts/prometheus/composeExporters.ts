@@ -7,8 +7,8 @@ import { serviceArgs } from '../../../input/compose/serviceArgs.ts';
 import {
   DEFAULT_EXPORTER,
   type ExporterSettings,
+  type ExporterSwitch,
   SWITCH_VARIABLES,
-  type Switch,
 } from '../exporter/settings.ts';
 
 export interface ComposeExporter {
@@ -40,7 +40,7 @@ function flagValue(service: ComposeService, flag: string, variable: string): str
 }
 
 /** Reads a flag as Go's `strconv.ParseBool` does. Any other value leaves the default. */
-function isSwitchOn(service: ComposeService, flag: Switch): boolean {
+function isSwitchOn(service: ComposeService, flag: ExporterSwitch): boolean {
   const value = flagValue(service, flag, VARIABLE_PREFIX + SWITCH_VARIABLES[flag]) ?? '';
   if (/^(1|t|T|true|True|TRUE)$/.test(value)) return true;
   return !/^(0|f|F|false|False|FALSE)$/.test(value) && DEFAULT_EXPORTER.switches.includes(flag);
@@ -63,7 +63,7 @@ function settingsOf(service: ComposeService): ExporterSettings {
   return {
     service: service.name,
     version: versionOf(service.image),
-    switches: (Object.keys(SWITCH_VARIABLES) as Switch[]).filter((flag) => isSwitchOn(service, flag)),
+    switches: (Object.keys(SWITCH_VARIABLES) as ExporterSwitch[]).filter((flag) => isSwitchOn(service, flag)),
     namespace: option('namespace', 'NAMESPACE') ?? DEFAULT_EXPORTER.namespace,
     readsConfig: option('config-command', 'CONFIG_COMMAND') !== '-',
     connectionTimeoutMs: timeoutMs > 0 ? timeoutMs : DEFAULT_EXPORTER.connectionTimeoutMs,

@@ -1,12 +1,12 @@
 /** The parts of a prometheus.yml that affect alerts. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import type { Labels } from '../promql/labels.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 import type { Relabeling } from './relabel.ts';
 
 export interface StaticTarget {
   /** The address as written in the file. */
   readonly address: string;
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly at: Position;
 }
 
@@ -16,7 +16,7 @@ export interface ScrapeJob {
   readonly everyMs: number;
   readonly timeoutMs: number;
   /** Initial labels of the job's targets, such as `__metrics_path__` and `__param_target`. */
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly targets: readonly StaticTarget[];
   readonly relabelings: readonly Relabeling[];
   /** `metric_relabel_configs`, applied to scraped series. */

@@ -10,7 +10,7 @@ import {
   readYaml,
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
-import type { Labels } from '../promql/labels.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 import type { PrometheusConfig, ScrapeJob, StaticTarget } from './config.ts';
 import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './configKeys.ts';
 import { readRelabelings } from './readRelabelings.ts';
@@ -24,7 +24,7 @@ export function isPrometheusConfig(root: YamlNode): boolean {
   return ['scrape_configs', 'rule_files', 'alerting'].some((key) => child(root, key) !== undefined);
 }
 
-function readStringMap(node: YamlNode | undefined): Labels {
+function readStringMap(node: YamlNode | undefined): SeriesLabels {
   return Object.fromEntries(
     entriesOf(node).map(([key, { value }]) => [key, value.kind === 'scalar' ? value.text : '']),
   );

@@ -2,7 +2,7 @@
  * Prometheus relabeling (`relabel_configs`): rewrites the labels of a target or series before they are
  * stored.
  */
-import type { Labels } from '../promql/labels.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 
 export const RELABEL_ACTIONS = [
   ...(['replace', 'keep', 'drop', 'keepequal', 'dropequal'] as const),
@@ -29,16 +29,16 @@ function expandTemplate(template: string, match: RegExpExecArray): string {
 }
 
 /** Sets a label. An empty value removes it. */
-function withLabel(labels: Labels, name: string, value: string): Labels {
+function withLabel(labels: SeriesLabels, name: string, value: string): SeriesLabels {
   const { [name]: _before, ...others } = labels;
   return value === '' ? others : { ...others, [name]: value };
 }
 
-function filterLabels(labels: Labels, isKept: (name: string) => boolean): Labels {
+function filterLabels(labels: SeriesLabels, isKept: (name: string) => boolean): SeriesLabels {
   return Object.fromEntries(Object.entries(labels).filter(([name]) => isKept(name)));
 }
 
-function applyRule(labels: Labels, rule: Relabeling): Labels | null {
+function applyRule(labels: SeriesLabels, rule: Relabeling): SeriesLabels | null {
   const { action, pattern, target, replacement } = rule;
   const text = rule.sources.map((name) => labels[name] ?? '').join(rule.separator);
   const match = pattern.exec(text);
@@ -71,8 +71,8 @@ function applyRule(labels: Labels, rule: Relabeling): Labels | null {
 }
 
 /** Applies the rules in order. Returns null if a rule drops the target or series. */
-export function applyRelabelings(labels: Labels, rules: readonly Relabeling[]): Labels | null {
-  let current: Labels | null = labels;
+export function applyRelabelings(labels: SeriesLabels, rules: readonly Relabeling[]): SeriesLabels | null {
+  let current: SeriesLabels | null = labels;
   for (const rule of rules) {
     if (current === null) return null;
     current = applyRule(current, rule);

@@ -12,7 +12,7 @@ import {
   type ScrapeTarget,
   targetsForAllNodes,
 } from '../prometheusSetup.ts';
-import { type Labels, omitLabels } from '../promql/labels.ts';
+import { omitLabels, type SeriesLabels } from '../promql/labels.ts';
 import { type ComposeExporter, findComposeExporters } from './composeExporters.ts';
 import type { PrometheusConfig, ScrapeJob, StaticTarget } from './config.ts';
 import { applyRelabelings } from './relabel.ts';
@@ -28,7 +28,7 @@ function parseAddress(address: string): { readonly host: string; readonly port: 
 }
 
 /** Returns the labels that Prometheus stores. Labels that start with `__` are used only for scraping. */
-function storedLabels(labels: Labels): Labels {
+function storedLabels(labels: SeriesLabels): SeriesLabels {
   const hidden = Object.keys(labels).filter((name) => name.startsWith('__'));
   return { instance: labels.__address__ ?? '', ...omitLabels(labels, hidden) };
 }
@@ -71,7 +71,7 @@ class TargetResolver {
    * address it was started with, else the server on its own host.
    */
   #resolveNode(
-    { __param_target: targetParam, __address__: exporter = '' }: Labels,
+    { __param_target: targetParam, __address__: exporter = '' }: SeriesLabels,
     { at, address }: StaticTarget,
   ): Pick<ScrapeTarget, 'node' | 'isDown' | 'exporter' | 'isStateless'> {
     const { redis, sentinels } = this.#deployment;

@@ -3,7 +3,7 @@
  * bottom k series of each group.
  */
 import type { Aggregation } from './expression.ts';
-import { type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
+import { labelsKey, NAME_LABEL, omitLabels, pickLabels, type SeriesLabels } from './labels.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
 import type { MetricSample, Vector } from './vector.ts';
 
@@ -36,7 +36,7 @@ export function aggregate(
   vector: Vector,
   parameter: number,
 ): Vector {
-  const groups = new Map<string, { readonly labels: Labels; readonly samples: MetricSample[] }>();
+  const groups = new Map<string, { readonly labels: SeriesLabels; readonly samples: MetricSample[] }>();
   for (const sample of vector) {
     const labels = isWithout
       ? omitLabels(sample.labels, [...names, NAME_LABEL])

@@ -1,14 +1,14 @@
 /** Evaluates a PromQL expression at one instant, on the samples stored up to that instant. */
 import { aggregate } from './aggregations.ts';
-import type { Expression } from './expression.ts';
-import { callFunction, type EvaluationContext, type Value } from './functions.ts';
+import type { PromqlExpression } from './expression.ts';
+import { callFunction, type EvaluationContext, type PromqlValue } from './functions.ts';
 import { dropMetricName } from './labels.ts';
 import { applyBinaryOperator } from './operators.ts';
 import { currentSampleIndex } from './seriesStore.ts';
 import { assertDistinctLabels, type Vector } from './vector.ts';
 
 /** @throws EvaluationError if the evaluation would also fail in Prometheus. */
-export function evaluate(expression: Expression, context: EvaluationContext): Value {
+export function evaluate(expression: PromqlExpression, context: EvaluationContext): PromqlValue {
   switch (expression.kind) {
     case 'number':
       return expression.value;

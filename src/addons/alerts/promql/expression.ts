@@ -1,8 +1,8 @@
 /** Syntax tree of the supported subset of PromQL. */
 
-export type ValueType = 'scalar' | 'vector' | 'range' | 'text';
+export type PromqlType = 'scalar' | 'vector' | 'range' | 'text';
 
-export interface Matcher {
+export interface LabelMatcher {
   readonly label: string;
   readonly operator: '=' | '!=' | '=~' | '!~';
   readonly value: string;
@@ -14,7 +14,7 @@ export interface Selector {
   readonly kind: 'selector';
   /** Metric name. Null matches any metric. */
   readonly metric: string | null;
-  readonly matchers: readonly Matcher[];
+  readonly matchers: readonly LabelMatcher[];
   /**
    * Length of a range selector. Null for an instant selector, which takes the latest sample of each series.
    */
@@ -35,8 +35,8 @@ export interface VectorMatching {
 export interface Binary {
   readonly kind: 'binary';
   readonly operator: string;
-  readonly left: Expression;
-  readonly right: Expression;
+  readonly left: PromqlExpression;
+  readonly right: PromqlExpression;
   readonly isBool: boolean;
   readonly matching: VectorMatching;
 }
@@ -46,27 +46,27 @@ export interface Aggregation {
   readonly operator: string;
   readonly labels: readonly string[];
   readonly isWithout: boolean;
-  readonly parameter: Expression | null;
-  readonly of: Expression;
+  readonly parameter: PromqlExpression | null;
+  readonly of: PromqlExpression;
 }
 
-export interface Call {
+export interface PromqlCall {
   readonly kind: 'call';
   readonly name: string;
-  readonly parameters: readonly Expression[];
+  readonly parameters: readonly PromqlExpression[];
 }
 
-export type Expression =
+export type PromqlExpression =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'negative'; readonly of: Expression }
+  | { readonly kind: 'negative'; readonly of: PromqlExpression }
   | Selector
   | Binary
   | Aggregation
-  | Call;
+  | PromqlCall;
 
 /** All selectors of an expression, from left to right. */
-export function selectorsOf(expression: Expression): readonly Selector[] {
+export function selectorsOf(expression: PromqlExpression): readonly Selector[] {
   switch (expression.kind) {
     case 'selector':
       return [expression];

@@ -1,6 +1,6 @@
 /** The supported PromQL functions: their signatures and implementations. */
-import type { Call, Expression, Selector, ValueType } from './expression.ts';
-import { dropMetricName, type Labels, NAME_LABEL } from './labels.ts';
+import type { PromqlCall, PromqlExpression, PromqlType, Selector } from './expression.ts';
+import { dropMetricName, NAME_LABEL, type SeriesLabels } from './labels.ts';
 import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';
 import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './seriesStore.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
@@ -14,15 +14,19 @@ export interface EvaluationContext {
   readonly zeroUnixMs: number;
 }
 
-export type Value = number | string | Vector;
-type Evaluate = (expression: Expression, context: EvaluationContext) => Value;
+export type PromqlValue = number | string | Vector;
+type Evaluate = (expression: PromqlExpression, context: EvaluationContext) => PromqlValue;
 
 interface FunctionDefinition {
-  readonly takes: readonly ValueType[];
+  readonly takes: readonly PromqlType[];
   /** Number of trailing parameters that may be omitted. */
   readonly optional?: number;
-  readonly gives: ValueType;
-  readonly call: (parameters: readonly Expression[], context: EvaluationContext, evaluate: Evaluate) => Value;
+  readonly gives: PromqlType;
+  readonly call: (
+    parameters: readonly PromqlExpression[],
+    context: EvaluationContext,
+    evaluate: Evaluate,
+  ) => PromqlValue;
 }
 
 /** Defines a function that maps each sample of a vector. Further parameters are scalars. */
@@ -32,7 +36,7 @@ function elementwise(
   optional = 0,
 ): FunctionDefinition {
   return {
-    takes: ['vector', ...new Array<ValueType>(scalarCount).fill('scalar')],
+    takes: ['vector', ...new Array<PromqlType>(scalarCount).fill('scalar')],
     optional,
     gives: 'vector',
     call: ([of, ...rest], context, evaluate) => {
@@ -55,7 +59,7 @@ function mapRanges(
   selector: Selector,
   { store, atMs }: EvaluationContext,
   compute: (samples: Samples, span: TimeRange) => number | null,
-  nameOf: (labels: Labels) => Labels = dropMetricName,
+  nameOf: (labels: SeriesLabels) => SeriesLabels = dropMetricName,
 ): Vector {
   const span = { untilMs: atMs - selector.offsetMs, rangeMs: selector.rangeMs! };
   return store.select(selector).flatMap((series): MetricSample[] => {
@@ -92,7 +96,7 @@ function countSteps(isStep: (before: number, after: number) => boolean): Functio
  * Returns the labels of an `absent` result: those that the selector fixes with a single non-empty `=`
  * matcher.
  */
-function absentLabels(of: Expression): Labels {
+function absentLabels(of: PromqlExpression): SeriesLabels {
   if (of.kind !== 'selector') return {};
   const equalityMatchers = of.matchers.filter(
     ({ label, operator, value }) =>
@@ -227,9 +231,9 @@ export function signatureOf(
 }
 
 export function callFunction(
-  { name, parameters }: Call,
+  { name, parameters }: PromqlCall,
   context: EvaluationContext,
   evaluate: Evaluate,
-): Value {
+): PromqlValue {
   return FUNCTIONS[name]!.call(parameters, context, evaluate);
 }

@@ -1,11 +1,18 @@
 /** PromQL binary operators on scalars and vectors: arithmetic, comparison and set operators. */
 import type { Binary, VectorMatching } from './expression.ts';
-import { dropMetricName, type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
+import {
+  dropMetricName,
+  labelsKey,
+  NAME_LABEL,
+  omitLabels,
+  pickLabels,
+  type SeriesLabels,
+} from './labels.ts';
 import { EvaluationError, type MetricSample, type Vector } from './vector.ts';
 
-type Operation = (left: number, right: number) => number;
+type BinaryOperation = (left: number, right: number) => number;
 
-const ARITHMETIC: Readonly<Record<string, Operation>> = {
+const ARITHMETIC: Readonly<Record<string, BinaryOperation>> = {
   '+': (left, right) => left + right,
   '-': (left, right) => left - right,
   '*': (left, right) => left * right,
@@ -79,7 +86,7 @@ export function applyBinaryOperator(
 }
 
 /** Returns a key that is equal for samples that match under `on` or `ignoring`. */
-function matchKey(labels: Labels, { labels: names, isOn }: VectorMatching): string {
+function matchKey(labels: SeriesLabels, { labels: names, isOn }: VectorMatching): string {
   return labelsKey(isOn ? pickLabels(labels, names) : omitLabels(labels, [...names, NAME_LABEL]));
 }
 
@@ -121,7 +128,7 @@ function applyVectorMatching(binary: Binary, left: Vector, right: Vector): Vecto
   return result;
 }
 
-function resultLabels(binary: Binary, many: Labels, one: Labels): Labels {
+function resultLabels(binary: Binary, many: SeriesLabels, one: SeriesLabels): SeriesLabels {
   const { matching } = binary;
   const baseLabels = keepsName(binary) ? many : dropMetricName(many);
   if (matching.many === null) {

@@ -7,7 +7,7 @@ import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { AGGREGATIONS_WITH_PARAMETER, isAggregation } from './aggregations.ts';
 import { anchoredPattern } from './anchoredPattern.ts';
 import { parsePrometheusDuration } from './duration.ts';
-import type { Expression, Matcher, Selector, ValueType, VectorMatching } from './expression.ts';
+import type { LabelMatcher, PromqlExpression, PromqlType, Selector, VectorMatching } from './expression.ts';
 import { FUNCTION_NAMES, signatureOf } from './functions.ts';
 import { NAME_LABEL } from './labels.ts';
 import { isComparison, SET_OPERATORS } from './operators.ts';
@@ -43,7 +43,7 @@ class ExpressionReader {
    * Converts a syntax node. The grammar wraps a range or offset around the whole preceding expression,
    * although it applies only to the last selector; `suffix` carries it down to that selector.
    */
-  read(node: SyntaxNode, suffix: Suffix | null = null): Expression {
+  read(node: SyntaxNode, suffix: Suffix | null = null): PromqlExpression {
     if (suffix !== null && !TAKES_SUFFIX.includes(node.name)) {
       this.#reject(node, 'only a selector can have a range or an offset');
     }
@@ -95,7 +95,11 @@ class ExpressionReader {
     return this.#text.slice(from, to);
   }
 
-  #readTyped(node: SyntaxNode, allowedTypes: readonly ValueType[], suffix: Suffix | null = null): Expression {
+  #readTyped(
+    node: SyntaxNode,
+    allowedTypes: readonly PromqlType[],
+    suffix: Suffix | null = null,
+  ): PromqlExpression {
     const expression = this.read(node, suffix);
     const type = typeOf(expression);
     if (!allowedTypes.includes(type)) {
@@ -142,7 +146,7 @@ class ExpressionReader {
     return { kind: 'selector', metric, matchers, rangeMs: null, offsetMs: 0 };
   }
 
-  #matcher(node: SyntaxNode): Matcher {
+  #matcher(node: SyntaxNode): LabelMatcher {
     const [label, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
     if (value === undefined) {
       // A quoted name without an operator is the metric name.
@@ -154,7 +158,7 @@ class ExpressionReader {
       };
     }
     const matchValue = this.#string(value);
-    const sign = this.#textOf(operator) as Matcher['operator'];
+    const sign = this.#textOf(operator) as LabelMatcher['operator'];
     const labelName =
       label.name === 'QuotedLabelName' ? this.#string(label.firstChild ?? label) : this.#textOf(label);
     return {
@@ -171,14 +175,14 @@ class ExpressionReader {
     );
   }
 
-  #binary(node: SyntaxNode, suffix: Suffix | null): Expression {
+  #binary(node: SyntaxNode, suffix: Suffix | null): PromqlExpression {
     const children = childrenOf(node);
     const [first, sign] = children as [SyntaxNode, SyntaxNode];
     const operator = this.#textOf(sign).toLowerCase();
     const fill = node.getChild('FillModifier');
     if (fill !== null) this.#unsupported(fill, 'sentinelsim does not evaluate fill');
     const isSet = SET_OPERATORS.includes(operator);
-    const types: ValueType[] = isSet ? ['vector'] : ['scalar', 'vector'];
+    const types: PromqlType[] = isSet ? ['vector'] : ['scalar', 'vector'];
     const left = this.#readTyped(first, types);
     const right = this.#readTyped(node.lastChild!, types, suffix);
     const isBool = node.getChild('BoolModifier') !== null;
@@ -212,7 +216,7 @@ class ExpressionReader {
     );
   }
 
-  #aggregation(node: SyntaxNode): Expression {
+  #aggregation(node: SyntaxNode): PromqlExpression {
     const sign = node.getChild('AggregateOp')!;
     const operator = this.#textOf(sign).toLowerCase();
     if (!isAggregation(operator)) this.#unsupported(sign, `sentinelsim does not evaluate ${operator}`);
@@ -231,7 +235,7 @@ class ExpressionReader {
     };
   }
 
-  #call(node: SyntaxNode): Expression {
+  #call(node: SyntaxNode): PromqlExpression {
     const identifier = node.getChild('FunctionIdentifier')!;
     const name = this.#textOf(identifier);
     const signature = signatureOf(name);
@@ -265,7 +269,7 @@ const UNSUPPORTED_FEATURES: Readonly<Record<string, string>> = {
   SmoothedExpr: 'smoothed',
 };
 
-const TYPE_DESCRIPTIONS: Readonly<Record<ValueType, string>> = {
+const TYPE_DESCRIPTIONS: Readonly<Record<PromqlType, string>> = {
   scalar: 'a scalar',
   vector: 'an instant vector',
   range: 'a range vector',
@@ -280,7 +284,7 @@ function childrenOf(node: SyntaxNode | null): SyntaxNode[] {
   return children;
 }
 
-export function typeOf(expression: Expression): ValueType {
+export function typeOf(expression: PromqlExpression): PromqlType {
   switch (expression.kind) {
     case 'number':
       return 'scalar';
@@ -302,7 +306,7 @@ export function typeOf(expression: Expression): ValueType {
 }
 
 /** @throws ExpressionError if the expression is invalid or not supported. */
-export function parseExpression(text: string): Expression {
+export function parseExpression(text: string): PromqlExpression {
   const tree = parser.parse(text);
   let errorNode: SyntaxNode | null = null;
   tree.iterate({

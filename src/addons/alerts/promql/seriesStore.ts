@@ -1,10 +1,10 @@
 /** An in-memory store of Prometheus time series. Times are milliseconds after time zero of the run. */
 import type { Selector } from './expression.ts';
-import { type Labels, labelsKey, NAME_LABEL } from './labels.ts';
+import { labelsKey, NAME_LABEL, type SeriesLabels } from './labels.ts';
 
 /** A series, with its samples in time order. */
 export interface Series {
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   atMs: number[];
   /** Null is a staleness marker: the series ends at that time. */
   values: (number | null)[];
@@ -16,12 +16,12 @@ const LOOKBACK_MS = 300_000;
 export class SeriesStore {
   readonly #byName = new Map<string, Map<string, Series>>();
 
-  append(labels: Labels, value: number | null, atMs: number): void {
+  append(labels: SeriesLabels, value: number | null, atMs: number): void {
     appendSample(this.seriesOf(labels), value, atMs);
   }
 
   /** Returns the series with these labels, creating an empty one if needed. */
-  seriesOf(labels: Labels): Series {
+  seriesOf(labels: SeriesLabels): Series {
     const name = labels[NAME_LABEL]!;
     let family = this.#byName.get(name);
     if (family === undefined) {

@@ -1,8 +1,8 @@
 /** PromQL instant vectors: one value per label set. */
-import { type Labels, labelsKey } from './labels.ts';
+import { labelsKey, type SeriesLabels } from './labels.ts';
 
 export interface MetricSample {
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly value: number;
 }
 

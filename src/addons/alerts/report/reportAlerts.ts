@@ -61,13 +61,13 @@ function footerOf(
 }
 
 /** The text to print and the exit status. */
-type Report = readonly [text: string, status: number];
+type AlertReport = readonly [text: string, status: number];
 
 function scenarioReport(
   { json, runs }: AlertsRequest,
   results: readonly AlertRunResult[],
   view: AlertView,
-): Report {
+): AlertReport {
   const { ruleSet } = view;
   const alerts = summarizeAlertTimes(
     results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
@@ -83,7 +83,7 @@ function faultsReport(
   results: FaultResults,
   view: AlertView,
   knownFailures: readonly KnownFailure[],
-): Report {
+): AlertReport {
   const { ruleSet } = view;
   const verdicts = assessAlerts(results, ruleSet);
   const verdict = alertingVerdictOf(verdicts, knownFailures);

@@ -1,7 +1,7 @@
 /**
  * Go templates in labels and annotations: validates them as Prometheus does, and expands the simplest ones.
  */
-import type { Labels } from '../promql/labels.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 
 const VARIABLES = ['labels', 'externalLabels', 'externalURL', 'value'];
 const BLOCKS = ['if', 'range', 'with', 'define', 'block'];
@@ -54,7 +54,7 @@ function valueText(value: number): string {
  * Expands `{{ $labels.instance }}` and `{{ $value }}` in a label value. Labels matter because they
  * distinguish one alert from another.
  */
-export function expandLabelTemplate(text: string, labels: Labels, value: number): string {
+export function expandLabelTemplate(text: string, labels: SeriesLabels, value: number): string {
   return text.replace(
     /\{\{\s*(?:\$labels|\.Labels)\.(\w+)\s*\}\}|\{\{\s*(?:\$value|\.Value)\s*\}\}/g,
     (_all, name) => (name === undefined ? valueText(value) : (labels[name] ?? '')),

@@ -4,14 +4,14 @@
  */
 import { evaluate } from '../promql/evaluate.ts';
 import type { EvaluationContext } from '../promql/functions.ts';
-import { type Labels, labelsKey, NAME_LABEL, omitLabels } from '../promql/labels.ts';
+import { labelsKey, NAME_LABEL, omitLabels, type SeriesLabels } from '../promql/labels.ts';
 import type { SeriesStore } from '../promql/seriesStore.ts';
 import { assertDistinctLabels, EvaluationError, type Vector } from '../promql/vector.ts';
 import { expandLabelTemplate } from './goTemplate.ts';
 import type { PrometheusRule, RuleGroup } from './rule.ts';
 
 interface ActiveAlert {
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly sinceMs: number;
   isFiring: boolean;
   /** Since when the alert fires only because of `keep_firing_for`. Null while its expression holds. */
@@ -21,7 +21,7 @@ interface ActiveAlert {
 /** An alert that is firing at one evaluation. */
 export interface Firing {
   readonly alert: string;
-  readonly labels: Labels;
+  readonly labels: SeriesLabels;
   readonly atMs: number;
 }
 
@@ -31,7 +31,7 @@ export class GroupEvaluator {
   readonly everyMs: number;
   nextMs: number;
   readonly #active: ReadonlyMap<PrometheusRule, Map<string, ActiveAlert>>;
-  readonly #recorded = new Map<PrometheusRule, Map<string, Labels>>();
+  readonly #recorded = new Map<PrometheusRule, Map<string, SeriesLabels>>();
 
   constructor(group: RuleGroup, everyMs: number, firstMs: number) {
     this.group = group;
@@ -90,7 +90,9 @@ function keepsFiring(alert: ActiveAlert, { keepFiringForMs }: PrometheusRule, at
 }
 
 /** Returns a function that expands the templates in a rule's labels for one alert. */
-function compileLabelTemplates(ruleLabels: Labels): (labels: Labels, value: number) => Labels {
+function compileLabelTemplates(
+  ruleLabels: SeriesLabels,
+): (labels: SeriesLabels, value: number) => SeriesLabels {
   const texts = Object.entries(ruleLabels);
   if (!texts.some(([, text]) => text.includes('{{'))) return () => ruleLabels;
   return (labels, value) =>

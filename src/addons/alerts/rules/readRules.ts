@@ -8,8 +8,8 @@ import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../../ut
 import { EXPORTED_METRICS } from '../exporter/queries.ts';
 import { metricsNamedBy, whyNotModelled } from '../exporter/unmodelledMetrics.ts';
 import { readDurationMs, rejectUnknownKeys } from '../prometheus/readValues.ts';
-import { type Expression, type Selector, selectorsOf } from '../promql/expression.ts';
-import type { Labels } from '../promql/labels.ts';
+import { type PromqlExpression, type Selector, selectorsOf } from '../promql/expression.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 import { ExpressionError, parseExpression, typeOf } from '../promql/parse.ts';
 import type { PrometheusRule, RuleGroup, RuleSet, SkippedRule } from './rule.ts';
 import { validateGroupNames, validateRule } from './validateRules.ts';
@@ -56,7 +56,7 @@ function positionInScalar(node: YamlNode, offset: number, lines: readonly string
   return { ...at, line, column: indent - textIndent + before.at(-1)!.length + 1 };
 }
 
-function readExpression(node: YamlNode, name: string, file: RuleFileContext): Expression | null {
+function readExpression(node: YamlNode, name: string, file: RuleFileContext): PromqlExpression | null {
   const exprNode = child(node, 'expr');
   const text = childText(node, 'expr') ?? '';
   if (exprNode === undefined || text.trim() === '') {
@@ -78,7 +78,7 @@ function readExpression(node: YamlNode, name: string, file: RuleFileContext): Ex
   }
 }
 
-function readLabels(node: YamlNode): Labels {
+function readLabels(node: YamlNode): SeriesLabels {
   return Object.fromEntries(
     entriesOf(child(node, 'labels')).map(([key, { value }]) => [
       key,

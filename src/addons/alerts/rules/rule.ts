@@ -1,14 +1,14 @@
 /** Types for parsed Prometheus alerting and recording rules. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import type { Expression } from '../promql/expression.ts';
-import type { Labels } from '../promql/labels.ts';
+import type { PromqlExpression } from '../promql/expression.ts';
+import type { SeriesLabels } from '../promql/labels.ts';
 
 export interface PrometheusRule {
   readonly kind: 'alert' | 'record';
   readonly name: string;
   readonly at: Position;
-  readonly expression: Expression;
-  readonly labels: Labels;
+  readonly expression: PromqlExpression;
+  readonly labels: SeriesLabels;
   readonly forMs: number;
   readonly keepFiringForMs: number;
 }

@@ -18,7 +18,7 @@ import type { SimulationContext } from '../../../simulation/run/simulationContex
 import { toMs } from '../../../util/time.ts';
 import type { ExternalHost } from './externalHost.ts';
 
-interface Position {
+interface ReplicationPosition {
   readonly replId: string;
   readonly offset: number;
 }
@@ -28,14 +28,14 @@ export interface AcknowledgedWrite {
   readonly atUs: number;
   readonly by: string;
   /** Null for a write to a replica, which enters no stream. */
-  readonly position: Position | null;
+  readonly position: ReplicationPosition | null;
 }
 
 /**
  * The data with which a replication history began: that of another history up to an offset, none of the outside
  * code's, or what a server read from a file that names no position, such as an AOF.
  */
-type Origin = Position | 'nothing' | 'unknown';
+type HistoryOrigin = ReplicationPosition | 'nothing' | 'unknown';
 
 interface Watched {
   readonly writes: AcknowledgedWrite[];
@@ -47,7 +47,7 @@ interface Watched {
 }
 
 /** A server as it was when it last answered a command or finished a stimulus. */
-interface Seen extends Position {
+interface Seen extends ReplicationPosition {
   readonly state: RedisState;
   readonly commands: number;
   readonly dirty: number;
@@ -63,7 +63,7 @@ export class ExternalWrites implements TrafficObserver {
   /** By process. */
   readonly #seen = new Map<number, Seen>();
   readonly #beforeCommand = new Map<number, Seen | undefined>();
-  readonly #origins = new Map<string, Origin>();
+  readonly #origins = new Map<string, HistoryOrigin>();
 
   constructor(context: SimulationContext) {
     this.#context = context;
@@ -138,9 +138,12 @@ export class ExternalWrites implements TrafficObserver {
   }
 
   /** The last offset that a server's data includes, for each history that it derives from. */
-  #historyOf({ replId, offset }: Position): { keptUntil: Map<string, number>; isComplete: boolean } {
+  #historyOf({ replId, offset }: ReplicationPosition): {
+    keptUntil: Map<string, number>;
+    isComplete: boolean;
+  } {
     const keptUntil = new Map<string, number>();
-    let origin: Origin = { replId, offset };
+    let origin: HistoryOrigin = { replId, offset };
     while (typeof origin === 'object' && !keptUntil.has(origin.replId)) {
       keptUntil.set(origin.replId, origin.offset);
       origin = this.#origins.get(origin.replId) ?? 'unknown';
@@ -184,7 +187,7 @@ export class ExternalWrites implements TrafficObserver {
   }
 }
 
-function originOf(state: RedisState, before: Seen | undefined): Origin {
+function originOf(state: RedisState, before: Seen | undefined): HistoryOrigin {
   if (state.replId2 !== NO_REPLID) return { replId: state.replId2, offset: state.secondOffset - 1 };
   // A master takes a new id, but keeps its data, when it creates or frees its backlog.
   if (before?.state === state && !before.isReplica)

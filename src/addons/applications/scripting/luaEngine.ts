@@ -46,7 +46,7 @@ function withoutTailCalls(source: string): string {
 }
 
 /** One for the whole process, because an instance takes 64 MB. */
-class Interpreter {
+class LuaInterpreter {
   readonly #lua: Library.LuaEngine;
   readonly #memory: Uint8Array;
   /** The used part of the memory before any script ran. */
@@ -180,10 +180,10 @@ function formatUnsigned(digits: string, conversion: string): string {
   return conversion === 'X' ? text.toUpperCase() : text;
 }
 
-let loading: Promise<() => Interpreter> | undefined;
+let loading: Promise<() => LuaInterpreter> | undefined;
 
 /** Only reading the module is asynchronous. The interpreter starts when the first script needs it. */
-async function loadInterpreter(): Promise<() => Interpreter> {
+async function loadInterpreter(): Promise<() => LuaInterpreter> {
   const library: typeof Library = createRequire(import.meta.url)(fileURLToPath(distFile('lua/engine.cjs')));
   const wasmBytes = readFileSync(distFile('lua/engine.wasm'));
   const module = await library.load({
@@ -191,8 +191,8 @@ async function loadInterpreter(): Promise<() => Interpreter> {
     profile: 'redis-7.0',
     limits: { maxFuel: MAX_INSTRUCTIONS },
   });
-  let interpreter: Interpreter | undefined;
-  return () => (interpreter ??= new Interpreter(library, module));
+  let interpreter: LuaInterpreter | undefined;
+  return () => (interpreter ??= new LuaInterpreter(library, module));
 }
 
 /** Call it once for each simulation. Only the first call of a process takes time. */

@@ -9,11 +9,10 @@ import {
   type Reply,
   type Request,
 } from '../../../../models/commands.ts';
-import { isNumeric, LOOPBACK } from '../../../../models/network/address.ts';
+import { type HostPort, isNumeric, LOOPBACK } from '../../../../models/network/address.ts';
 import { pairsOf } from '../../../../models/pairs.ts';
 import { renderInfo } from '../../../../models/redis/index.ts';
 import { bulk, integer } from '../../../../models/replies.ts';
-import type { HostPort } from '../../../domain/deployment/addressResolution.ts';
 
 /** The addresses as one node sees them. */
 export interface AddressView {

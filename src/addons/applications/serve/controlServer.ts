@@ -13,7 +13,7 @@ export interface Controlled {
   status(): object;
 }
 
-interface Answer {
+interface ControlResponse {
   readonly status: number;
   readonly body: object;
 }
@@ -21,7 +21,7 @@ interface Answer {
 const METHODS: Readonly<Record<string, string>> = { '/inject': 'POST', '/status': 'GET' };
 const EXAMPLE = '{"kill": "@master"}';
 
-const refuse = (status: number, error: string): Answer => ({ status, body: { error } });
+const refuse = (status: number, error: string): ControlResponse => ({ status, body: { error } });
 
 /** A browser names the page in `Origin` when it posts, and reports other requests of a page in `Sec-Fetch-Site`. */
 function isFromWebPage(request: IncomingMessage): boolean {
@@ -51,7 +51,7 @@ function causeText({ message, expected, hint }: Diagnostic): string {
     .join(' ');
 }
 
-function inject(cluster: Controlled, body: string): Answer {
+function inject(cluster: Controlled, body: string): ControlResponse {
   let entry: unknown;
   try {
     entry = JSON.parse(body);
@@ -73,7 +73,7 @@ function inject(cluster: Controlled, body: string): Answer {
   }
 }
 
-async function answer(cluster: Controlled, request: IncomingMessage, path: string): Promise<Answer> {
+async function answer(cluster: Controlled, request: IncomingMessage, path: string): Promise<ControlResponse> {
   if (isFromWebPage(request)) {
     return refuse(
       403,

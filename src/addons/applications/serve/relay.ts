@@ -1,7 +1,7 @@
 /** Carries one real TCP connection into the simulated network. */
 import type { Socket } from 'node:net';
 import type { Push, Reply } from '../../../../models/commands.ts';
-import type { HostPort } from '../../../domain/deployment/addressResolution.ts';
+import type { HostPort } from '../../../../models/network/address.ts';
 import { RespConnection } from '../../../domain/resp/respConnection.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import type { ExternalHost } from '../external/externalHost.ts';

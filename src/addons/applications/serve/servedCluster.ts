@@ -1,11 +1,10 @@
 /** A simulated cluster on loopback ports, paced by the machine's clock. */
 
 import type { Server } from 'node:http';
-import { LOOPBACK } from '../../../../models/network/address.ts';
+import { type HostPort, LOOPBACK } from '../../../../models/network/address.ts';
 import { type RedisState, redisView } from '../../../../models/redis/index.ts';
 import { listensOn } from '../../../../models/tls.ts';
-import type { HostPort } from '../../../domain/deployment/addressResolution.ts';
-import type { RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
+import type { DeploymentNode } from '../../../domain/deployment/deployment.ts';
 import { DEFAULT_CLIENT } from '../../../domain/scenario/defaults.ts';
 import { readInjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -39,8 +38,6 @@ export interface ServedAddresses {
   readonly control: string;
 }
 
-type Node = RedisNode | SentinelNode;
-
 /** The simulated machine that all real connections come from. */
 const CLIENT_HOST = 'app';
 
@@ -60,7 +57,7 @@ export class ServedCluster {
   readonly #external: ExternalSimulation;
   readonly #options: ServeOptions;
   /** Sentinels first. */
-  readonly #ports: ReadonlyMap<Node, LoopbackPort>;
+  readonly #ports: ReadonlyMap<DeploymentNode, LoopbackPort>;
   readonly #deadPort = new LoopbackPort();
   readonly #control: Server = createControlServer(this);
   /** The value of `performance.now()` at which the servers' clocks show time zero. */
@@ -211,14 +208,14 @@ export class ServedCluster {
     }
   }
 
-  #addressOf(node: Node, from: string): HostPort {
+  #addressOf(node: DeploymentNode, from: string): HostPort {
     return { host: addressFor(from, node.name, this.simulation.cluster), port: node.config.port };
   }
 
-  #viewFrom(viewer: Node): AddressView {
+  #viewFrom(viewer: DeploymentNode): AddressView {
     const { cluster } = this.simulation;
     const ports = [...this.#ports];
-    const machineOf = ({ name }: Node) => processOf(cluster, name).machine;
+    const machineOf = ({ name }: DeploymentNode) => processOf(cluster, name).machine;
     return {
       isSentinel: viewer.kind !== 'redis',
       ownPort: this.#ports.get(viewer)!.port,

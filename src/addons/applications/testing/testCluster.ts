@@ -17,7 +17,7 @@ import type { Duration } from './arguments.ts';
 import { type Endpoint, type MasterSettings, masterSettings, nodeEndpoints } from './connectionSettings.ts';
 import { isOutside, runInContext, type SimulatedContext, simulatedContext } from './runtime/context.ts';
 import { SimulationError } from './runtime/simulationError.ts';
-import type { TestRun } from './runtime/testRun.ts';
+import type { ApplicationTestRun } from './runtime/testRun.ts';
 import { type CompleteTestResult, type TestResult, testResultOf } from './testResult.ts';
 import { testSummaryOf } from './testSummary.ts';
 import { subscribe, type WaitOptions, waitForEvent } from './waitForEvent.ts';
@@ -77,7 +77,7 @@ export interface ConfiguredTestCluster extends TestClusterRun {
 
 export const SPARE_HOSTS = 16;
 
-export function contextOn(run: TestRun, hostName: string): SimulatedContext {
+export function contextOn(run: ApplicationTestRun, hostName: string): SimulatedContext {
   if (typeof hostName !== 'string' || !/^[\w][\w.-]*$/.test(hostName))
     throw new TypeError(
       `A host name consists of letters, digits, dots and dashes, unlike ${String(hostName)}.`,
@@ -94,15 +94,18 @@ export function contextOn(run: TestRun, hostName: string): SimulatedContext {
   return { run, hostName, host };
 }
 
-export function inject(run: TestRun, value: unknown, source: string): void {
+export function inject(run: ApplicationTestRun, value: unknown, source: string): void {
   const action = injectEntry(run.simulation, value, source, run.external.clientNames);
   if (action !== null && 'words' in action) run.prepareFor(action.words[0] ?? '');
 }
 
 /** Modules that opened a connection while they were loaded, and the run that the connection belongs to. */
-const connectedModules = processWide('connected modules', () => new WeakMap<object, WeakRef<TestRun>>());
+const connectedModules = processWide(
+  'connected modules',
+  () => new WeakMap<object, WeakRef<ApplicationTestRun>>(),
+);
 
-async function load<Module>(run: TestRun, importer: () => Module): Promise<Awaited<Module>> {
+async function load<Module>(run: ApplicationTestRun, importer: () => Module): Promise<Awaited<Module>> {
   const known = run.connections.length;
   const module = await run.load(importer);
   // Libraries connect a few promises after their constructor has returned.
@@ -118,7 +121,7 @@ async function load<Module>(run: TestRun, importer: () => Module): Promise<Await
   return module;
 }
 
-export function createTestCluster(run: TestRun, home: SimulatedContext): ConfiguredTestCluster {
+export function createTestCluster(run: ApplicationTestRun, home: SimulatedContext): ConfiguredTestCluster {
   const { simulation } = run;
   const { cluster } = simulation;
   const view = new RunView(cluster, simulation.zeroUs);

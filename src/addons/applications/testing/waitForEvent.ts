@@ -17,7 +17,7 @@ import type { Duration } from './arguments.ts';
 import { literal } from './faults/literal.ts';
 import { explainCluster } from './faults/runAccount.ts';
 import { SimulationError } from './runtime/simulationError.ts';
-import type { TestRun } from './runtime/testRun.ts';
+import type { ApplicationTestRun } from './runtime/testRun.ts';
 
 export interface WaitOptions {
   /** Only an event of this node. */
@@ -28,13 +28,13 @@ export interface WaitOptions {
   readonly within?: Duration;
 }
 
-function defaultDeadlineUs({ simulation, timeLimit }: TestRun, calledUs: number): number {
+function defaultDeadlineUs({ simulation, timeLimit }: ApplicationTestRun, calledUs: number): number {
   return Math.max(calledUs, timeLimit.lastActionUs) + defaultWaitUs(simulation.cluster);
 }
 
 /** Calls `handler` between the steps of the engine, until the returned function is called. */
 export function subscribe(
-  { simulation, loop, events, awaitedEvents }: TestRun,
+  { simulation, loop, events, awaitedEvents }: ApplicationTestRun,
   names: readonly string[],
   handler: (event: ClusterEvent, raw: SimulationEvent) => void,
   text = names.join(' or '),
@@ -55,7 +55,7 @@ export function subscribe(
 
 /** Resolves with the next matching event. */
 export function waitForEvent(
-  run: TestRun,
+  run: ApplicationTestRun,
   name: string | readonly string[],
   options: WaitOptions & EventFilter,
 ): Promise<RunEvent & ClusterEvent> {

@@ -18,7 +18,7 @@ import { reserveEndpoints } from './patches/reservedEndpoints.ts';
 import { simulatedContext } from './runtime/context.ts';
 import { failOnModelGaps } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
-import { type BodyOutcome, TestRun } from './runtime/testRun.ts';
+import { ApplicationTestRun, type BodyOutcome } from './runtime/testRun.ts';
 import {
   type ConfiguredTestCluster,
   contextOn,
@@ -37,14 +37,17 @@ export async function runTest<Value>(
   prepared: PreparedRun,
   { isPartOfSearch = false, ...options }: ClusterOptions & { readonly isPartOfSearch?: boolean },
   body: Body<Value>,
-): Promise<{ readonly run: TestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
+): Promise<{ readonly run: ApplicationTestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
   const { seed = 1, apps, timeline = [], timeLimit, allowUnsimulated } = options;
   checkNodeInternals();
   const external = new ExternalSimulation(prepared, seed, {
     hosts: [HOME_HOST, ...(apps ?? [])],
     spareHosts: SPARE_HOSTS,
   });
-  const run = new TestRun(external, timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'));
+  const run = new ApplicationTestRun(
+    external,
+    timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'),
+  );
   run.isPartOfSearch = isPartOfSearch;
   failOnModelGaps(run, allowUnsimulated ?? []);
   for (const entry of timeline) inject(run, entry, 'timeline');

@@ -6,7 +6,7 @@ import { alignColumns } from '../../../util/text/columns.ts';
 import { formatNumber, formatTime } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import type { MeasureSample, Unit } from '../agreement.ts';
+import type { MeasureSample, MeasureUnit } from '../agreement.ts';
 import type { ComparedMeasure } from '../compareRuns.ts';
 
 const INDENT = '  ';
@@ -28,12 +28,12 @@ function labelOf({ subject, part }: ComparedMeasure): string {
 }
 
 /** Formats a value without its unit: seconds as `5.056`, counts as `2,418`. */
-function formatValue(value: number, unit: Unit): string {
+function formatValue(value: number, unit: MeasureUnit): string {
   return unit === 'ms' ? formatTime(value).slice(0, -2) : formatNumber(Math.round(value * 10) / 10);
 }
 
 /** A measure's median, its range if it varies, and the runs in which it occurs. */
-function sampleCells({ values, runs }: MeasureSample, unit: Unit): string[] {
+function sampleCells({ values, runs }: MeasureSample, unit: MeasureUnit): string[] {
   const occurrence = `${values.length}/${runs}`;
   if (values.length === 0) return ['never', occurrence];
   const [min, max] = [minOf(values), maxOf(values)].map((value) => formatValue(value, unit));

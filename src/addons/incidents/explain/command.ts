@@ -7,7 +7,7 @@ import type { ExplainRequest } from '../../../commands/explain/arguments.ts';
 import { inMemoryRunResult } from '../../../commands/explain/explainInput.ts';
 import type { ExplainOutcome } from '../../../commands/explain/incidentReader.ts';
 import { printExplanation } from '../../../commands/explain/report/printExplanation.ts';
-import type { Snapshot } from '../../../domain/liveState/snapshot.ts';
+import type { LiveSnapshot } from '../../../domain/liveState/snapshot.ts';
 import { diagnoseIncident } from '../../../explain/incidents/diagnose.ts';
 import type { RuleFinding } from '../../../explain/incidents/diagnosis/fact.ts';
 import { explainableRun, runDocumentSchema } from '../../../input/runResults/explainableRun.ts';
@@ -17,17 +17,17 @@ import type { LogFile } from '../logs/textLines.ts';
 import { separateReplies } from '../replies/pastedReplies.ts';
 import { quotedDeploymentFindings } from './deploymentFindings.ts';
 
-export interface Evidence {
+export interface GatheredEvidence {
   readonly files: readonly LogFile[];
   /** The named files that hold something else. */
   readonly skipped: readonly string[];
-  readonly snapshot?: Snapshot;
+  readonly snapshot?: LiveSnapshot;
   /** What `check` finds in a deployment among the targets. */
   readonly ruleFindings?: readonly RuleFinding[] | undefined;
 }
 
 export function explainIncident(
-  { files, skipped, snapshot, ruleFindings = quotedDeploymentFindings(files) }: Evidence,
+  { files, skipped, snapshot, ruleFindings = quotedDeploymentFindings(files) }: GatheredEvidence,
   request: ExplainRequest,
   output: Output,
 ): ExplainOutcome {

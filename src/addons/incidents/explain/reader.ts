@@ -1,16 +1,16 @@
 /** Reads the targets of `explain` that come from a real cluster. */
 import { UsageError } from '../../../cli/usageError.ts';
-import type { Incident, IncidentReader, PipedText } from '../../../commands/explain/incidentReader.ts';
+import type { IncidentReader, PipedText, ReadIncident } from '../../../commands/explain/incidentReader.ts';
 import { readSnapshot } from '../../../input/snapshot/snapshotFile.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import { isStream } from '../../../util/parsing/streamPaths.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { readLogFiles } from '../logs/readFiles.ts';
-import { type Evidence, explainIncident } from './command.ts';
+import { explainIncident, type GatheredEvidence } from './command.ts';
 import { deploymentFindings } from './deploymentFindings.ts';
 import { incidentFilesIn, isIncidentFile } from './incidentFiles.ts';
 
-function readEvidence(targets: readonly string[], streams: readonly PipedText[]): Evidence {
+function readEvidence(targets: readonly string[], streams: readonly PipedText[]): GatheredEvidence {
   const snapshots = new Map(targets.map((target) => [target, readSnapshot(target)]));
   const [snapshot, another] = [...snapshots.values()].filter((each) => each !== null);
   if (another !== undefined) throw new UsageError('error: name only one snapshot');
@@ -42,12 +42,12 @@ function readEvidence(targets: readonly string[], streams: readonly PipedText[])
   };
 }
 
-const incidentOf = (evidence: Evidence): Incident => ({
+const incidentOf = (evidence: GatheredEvidence): ReadIncident => ({
   kind: 'incident',
   explain: (request, output) => explainIncident(evidence, request, output),
 });
 
-function readFiles(paths: readonly string[], deployment?: string): Incident {
+function readFiles(paths: readonly string[], deployment?: string): ReadIncident {
   const files = readLogFiles(paths);
   if (deployment === undefined) return incidentOf({ files, skipped: [] });
   return incidentOf({ files, skipped: [], ruleFindings: deploymentFindings(deployment) ?? undefined });

@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { type LogSource, sourceKeys } from './logSources.ts';
 import type { LogNodeNames } from './nodeNames.ts';
-import type { TimelineEntry } from './timeline.ts';
+import type { LogTimelineEntry } from './timeline.ts';
 
 /** Allowed skew, because a line is written slightly after the event that it describes. */
 const TOLERANCE_MS = 10;
@@ -25,7 +25,7 @@ interface SkewBounds {
 }
 
 /** Returns a warning for each pair of logs whose timestamps contradict causal order. */
-export function clockSkewWarnings(all: readonly TimelineEntry[], names: LogNodeNames): Diagnostic[] {
+export function clockSkewWarnings(all: readonly LogTimelineEntry[], names: LogNodeNames): Diagnostic[] {
   const entries = all.filter(({ event }) => COMPARED_EVENTS.test(event)).slice(0, MAX_COMPARED_EVENTS);
   const pairs = new Map<string, SkewBounds>();
   const bySource = groupBy(entries, ({ source }) => source);
@@ -41,7 +41,7 @@ type SourcePair = readonly [subject: LogSource, reference: LogSource];
 function tightenBounds(
   pairs: Map<string, SkewBounds>,
   [subject, reference]: SourcePair,
-  entry: TimelineEntry,
+  entry: LogTimelineEntry,
   minMs: number,
   maxMs: number,
 ): void {
@@ -61,8 +61,8 @@ function tightenBounds(
  * it (S-VOTE-1, S-ASK-1).
  */
 function addVoteBounds(
-  entries: readonly TimelineEntry[],
-  bySource: ReadonlyMap<LogSource, readonly TimelineEntry[]>,
+  entries: readonly LogTimelineEntry[],
+  bySource: ReadonlyMap<LogSource, readonly LogTimelineEntry[]>,
   byName: ReadonlyMap<string, LogSource>,
   pairs: Map<string, SkewBounds>,
   names: LogNodeNames,
@@ -97,13 +97,13 @@ function addVoteBounds(
  * the leader sees the new role (S-FSM-5).
  */
 function addPromotionBounds(
-  entries: readonly TimelineEntry[],
-  bySource: ReadonlyMap<LogSource, readonly TimelineEntry[]>,
+  entries: readonly LogTimelineEntry[],
+  bySource: ReadonlyMap<LogSource, readonly LogTimelineEntry[]>,
   byName: ReadonlyMap<string, LogSource>,
   pairs: Map<string, SkewBounds>,
   names: LogNodeNames,
 ): void {
-  const promotionStarts = new Map<string, TimelineEntry>();
+  const promotionStarts = new Map<string, LogTimelineEntry>();
   for (const entry of entries) {
     const instance = parseInstance(entry.message);
     if (instance.type === '') continue;
@@ -120,9 +120,9 @@ function addPromotionBounds(
   }
 }
 
-function nearestPromotion(log: readonly TimelineEntry[], atMs: number): TimelineEntry | null {
+function nearestPromotion(log: readonly LogTimelineEntry[], atMs: number): LogTimelineEntry | null {
   const promotions = log.filter(({ event, message }) => event === 'role-changed' && message === 'master');
-  return promotions.reduce<TimelineEntry | null>(
+  return promotions.reduce<LogTimelineEntry | null>(
     (best, each) => (best === null || Math.abs(each.atMs - atMs) < Math.abs(best.atMs - atMs) ? each : best),
     null,
   );

@@ -23,7 +23,7 @@ import { collectMentionedNodes } from './mentionedNodes.ts';
 import { assignNodeNames, type LogNodeNames, type UserNames } from './nodeNames.ts';
 import { renameMessage } from './renameMessage.ts';
 import type { LogFile } from './textLines.ts';
-import { type ClockOptions, type Timeline, type TimelineEntry, timelineOf } from './timeline.ts';
+import { type ClockOptions, type LogTimeline, type LogTimelineEntry, timelineOf } from './timeline.ts';
 import { eventsInWindow, selectWindow, type TimeWindow, type WindowRequest } from './timeWindow.ts';
 import { sourceWarnings, validateLogs } from './validateLogs.ts';
 
@@ -128,7 +128,7 @@ function requestedTimes({ window }: ImportOptions): (localMs: number) => boolean
   return (localMs) => localMs >= from.atMs && (to === null || !('atMs' in to) || localMs < to.atMs);
 }
 
-function spanOfLines({ shiftsMs }: Timeline): [number, number] {
+function spanOfLines({ shiftsMs }: LogTimeline): [number, number] {
   const times = [...shiftsMs].flatMap(([{ lines }, shiftMs]) =>
     [lines[0]!, lines.at(-1)!].map(({ localMs }) => localMs + shiftMs),
   );
@@ -152,7 +152,7 @@ function clockOf(
 
 function validatedWindowRequest(
   { window }: ImportOptions,
-  { zoneMin }: Timeline,
+  { zoneMin }: LogTimeline,
   attempts: number,
   files: readonly LogFile[],
 ): WindowRequest {
@@ -187,7 +187,7 @@ const LEVEL_BY_MARK: Readonly<Record<string, string>> = {
   '#': 'warning',
 };
 
-function toRunEvent(entry: TimelineEntry, names: LogNodeNames): RunEvent {
+function toRunEvent(entry: LogTimelineEntry, names: LogNodeNames): RunEvent {
   const { event, mark, source, atMs } = entry;
   const level = Object.hasOwn(EVENTS, event) ? EVENTS[event as EventName].level : LEVEL_BY_MARK[mark]!;
   const message = event === 'next-failover-delay' ? failoverDelayEnd(entry) : renameMessage(entry, names);
@@ -198,7 +198,7 @@ function toRunEvent(entry: TimelineEntry, names: LogNodeNames): RunEvent {
  * The time until which a Sentinel postpones its next failover attempt, converted to the clock of the merged
  * logs. The log gives it in local time, in whole seconds.
  */
-function failoverDelayEnd({ message, atMs, localMs }: TimelineEntry): string {
+function failoverDelayEnd({ message, atMs, localMs }: LogTimelineEntry): string {
   const untilMs = parseCtime(message);
   return untilMs === null ? '' : String(untilMs + (atMs - localMs));
 }
@@ -248,7 +248,7 @@ function nodeOf(source: LogSource, names: LogNodeNames, identities: Identities):
   };
 }
 
-function zoneText({ zoneMin, zoneKnown }: Timeline, { yearless }: ParsedLogs): string {
+function zoneText({ zoneMin, zoneKnown }: LogTimeline, { yearless }: ParsedLogs): string {
   const year = yearless ? `, year ${DEFAULT_YEAR} (the logs have no year)` : '';
   if (!zoneKnown) return `one time zone for all logs${year}`;
   const sign = zoneMin < 0 ? '-' : '+';

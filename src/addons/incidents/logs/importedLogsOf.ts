@@ -9,7 +9,7 @@ import type { MentionedNodes } from './mentionedNodes.ts';
 import type { LogNodeNames } from './nodeNames.ts';
 import { parseSentinelLine } from './sentinelLines.ts';
 import { parseServerLine } from './serverLines.ts';
-import type { Timeline } from './timeline.ts';
+import type { LogTimeline } from './timeline.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
 export interface ImportState {
@@ -17,7 +17,7 @@ export interface ImportState {
   readonly mentioned: MentionedNodes;
   readonly identities: Identities;
   readonly names: LogNodeNames;
-  readonly timeline: Timeline;
+  readonly timeline: LogTimeline;
   readonly window: TimeWindow;
 }
 

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { LogRole } from '../../../domain/runResult/importedLogs.ts';
 import { parseJsonOrNull } from '../../../util/parsing/jsonOrNull.ts';
 import type { Instant } from '../../../util/text/calendar.ts';
-import type { Entry, Fields } from './formats/entry.ts';
+import type { LogFields, ParsedLogEntry } from './formats/entry.ts';
 import { type Prefix, readPrefix, timeIn } from './formats/prefix.ts';
 import { entriesOfJson, entryOfFields, parseLogfmt } from './formats/records.ts';
 import { findStamp, type Stamp } from './formats/stamp.ts';
@@ -15,7 +15,7 @@ export interface LogLine {
   readonly origin: string;
   /** All that stands before the line, and the other fields of its record. */
   readonly prefix: string;
-  readonly fields: Fields | undefined;
+  readonly fields: LogFields | undefined;
   /** The container runtime's timestamp in the prefix, in Unix ms. Null if there is none. */
   readonly originMs: number | null;
   /** The program and pid that syslog names. Empty for other lines. */
@@ -62,7 +62,7 @@ function withoutMarkup(raw: string): string {
   );
 }
 
-export function linesOfEntry(entry: Entry, depth = 0): LogLine[] {
+export function linesOfEntry(entry: ParsedLogEntry, depth = 0): LogLine[] {
   const { text } = entry;
   const stamp = findStamp(text);
   const inner = depth < MAX_NESTING ? unwrap(entry, stamp) : null;
@@ -89,10 +89,10 @@ export function linesOfEntry(entry: Entry, depth = 0): LogLine[] {
 }
 
 /** The entries inside a JSON record, a logfmt record or a table row. Null if the text is none of these. */
-function unwrap({ text }: Entry, stamp: Stamp | null): Entry[] | null {
+function unwrap({ text }: ParsedLogEntry, stamp: Stamp | null): ParsedLogEntry[] | null {
   if (stamp?.start === 0 && !/[|\t]/.test(text)) return null;
   const before = stamp === null ? text : text.slice(0, stamp.start);
-  const withPrefix = (entries: readonly Entry[], start: number) => {
+  const withPrefix = (entries: readonly ParsedLogEntry[], start: number) => {
     const prefix = text.slice(0, start);
     const { origin, time, hasYear } = readPrefix(prefix);
     const outer = hasYear ? time : null;
@@ -120,7 +120,7 @@ function unwrap({ text }: Entry, stamp: Stamp | null): Entry[] | null {
   return row === null || row.text === text.trim() ? null : [row];
 }
 
-function unstampedLine({ text, origin, time, fields, prefix: around = '' }: Entry): LogLine {
+function unstampedLine({ text, origin, time, fields, prefix: around = '' }: ParsedLogEntry): LogLine {
   const prefix = readPrefix(text.slice(0, MAX_TEXT_LENGTH));
   return {
     origin: prefix.origin || origin,
@@ -142,7 +142,10 @@ const NO_PREFIX: Prefix = { origin: '', time: null, hasYear: true, tag: '', rest
 /** The prefix of the next line, at the end of a message that it was joined to. */
 const JOINED_PREFIX = /(?<= )(?:[\w.-]{1,120} +\| +|\[pod\/\S+\] )?(?:\d{4}-\d\d-\d\dT\S+ )?$/;
 
-function stampedLines({ text, origin, time, fields, prefix: around = '' }: Entry, first: Stamp): LogLine[] {
+function stampedLines(
+  { text, origin, time, fields, prefix: around = '' }: ParsedLogEntry,
+  first: Stamp,
+): LogLine[] {
   const lines: LogLine[] = [];
   let before = text.slice(0, first.start);
   for (let stamp: Stamp | null = first; stamp !== null; ) {

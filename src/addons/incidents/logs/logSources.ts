@@ -70,7 +70,7 @@ export interface ParsedLogs {
   readonly summarised: number;
 }
 
-interface Tally {
+interface UnreadLines {
   readonly unrecognised: UnrecognisedLine[];
   cutOff: number;
 }
@@ -82,7 +82,7 @@ export function parseLogs(files: readonly LogFile[], isWanted: (localMs: number)
   const blockLines = blocks.map(({ buffer }) => buffer.finish());
   const year = statedYear(blockLines);
   assignYears(blockLines, year ?? DEFAULT_YEAR);
-  const tally: Tally = { unrecognised: [], cutOff: 0 };
+  const tally: UnreadLines = { unrecognised: [], cutOff: 0 };
   const logs = scanned.map((log) => {
     const { segments, isNewestFirst, duplicates } = segmentLog(log);
     const own = blocks.length === 0 ? untimedLogs(log) : processLogsOf(segments);
@@ -165,7 +165,7 @@ function placeLooseLines({ path, loose }: ScannedLog, sources: readonly LogSourc
     }));
 }
 
-function sourceOf(file: string, log: ProcessLog, tally: Tally): LogSource {
+function sourceOf(file: string, log: ProcessLog, tally: UnreadLines): LogSource {
   const identity = { ownIds: new Set<string>(), ownAddresses: new Set<string>(), port: null, version: '' };
   const source: LogSource = { ...log, ...identity, file, events: [], isMixed: false };
   const completer = new EventCompleter();

@@ -1,13 +1,13 @@
 /** Collects the nodes that the logs mention: data nodes by address, Sentinels by id. */
 import { parseInstance, parseSwitch, parseVote } from '../../../domain/runResult/eventPayloads.ts';
-import { type Address, addressKey, parseAddress } from './address.ts';
+import { addressKey, type LogAddress, parseAddress } from './address.ts';
 import type { LogSource, SourceEvent } from './logSources.ts';
 
 export interface MentionedNodes {
   /** The data nodes that Sentinels mention or that servers replicate from, by `host:port`, in order of first mention. */
-  readonly data: ReadonlyMap<string, Address>;
+  readonly data: ReadonlyMap<string, LogAddress>;
   /** Maps a Sentinel's id to the addresses at which its peers saw it. */
-  readonly sentinels: ReadonlyMap<string, readonly Address[]>;
+  readonly sentinels: ReadonlyMap<string, readonly LogAddress[]>;
   /** The ids of the Sentinels that each log mentions as peers. */
   readonly peersOf: ReadonlyMap<LogSource, ReadonlySet<string>>;
   /** The names of the monitored masters. */
@@ -15,8 +15,8 @@ export interface MentionedNodes {
 }
 
 interface MutableNodes {
-  readonly data: Map<string, Address>;
-  readonly sentinels: Map<string, Address[]>;
+  readonly data: Map<string, LogAddress>;
+  readonly sentinels: Map<string, LogAddress[]>;
   readonly peersOf: Map<LogSource, Set<string>>;
   readonly masters: Set<string>;
 }
@@ -82,12 +82,12 @@ function addFromInstance(nodes: MutableNodes, peers: Set<string>, message: strin
   addSentinel(nodes, id, { host, port });
 }
 
-function addDataNode(nodes: MutableNodes, address: Address): void {
+function addDataNode(nodes: MutableNodes, address: LogAddress): void {
   const key = addressKey(address);
   if (!nodes.data.has(key)) nodes.data.set(key, address);
 }
 
-function addSentinel(nodes: MutableNodes, id: string, address: Address | null): void {
+function addSentinel(nodes: MutableNodes, id: string, address: LogAddress | null): void {
   if (!/^[0-9a-f]{40}$/.test(id)) return;
   const known = nodes.sentinels.get(id) ?? [];
   if (address !== null && !known.some((each) => addressKey(each) === addressKey(address)))

@@ -1,5 +1,5 @@
 /** Assigns node names to the logs, addresses and Sentinel ids of an import. */
-import { type Address, addressKey, parseAddress } from './address.ts';
+import { addressKey, type LogAddress, parseAddress } from './address.ts';
 import type { Identities } from './identifySources.ts';
 import { type LogSource, sourceKeys, sourceLabel } from './logSources.ts';
 import type { MentionedNodes } from './mentionedNodes.ts';
@@ -9,7 +9,7 @@ export type UserNames = ReadonlyMap<string, string>;
 
 export interface LogNodeNames {
   readonly sourceName: (source: LogSource) => string;
-  readonly dataName: (address: Address) => string;
+  readonly dataName: (address: LogAddress) => string;
   readonly sentinelName: (id: string) => string;
   /** The user's keys that match nothing in the logs. */
   readonly unused: () => readonly string[];
@@ -156,11 +156,11 @@ function folderLabel(source: LogSource): string {
  * The keys under which the user can name a Redis server: `host:port` or the bare host. A bare host names a
  * Sentinel only if no server runs on it.
  */
-function dataKeys(address: Address): string[] {
+function dataKeys(address: LogAddress): string[] {
   return [addressKey(address), address.host];
 }
 
-function sentinelKeys(context: Context, id: string, addresses: readonly Address[]): string[] {
+function sentinelKeys(context: Context, id: string, addresses: readonly LogAddress[]): string[] {
   const hosts = addresses.filter(({ host }) => !context.serversOn.has(host)).map(({ host }) => host);
   return [id, ...addresses.map(addressKey), ...hosts];
 }
@@ -172,11 +172,11 @@ function countOf(keys: readonly string[]): Map<string, number> {
 }
 
 /** A data node's default name: the host if that is unique, otherwise `host:port`. */
-function defaultDataName(context: Context, address: Address): string {
+function defaultDataName(context: Context, address: LogAddress): string {
   return context.serversOn.get(address.host)! > 1 ? addressKey(address) : address.host;
 }
 
-function defaultSentinelName(context: Context, id: string, addresses: readonly Address[]): string {
+function defaultSentinelName(context: Context, id: string, addresses: readonly LogAddress[]): string {
   const address = addresses.at(-1);
   if (address === undefined) return `sentinel-${id.slice(0, 8)}`;
   const isOnlyNodeOnHost =
@@ -185,7 +185,7 @@ function defaultSentinelName(context: Context, id: string, addresses: readonly A
 }
 
 /** The name for an address that no Sentinel mentions: the user's name for it, otherwise its host. */
-function unmentionedNodeName(context: Context, address: Address): string {
+function unmentionedNodeName(context: Context, address: LogAddress): string {
   return userNameFor(context, dataKeys(address)) ?? address.host;
 }
 

@@ -1,12 +1,12 @@
 /** Decides which segments of a file are the log of one node. */
 import type { BufferedLine } from './lineBuffer.ts';
-import type { Segment } from './segments.ts';
+import type { LogSegment } from './segments.ts';
 import { ownSentinelId } from './sentinelLines.ts';
 
 /** The segments of one node, across its restarts. */
 export interface ProcessLog {
   readonly origin: string;
-  readonly kind: Segment['kind'];
+  readonly kind: LogSegment['kind'];
   readonly lines: BufferedLine[];
   readonly gaps: (readonly [number, number])[];
   zoneMin: number | null;
@@ -17,9 +17,9 @@ export interface ProcessLog {
   duplicates: number;
 }
 
-interface Draft {
+interface ProcessLogDraft {
   readonly log: ProcessLog;
-  last: Segment;
+  last: LogSegment;
   endMs: number;
   id: string | null;
   port: string | null;
@@ -33,9 +33,9 @@ const MAX_CONTAINER_PID = 100;
 const MAX_CANDIDATES = 32;
 
 const keyOf = ({ localMs, text }: BufferedLine) => `${localMs} ${text}`;
-const startOf = ({ lines }: Segment) => lines[0]!.localMs;
+const startOf = ({ lines }: LogSegment) => lines[0]!.localMs;
 
-function firstMatch({ lines }: Segment, read: (text: string) => string | null): string | null {
+function firstMatch({ lines }: LogSegment, read: (text: string) => string | null): string | null {
   for (const { text } of lines) {
     const found = read(text);
     if (found !== null) return found;
@@ -51,21 +51,21 @@ export function ownPort(text: string): string | null {
   );
 }
 
-function isStart({ lines }: Segment): boolean {
+function isStart({ lines }: LogSegment): boolean {
   return lines
     .slice(0, 8)
     .some(({ text }) => /^oO0|^Running mode=|^Sentinel (ID|runid) |^Server (started|init)/.test(text));
 }
 
 /** Whether the excerpt repeats all that the log has of the same time. */
-function isCopy(draft: Draft, { lines }: Segment): boolean {
+function isCopy(draft: ProcessLogDraft, { lines }: LogSegment): boolean {
   draft.keys ??= new Set(draft.log.lines.map(keyOf));
   const overlap = lines.filter(({ localMs }) => localMs < draft.endMs);
   return (overlap.length > 0 ? overlap : lines.slice(0, 1)).every((line) => draft.keys!.has(keyOf(line)));
 }
 
 /** A process cannot go on after its exit, or have another role without saying so. */
-function canContinue({ last }: Draft, segment: Segment): boolean {
+function canContinue({ last }: ProcessLogDraft, segment: LogSegment): boolean {
   if (isStart(segment)) return true;
   const end = last.lines.at(-1)!;
   const roles = new Set([end.role, segment.lines[0]!.role]);
@@ -73,9 +73,14 @@ function canContinue({ last }: Draft, segment: Segment): boolean {
   return !end.text.includes('ready to exit') && (!roles.has('M') || !roles.has('S') || changesRole);
 }
 
-type Match = 'copy' | 'same' | 'likely' | null;
+type LogMatch = 'copy' | 'same' | 'likely' | null;
 
-function matchOf(draft: Draft, segment: Segment, id: string | null, port: string | null): Match {
+function matchOf(
+  draft: ProcessLogDraft,
+  segment: LogSegment,
+  id: string | null,
+  port: string | null,
+): LogMatch {
   const { origin, pid, section } = segment.block;
   const previous = draft.last.block;
   const isSamePid = pid === previous.pid || pid === '' || previous.pid === '';
@@ -92,7 +97,7 @@ function matchOf(draft: Draft, segment: Segment, id: string | null, port: string
   return !hasOtherId && (isSamePid || isStart(segment)) && canContinue(draft, segment) ? 'likely' : null;
 }
 
-function append(draft: Draft, segment: Segment, match: Match): void {
+function append(draft: ProcessLogDraft, segment: LogSegment, match: LogMatch): void {
   const { log, endMs, last } = draft;
   const first = segment.lines[0]!;
   for (const line of segment.lines) {
@@ -112,7 +117,7 @@ function append(draft: Draft, segment: Segment, match: Match): void {
   draft.last = segment;
 }
 
-function createDraft(segment: Segment): Draft {
+function createDraft(segment: LogSegment): ProcessLogDraft {
   const { block, kind } = segment;
   const log: ProcessLog = {
     origin: block.origin,
@@ -128,7 +133,12 @@ function createDraft(segment: Segment): Draft {
 }
 
 /** The log that a segment continues. Null if none fits, or if several fit equally. */
-function continued(drafts: readonly Draft[], segment: Segment, id: string | null, port: string | null) {
+function continued(
+  drafts: readonly ProcessLogDraft[],
+  segment: LogSegment,
+  id: string | null,
+  port: string | null,
+) {
   const fits = drafts.slice(-MAX_CANDIDATES).flatMap((draft) => {
     const match = matchOf(draft, segment, id, port);
     // With several logs in the file, an excerpt that proves nothing could be of any of them.
@@ -145,8 +155,8 @@ function continued(drafts: readonly Draft[], segment: Segment, id: string | null
 }
 
 /** The logs in the order in which they begin in the file. */
-export function processLogsOf(segments: readonly Segment[]): ProcessLog[] {
-  const groups = new Map<string, Draft[]>();
+export function processLogsOf(segments: readonly LogSegment[]): ProcessLog[] {
+  const groups = new Map<string, ProcessLogDraft[]>();
   const firstLines = new Map<ProcessLog, number>();
   for (const segment of segments.toSorted((a, b) => startOf(a) - startOf(b))) {
     const key = `${segment.kind} ${segment.block.origin}`;

@@ -2,7 +2,7 @@
 
 import type { LoggedEvent } from '../../../domain/runResult/cutEvents.ts';
 import { parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
-import { type Address, addressKey, parseAddress } from './address.ts';
+import { addressKey, type LogAddress, parseAddress } from './address.ts';
 import type { LogNodeNames } from './nodeNames.ts';
 
 /** Rewrites a logged message into the form used in a run result. */
@@ -44,7 +44,7 @@ function renamePayload(message: string, names: LogNodeNames): string | null {
  * An instance's name field, which is the master name for a master, the address for a replica, and the id for
  * a Sentinel.
  */
-function instanceName(type: string, name: string, node: string, address: Address): string {
+function instanceName(type: string, name: string, node: string, address: LogAddress): string {
   if (type === 'master') return name;
   if (type === 'sentinel') return node;
   return node === addressKey(address) ? node : `${node}:${address.port}`;
@@ -54,7 +54,7 @@ function instanceName(type: string, name: string, node: string, address: Address
  * A Sentinel's node name, or its address if the id is unknown: up to Redis 2.8, Sentinels were named by
  * address.
  */
-function sentinelNode(name: string, address: Address, names: LogNodeNames): string {
+function sentinelNode(name: string, address: LogAddress, names: LogNodeNames): string {
   const nodeName = names.sentinelName(name);
   return nodeName === name ? addressKey(address) : nodeName;
 }

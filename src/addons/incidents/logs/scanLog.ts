@@ -16,7 +16,7 @@ import { type LogFile, textLines } from './textLines.ts';
 import { continueLine, type WrappedLine } from './wrappedLines.ts';
 
 /** The lines of one pid in one part of a file. */
-export interface Block {
+export interface LogBlock {
   readonly origin: string;
   readonly pid: string;
   /** Blocks have different sections if prose or a code fence stands between them. */
@@ -42,7 +42,7 @@ export interface LooseLine {
 
 export interface ScannedLog {
   readonly path: string;
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly LogBlock[];
   readonly loose: readonly LooseLine[];
   /** Whether Redis or Sentinel wrote any of it. */
   readonly isLog: boolean;
@@ -60,8 +60,8 @@ const OWN_PROGRAM = /redis|valkey|sentinel|keydb/i;
 const STARTING = /^oO0|version=|^Configuration loaded|^warning|^systemd|^Supervised|^Fatal|^Can't/i;
 const CHILD_OF_REDIS_2 = /^(?:DB saved on disk|RDB: |AOF rewrite: |SYNC append only file rewrite)/;
 
-class Scanner {
-  readonly blocks = new Map<string, Block>();
+class LogScanner {
+  readonly blocks = new Map<string, LogBlock>();
   readonly loose: LooseLine[] = [];
   isLog = false;
   droppedLines = 0;
@@ -73,10 +73,10 @@ class Scanner {
   private isInReport = false;
   /** By origin: the last line with a time, the last server, and the loose lines that wait for a neighbour. */
   private readonly lastLines = new Map<string, BufferedLine>();
-  private readonly lastServers = new Map<string, Block>();
+  private readonly lastServers = new Map<string, LogBlock>();
   private readonly orphans = new Map<string, LooseLine[]>();
   private readonly looseShapes = new Map<string, LooseLine>();
-  private current = new Set<Block>();
+  private current = new Set<LogBlock>();
   /** The previous line of the file, and the pieces that may continue it. */
   private wrapped: WrappedLine | null = null;
 
@@ -134,7 +134,7 @@ class Scanner {
     if (text.startsWith('oO0')) this.isInReport = false;
   }
 
-  private blockOf({ role, text, tag, origin: ownOrigin, pid: ownPid }: LogLine, origin: string): Block {
+  private blockOf({ role, text, tag, origin: ownOrigin, pid: ownPid }: LogLine, origin: string): LogBlock {
     const section = ownOrigin === '' ? this.section : -1;
     const isChild = role === 'C' ? !STARTING.test(text) : role === '?' && CHILD_OF_REDIS_2.test(text);
     const parent = isChild ? this.lastServers.get(origin) : undefined;
@@ -237,14 +237,14 @@ function zoneBetween(localMs: number, originMs: number): number | null {
     : null;
 }
 
-interface NumberedLine {
+interface NumberedLogLine {
   readonly line: LogLine;
   readonly number: number;
   /** Its length in the file. */
   readonly length: number;
 }
 
-function* parsedLines(file: LogFile): Generator<NumberedLine> {
+function* parsedLines(file: LogFile): Generator<NumberedLogLine> {
   let header: TableHeader | null = null;
   for (const each of textLines(file)) {
     const { number } = each;
@@ -265,8 +265,8 @@ function* parsedLines(file: LogFile): Generator<NumberedLine> {
 /** So many lines are held back to learn what names their sources. */
 const SAMPLE_LINES = 10_000;
 
-function scanLines(file: LogFile, scanner: Scanner): void {
-  const held: NumberedLine[] = [];
+function scanLines(file: LogFile, scanner: LogScanner): void {
+  const held: NumberedLogLine[] = [];
   let sourceOf: SourceNamer | null = null;
   const release = (): void => {
     sourceOf ??= sourceNamerOf(held.map(({ line }) => line));
@@ -284,7 +284,7 @@ function scanLines(file: LogFile, scanner: Scanner): void {
 
 /** `isWanted` says at which logged times a long log must not be summarised. */
 export function scanLog(file: LogFile, isWanted: (localMs: number) => boolean = () => false): ScannedLog {
-  const scanner = new Scanner(isWanted);
+  const scanner = new LogScanner(isWanted);
   scanLines(file, scanner);
   scanner.endWrapping();
   const { blocks, loose, isLog, droppedLines } = scanner;

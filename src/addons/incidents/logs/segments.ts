@@ -1,12 +1,12 @@
 /** Puts the lines of each block in order of time, and cuts it where another log was appended. */
 import { parseCtime } from '../../../util/text/calendar.ts';
 import type { BufferedLine } from './lineBuffer.ts';
-import type { Block, ScannedLog } from './scanLog.ts';
+import type { LogBlock, ScannedLog } from './scanLog.ts';
 import { isSentinelEvent } from './sentinelLines.ts';
 
 /** Lines of one process, in order of time. */
-export interface Segment {
-  readonly block: Block;
+export interface LogSegment {
+  readonly block: LogBlock;
   readonly kind: 'sentinel' | 'server';
   readonly lines: readonly BufferedLine[];
   /** Periods in which lines may be missing. */
@@ -16,7 +16,7 @@ export interface Segment {
 }
 
 export interface SegmentedLog {
-  readonly segments: readonly Segment[];
+  readonly segments: readonly LogSegment[];
   readonly isNewestFirst: boolean;
   readonly duplicates: number;
 }
@@ -91,7 +91,7 @@ function withoutDuplicates(lines: readonly BufferedLine[]): readonly BufferedLin
   return lines.filter((line) => !copies.has(line) || !(isDoubled || NEVER_TWICE.test(line.text)));
 }
 
-function kindOf(lines: readonly BufferedLine[]): Segment['kind'] {
+function kindOf(lines: readonly BufferedLine[]): LogSegment['kind'] {
   const isOfSentinel = ({ role, text }: BufferedLine) =>
     role === 'X' ||
     (role === '?' &&
@@ -99,7 +99,7 @@ function kindOf(lines: readonly BufferedLine[]): Segment['kind'] {
   return lines.some(isOfSentinel) ? 'sentinel' : 'server';
 }
 
-function split(block: Block, lines: readonly BufferedLine[], gaps: Segment['gaps']): Segment[] {
+function split(block: LogBlock, lines: readonly BufferedLine[], gaps: LogSegment['gaps']): LogSegment[] {
   const kind = kindOf(lines);
   const backMs = (index: number) => (index === 0 ? 0 : lines[index - 1]!.localMs - lines[index]!.localMs);
   const jumps = [...lines.keys()].filter((index) => backMs(index) > CLOCK_JUMP_THRESHOLD_MS);
@@ -123,9 +123,11 @@ function gapsOf(lines: readonly BufferedLine[]): [number, number][] {
 }
 
 /** With `syslog-enabled yes`, journald has each message twice: from syslog, and with its stamp from stdout. */
-function withoutSyslogCopies(all: ReadonlyMap<Block, readonly BufferedLine[]>): Map<Block, BufferedLine[]> {
+function withoutSyslogCopies(
+  all: ReadonlyMap<LogBlock, readonly BufferedLine[]>,
+): Map<LogBlock, BufferedLine[]> {
   const stamped = new Set<string>();
-  const keyOf = ({ origin, pid }: Block, { text }: BufferedLine) => `${origin} ${pid} ${text}`;
+  const keyOf = ({ origin, pid }: LogBlock, { text }: BufferedLine) => `${origin} ${pid} ${text}`;
   if ([...all.values()].some((lines) => lines.some(({ isStamped }) => !isStamped))) {
     for (const [block, lines] of all)
       for (const line of lines) if (line.isStamped) stamped.add(keyOf(block, line));
@@ -141,7 +143,7 @@ function withoutSyslogCopies(all: ReadonlyMap<Block, readonly BufferedLine[]>): 
 export function segmentLog({ blocks }: ScannedLog): SegmentedLog {
   const logged = new Map(blocks.map((block) => [block, block.buffer.finish()]));
   const fileDescent = [...logged.values()].reduce((sum, lines) => sum + descent(lines), 0);
-  const segments: Segment[] = [];
+  const segments: LogSegment[] = [];
   let isNewestFirst = false;
   let duplicates = 0;
   for (const [block, lines] of withoutSyslogCopies(logged)) {

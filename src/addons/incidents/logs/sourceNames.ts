@@ -1,12 +1,12 @@
 /** Names the sources of a merged log after the labels that differ between its lines, whatever exported it. */
 import { groupBy } from '../../../util/sorted.ts';
-import { type Fields, toOrigin } from './formats/entry.ts';
+import { type LogFields, toOrigin } from './formats/entry.ts';
 import { isLevelOrStream, isNumber, labelsOf } from './formats/labels.ts';
 import type { LogLine } from './logLine.ts';
 
-interface Row {
+interface LabelledLine {
   readonly line: LogLine;
-  readonly labels: Fields;
+  readonly labels: LogFields;
 }
 
 /** Returns an empty name if the line has none. */
@@ -23,18 +23,18 @@ const MAX_RARE_NAMES = 6;
 const MAX_COLUMNS = 100;
 
 const countDistinct = (values: readonly unknown[]): number => new Set(values).size;
-const valuesOf = (rows: readonly Row[], column: string): string[] =>
+const valuesOf = (rows: readonly LabelledLine[], column: string): string[] =>
   rows.flatMap(({ labels }) => labels.get(column) ?? []);
-const nameOf = (labels: Fields, columns: readonly string[]): string =>
+const nameOf = (labels: LogFields, columns: readonly string[]): string =>
   columns.flatMap((column) => labels.get(column) ?? []).join('-');
 
 /** A server and a Sentinel can share a name, because Redis's own stamp tells them apart. */
-function sourcesOf(rows: readonly Row[], columns: readonly string[]): Row[][] {
+function sourcesOf(rows: readonly LabelledLine[], columns: readonly string[]): LabelledLine[][] {
   return [...groupBy(rows, ({ line, labels }) => `${line.role === 'X'} ${nameOf(labels, columns)}`).values()];
 }
 
 /** False for prose, for counters and IDs of lines, and for what an exporter has copied from the line. */
-function canName(all: readonly Row[], column: string, chosen: readonly string[]): boolean {
+function canName(all: readonly LabelledLine[], column: string, chosen: readonly string[]): boolean {
   const rows = all.filter(({ labels }) => labels.has(column));
   const isRegular = all.some(({ labels }, index) => labels.has(column) && all[index + 1]?.labels.has(column));
   if (!isRegular && all.length > 1) return false;
@@ -53,7 +53,7 @@ function canName(all: readonly Row[], column: string, chosen: readonly string[])
 }
 
 /** Whether two labels are in use at once. One that follows another may be a restart or a rotated file. */
-function overlaps(rows: readonly Row[], column: string): boolean {
+function overlaps(rows: readonly LabelledLine[], column: string): boolean {
   const labelled = rows.filter(({ labels }) => labels.has(column));
   const spans = [...groupBy(labelled, ({ labels }) => labels.get(column)!).values()]
     .map((group) => group.map(({ line }) => line.time!.localMs))
@@ -63,7 +63,7 @@ function overlaps(rows: readonly Row[], column: string): boolean {
 }
 
 /** Pods come before other names, those before IDs and numbers, and then the column that tells the most sources apart. */
-function rankedColumns(rows: readonly Row[]): string[] {
+function rankedColumns(rows: readonly LabelledLine[]): string[] {
   return [...new Set(rows.flatMap(({ labels }) => [...labels.keys()]))]
     .slice(0, MAX_COLUMNS)
     .map((column) => {
@@ -86,14 +86,14 @@ function rankedColumns(rows: readonly Row[]): string[] {
 }
 
 /** A label that never differs names the only source if it looks like a pod or container. */
-function isName(rows: readonly Row[], column: string): boolean {
+function isName(rows: readonly LabelledLine[], column: string): boolean {
   const values = valuesOf(rows, column);
   if (values.every(isNumber)) return false;
   if (countDistinct(values) > 1) return true;
   return column.startsWith('word') && CONTAINER_NAME.test(values[0]!);
 }
 
-function namingColumns(rows: readonly Row[], hasOrigin: boolean): string[] {
+function namingColumns(rows: readonly LabelledLine[], hasOrigin: boolean): string[] {
   const chosen: string[] = [];
   for (const column of rankedColumns(rows)) {
     const isFirstName = !hasOrigin && chosen.length === 0 && isName(rows, column);
@@ -103,7 +103,7 @@ function namingColumns(rows: readonly Row[], hasOrigin: boolean): string[] {
   return chosen;
 }
 
-function rowOf(line: LogLine): Row {
+function rowOf(line: LogLine): LabelledLine {
   // Syslog's pid is used like Redis's own.
   const prefix = line.prefix.replace(line.tag, line.tag.replace(/\[\d+\]$| \d+$/, ''));
   return { line, labels: labelsOf(prefix, line.fields) };

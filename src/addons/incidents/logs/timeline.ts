@@ -2,7 +2,7 @@
 import type { LogSource, SourceEvent } from './logSources.ts';
 
 /** An event with its time in Unix ms. If the time zone is unknown, local time is treated as UTC. */
-export interface TimelineEntry extends SourceEvent {
+export interface LogTimelineEntry extends SourceEvent {
   readonly source: LogSource;
   readonly atMs: number;
 }
@@ -14,8 +14,8 @@ export interface ClockOptions {
   readonly offsetMs: (source: LogSource) => number;
 }
 
-export interface Timeline {
-  readonly entries: readonly TimelineEntry[];
+export interface LogTimeline {
+  readonly entries: readonly LogTimelineEntry[];
   /** What to add to the timestamps of each log. */
   readonly shiftsMs: ReadonlyMap<LogSource, number>;
   /** The logs that are in another time zone than they seemed, and by how many minutes they were moved. */
@@ -59,7 +59,7 @@ function alignZones(shiftsMs: Map<LogSource, number>): Map<LogSource, number> {
 }
 
 /** Sorts all events by time. Ties keep the order of the files, and of the lines within a file. */
-export function timelineOf(sources: readonly LogSource[], clock: ClockOptions): Timeline {
+export function timelineOf(sources: readonly LogSource[], clock: ClockOptions): LogTimeline {
   const detected = [...new Set(sources.flatMap(({ zoneMin }) => (zoneMin === null ? [] : [zoneMin])))];
   const common = clock.zoneMin ?? (detected.length === 1 ? detected[0]! : null);
   const shiftsMs = new Map(

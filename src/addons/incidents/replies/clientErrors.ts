@@ -1,5 +1,5 @@
 /** Finds the errors of client libraries in an application's log or stack trace. Frameworks pass their text on. */
-import type { ClientError, LiveState, SourceLine } from '../../../domain/liveState/liveState.ts';
+import type { ClientError, LineReference, LiveState } from '../../../domain/liveState/liveState.ts';
 import {
   maskKnownPasswords,
   rememberPasswordsIn,
@@ -38,10 +38,10 @@ const REPLIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-type Form = readonly [ClientError['kind'], RegExp];
+type ErrorPattern = readonly [ClientError['kind'], RegExp];
 
 /** Messages that only a Redis client writes. The group `name` is the name of the master. */
-const OWN_FORMS: readonly Form[] = [
+const OWN_FORMS: readonly ErrorPattern[] = [
   // Jedis, and Sentinel's own reply
   [
     'unknown-name',
@@ -105,7 +105,7 @@ const OWN_FORMS: readonly Form[] = [
 ];
 
 /** Messages that the client of any service could write. */
-const GENERAL_FORMS: readonly Form[] = [
+const GENERAL_FORMS: readonly ErrorPattern[] = [
   [
     'unresolved',
     /UnknownHostException|\b(?:ENOTFOUND|EAI_AGAIN)\b|no such host|Name or service not known|Name does not resolve|nodename nor servname|failure in name resolution/,
@@ -201,9 +201,9 @@ export class ClientErrorReader {
   /** The last file that showed how the client connects. */
   settingsFile: string | undefined;
   /** The master names in the settings of the application. */
-  private readonly masterNames = new Map<string, SourceLine>();
-  private sentinelsKey: SourceLine | undefined;
-  private givenMaster: (SourceLine & { readonly address: string }) | undefined;
+  private readonly masterNames = new Map<string, LineReference>();
+  private sentinelsKey: LineReference | undefined;
+  private givenMaster: (LineReference & { readonly address: string }) | undefined;
   private readonly seen = new Set<string>();
   private lastOfRedis: { readonly file: string; readonly line: number } | null = null;
 
@@ -246,7 +246,7 @@ export class ClientErrorReader {
       this.settingsFile = file;
     if (isSourceCode(text) && !LOOKUP_FRAME.test(text)) return false;
     if (isOfRedis && IS_ERROR.test(text)) this.lastOfRedis = { file, line };
-    const forms: Form[] = [
+    const forms: ErrorPattern[] = [
       ['no-master', LOOKUP_FRAME],
       ...OWN_FORMS,
       ...(isOfRedis && IS_ERROR.test(text) ? GENERAL_FORMS : []),

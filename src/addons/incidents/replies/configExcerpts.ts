@@ -2,7 +2,7 @@
 
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { introducedIn, toRedisDirectiveName } from '../../../domain/deployment/versions/versionSupport.ts';
-import type { ConfigExcerpt, Directive } from '../../../domain/liveState/liveState.ts';
+import type { ConfigDirective, ConfigExcerpt } from '../../../domain/liveState/liveState.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 
@@ -36,7 +36,7 @@ function isDirective(text: string): boolean {
 }
 
 export class ConfigReader {
-  private readonly blocks: { readonly file: string; readonly directives: Directive[] }[] = [];
+  private readonly blocks: { readonly file: string; readonly directives: ConfigDirective[] }[] = [];
   private isOpen = false;
   private count = 0;
 

@@ -1,10 +1,10 @@
 /** Reads the replies to `SLOWLOG GET` and `ACL LOG`. Their shape identifies them, so the command may be missing. */
-import type { AclDenial, SlowCommand } from '../../../domain/liveState/liveState.ts';
+import type { AclDenial, SlowLogEntry } from '../../../domain/liveState/liveState.ts';
 import { aclDenialOf, isInfoKey, isOwnDenial, slowCommandOf } from '../../../domain/liveState/replyFields.ts';
 import { valuesOn } from './replyLines.ts';
 
 export type EntryLog =
-  | { readonly kind: 'slowlog'; readonly commands: SlowCommand[] }
+  | { readonly kind: 'slowlog'; readonly commands: SlowLogEntry[] }
   | { readonly kind: 'aclLog'; readonly denials: AclDenial[] };
 
 const MAX_ENTRIES = 1024;

@@ -1,7 +1,7 @@
 /** Reads what tools of a host print: DNS lookups, and the OOM kills in the kernel's log or a container's state. */
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
 
-type Lookup = NonNullable<LiveState['lookups']>[number];
+type NameLookup = NonNullable<LiveState['lookups']>[number];
 type OomKill = NonNullable<LiveState['kernelLog']>['oomKills'][number];
 
 const LOOKUP = /(?:^|[$#>] |-- |exec \S+ )(?:time )?(?:getent a?hosts\w*|nslookup) +([\w.-]+)$/;
@@ -38,7 +38,7 @@ function timeIn(text: string): string | null {
 }
 
 export class HostOutputReader {
-  readonly lookups: Lookup[] = [];
+  readonly lookups: NameLookup[] = [];
   /** Null if there is no output of the kernel. */
   oomKills: OomKill[] | null = null;
   isConclusive = false;

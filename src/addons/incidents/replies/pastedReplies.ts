@@ -7,10 +7,10 @@ import {
   type ErrorReply,
   type Fields,
   type LiveState,
-  type MonitoredMaster,
+  type MasterReport,
   type NodeState,
+  type PastedCommand,
   parseEndpoint,
-  type SentCommand,
 } from '../../../domain/liveState/liveState.ts';
 import { mastersInInfo } from '../../../domain/liveState/replyFields.ts';
 import { LIMITS } from '../../../util/limits.ts';
@@ -73,11 +73,11 @@ function isErrorAnswer(file: LogFile): boolean {
 export function separateReplies(files: readonly LogFile[], hasSnapshot = false): SeparatedInput {
   const hasOthers = files.length > 1 || hasSnapshot;
   const logs: LogFile[] = [];
-  const sessions: Session[] = [];
+  const sessions: ReplySession[] = [];
   const others = new OtherEvidenceReader();
   let count = 0;
   const bareAnswers: BareAnswer[] = [];
-  const unreadCommands: SentCommand[] = [];
+  const unreadCommands: PastedCommand[] = [];
   const unknown: LogFile[] = [];
   for (const file of files) {
     if (hasOthers && isEmptyAnswer(file)) {
@@ -160,7 +160,7 @@ function tooManyReplies({ path }: LogFile, { line }: PastedReply): Error {
 }
 
 /** Replies that one node gave at about one time. */
-interface Session {
+interface ReplySession {
   readonly path: string;
   readonly place: string;
   address: string | null;
@@ -205,8 +205,8 @@ function contradicts({ body: a }: PastedReply, { body: b }: PastedReply): boolea
   );
 }
 
-function sessionsOf(path: string, replies: readonly PastedReply[]): Session[] {
-  const sessions: Session[] = [];
+function sessionsOf(path: string, replies: readonly PastedReply[]): ReplySession[] {
+  const sessions: ReplySession[] = [];
   for (const reply of replies) {
     const { place } = reply;
     const address = reply.typed?.address ?? null;
@@ -225,7 +225,7 @@ function sessionsOf(path: string, replies: readonly PastedReply[]): Session[] {
 }
 
 /** A node is named after its address, its heading or its file. The line tells equal names apart. */
-function namesOf(sessions: readonly Session[]): Names[] {
+function namesOf(sessions: readonly ReplySession[]): Names[] {
   const plain = sessions.map(({ path, place, address }) => {
     const isRemote = address !== null && !isLoopback(parseEndpoint(address)!.host);
     if (isRemote) return address;
@@ -243,7 +243,7 @@ function namesOf(sessions: readonly Session[]): Names[] {
 
 type Names = Pick<NodeState, 'name' | 'sharedName'>;
 
-function nodeOf({ path, address, kind, replies }: Session, names: Names): NodeState {
+function nodeOf({ path, address, kind, replies }: ReplySession, names: Names): NodeState {
   const fieldsOf = (wanted: string) =>
     replies.flatMap(({ body }) => (body.kind === wanted && 'fields' in body ? [body.fields] : []));
   const bodies = replies.map(({ body }) => body);
@@ -274,9 +274,9 @@ function nodeOf({ path, address, kind, replies }: Session, names: Names): NodeSt
   };
 }
 
-function mastersOf(info: Fields, replies: readonly PastedReply[]): MonitoredMaster[] {
-  const masters = new Map<string, MonitoredMaster>();
-  const update = (name: string, change: Partial<MonitoredMaster>) => {
+function mastersOf(info: Fields, replies: readonly PastedReply[]): MasterReport[] {
+  const masters = new Map<string, MasterReport>();
+  const update = (name: string, change: Partial<MasterReport>) => {
     const empty = { name, master: null, replicas: null, sentinels: null, quorumCheck: null, isCutOff: false };
     const known = masters.get(name) ?? empty;
     masters.set(name, { ...known, ...change, isCutOff: known.isCutOff || change.isCutOff === true });

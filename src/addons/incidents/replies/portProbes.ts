@@ -12,25 +12,25 @@ const MAX_LINES_TO_RESULT = 3;
 
 const isSentinel = (address: string): boolean => /:26\d{3}$/.test(address);
 
-interface Probe extends Omit<FailedProbe, 'reason' | 'isSentinel'> {
+interface PortProbe extends Omit<FailedProbe, 'reason' | 'isSentinel'> {
   /** Tells apart the hosts on which probes ran. */
   readonly prompt: string;
   readonly isLocal: boolean;
 }
 
-const isSameHost = (a: Probe, b: Probe): boolean => a.file === b.file && a.prompt === b.prompt;
+const isSameHost = (a: PortProbe, b: PortProbe): boolean => a.file === b.file && a.prompt === b.prompt;
 
 /** Only a success from the same host refutes a failure. A client needs to reach only one of the Sentinels. */
-function refutes(success: Probe, failure: Probe): boolean {
+function refutes(success: PortProbe, failure: PortProbe): boolean {
   if (!isSameHost(success, failure)) return false;
   if (success.address === failure.address) return true;
   return isSentinel(success.address) && isSentinel(failure.address) && !success.isLocal;
 }
 
 export class ProbeReader {
-  private readonly failed: (Probe & { readonly reason: string })[] = [];
-  private reached: Probe[] = [];
-  private command: Probe | null = null;
+  private readonly failed: (PortProbe & { readonly reason: string })[] = [];
+  private reached: PortProbe[] = [];
+  private command: PortProbe | null = null;
   private prompt = '';
 
   get failures(): FailedProbe[] {

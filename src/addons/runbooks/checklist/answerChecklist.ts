@@ -1,7 +1,7 @@
 /** Checks a runbook's checklist items and the claims in its prose against simulation results. */
 import { NEGATION } from '../evaluation/claimPatterns.ts';
 import type { Runbook } from '../parser/runbook.ts';
-import type { Evidence } from './evidence.ts';
+import type { ChecklistEvidence } from './evidence.ts';
 import { findTopic, type TopicAnswer } from './topics.ts';
 
 export interface CheckedStatement extends TopicAnswer {
@@ -15,7 +15,7 @@ export interface CheckedStatement extends TopicAnswer {
  */
 const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
 
-export function answerChecklist({ checklist }: Runbook, evidence: Evidence): CheckedStatement[] {
+export function answerChecklist({ checklist }: Runbook, evidence: ChecklistEvidence): CheckedStatement[] {
   return checklist.map(({ text, line }) => {
     const answer = findTopic(text)?.answer(evidence, text) ?? {
       holds: null,
@@ -26,7 +26,7 @@ export function answerChecklist({ checklist }: Runbook, evidence: Evidence): Che
 }
 
 /** Returns the false claims in the runbook's prose. Only the first claim on each topic is checked. */
-export function findFalseClaims({ prose, steps }: Runbook, evidence: Evidence): CheckedStatement[] {
+export function findFalseClaims({ prose, steps }: Runbook, evidence: ChecklistEvidence): CheckedStatement[] {
   const checkedTopics = new Set<unknown>();
   const aroundSteps = steps
     .flatMap(({ before, after }) => [...before, ...after])

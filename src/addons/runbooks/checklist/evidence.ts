@@ -22,7 +22,7 @@ export interface FaultRun {
   readonly tests: readonly MasterVerdict[];
 }
 
-export interface Evidence {
+export interface ChecklistEvidence {
   readonly deployment: Deployment;
   /** The cluster's state after start-up. */
   readonly start: ClusterSnapshot;
@@ -41,8 +41,8 @@ export function collectEvidence(
   deployment: Deployment,
   path: string,
   seed: number,
-  initialFacts: Pick<Evidence, 'start' | 'unhealthy' | 'published' | 'text'>,
-): Evidence {
+  initialFacts: Pick<ChecklistEvidence, 'start' | 'unhealthy' | 'published' | 'text'>,
+): ChecklistEvidence {
   const scenario = failoverTestScenario(deployment);
   const [monitored] = initialFacts.start.masters.values();
   const master =

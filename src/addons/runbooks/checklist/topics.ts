@@ -4,7 +4,7 @@
  */
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { asLowerBound, formatList, formatRoughTime, pluralize } from '../../../util/text/format.ts';
-import { countLostWrites, type Evidence } from './evidence.ts';
+import { type ChecklistEvidence, countLostWrites } from './evidence.ts';
 
 export interface TopicAnswer {
   /**
@@ -21,7 +21,7 @@ interface Topic {
   readonly isClaim?: true;
   /** Set if no step can make the claim true, so that it is also checked in the text around a step. */
   readonly isGeneral?: true;
-  answer(evidence: Evidence, text: string): TopicAnswer;
+  answer(evidence: ChecklistEvidence, text: string): TopicAnswer;
 }
 
 const definiteAnswer = (holds: boolean, what: string): TopicAnswer => ({ holds, what });

@@ -31,7 +31,7 @@ export interface DataPlace {
   readonly folder: string;
 }
 
-interface DataFolder {
+interface DataFolderContents {
   readonly files: ContainerFiles;
   readonly rdbPath: string;
   /** The file that holds the token of the AOF. From Redis 7.0 on, it is in a folder with the base and manifest. */
@@ -39,7 +39,7 @@ interface DataFolder {
   readonly isAofInFolder: boolean;
 }
 
-function dataFolderOf({ config, server }: RedisNode, { files, folder }: DataPlace): DataFolder {
+function dataFolderOf({ config, server }: RedisNode, { files, folder }: DataPlace): DataFolderContents {
   const {
     dbfilename = 'dump.rdb',
     appenddirname = 'appendonlydir',
@@ -55,7 +55,7 @@ function dataFolderOf({ config, server }: RedisNode, { files, folder }: DataPlac
   };
 }
 
-function write({ files }: DataFolder, path: string, text: string): void {
+function write({ files }: DataFolderContents, path: string, text: string): void {
   unlessFileError(() => {
     makeFolder(files, posix.dirname(path), true);
     writeFile(files, path, text);
@@ -63,13 +63,13 @@ function write({ files }: DataFolder, path: string, text: string): void {
 }
 
 /** A file that cannot be read is empty. */
-function textAt({ files }: DataFolder, path: string): string | null {
+function textAt({ files }: DataFolderContents, path: string): string | null {
   return entryOf(files, path)?.kind === 'file' ? unlessFileError(() => readFile(files, path).text, '') : null;
 }
 
 export class DataFiles {
   readonly #cluster: Cluster;
-  readonly #folders: ReadonlyMap<string, DataFolder>;
+  readonly #folders: ReadonlyMap<string, DataFolderContents>;
   /** File content (a token) → the simulated data that it identifies. */
   readonly #rdbByToken = new Map<string, RdbFile>();
   readonly #aofByToken = new Map<string, AofFiles>();

@@ -32,7 +32,7 @@ export interface CliEnvironment {
   readonly onWaiting?: ((call: CliCall) => void) | undefined;
 }
 
-interface Caller extends Pick<CliEnvironment, 'onWaiting'> {
+interface CliCaller extends Pick<CliEnvironment, 'onWaiting'> {
   readonly simulation: Simulation;
   readonly at: string;
 }
@@ -55,7 +55,7 @@ export function runRedisCli(
   return step.value;
 }
 
-function connect(caller: Caller, connection: CliConnection, patienceUs: number): CliOutcome {
+function connect(caller: CliCaller, connection: CliConnection, patienceUs: number): CliOutcome {
   const { options, durationUs = patienceUs } = connection;
   const { connectTimeoutUs } = options;
   // An action has one time limit, so `-t` gets a connection of its own, without commands.
@@ -69,7 +69,7 @@ function connect(caller: Caller, connection: CliConnection, patienceUs: number):
 
 /** Advances time until the connection ends. */
 function send(
-  { simulation, at, onWaiting }: Caller,
+  { simulation, at, onWaiting }: CliCaller,
   { options, words, lines }: CliConnection,
   patienceUs: number,
 ): CliOutcome {

@@ -3,7 +3,7 @@
  * effect.
  */
 import type { Resp2Value } from '../../../domain/resp/respValue.ts';
-import type { Exchange } from '../host/commandEffects.ts';
+import type { SentCliCommand } from '../host/commandEffects.ts';
 import type { StepRun } from '../stepRun.ts';
 import type { StepFinding } from './errorFindings.ts';
 
@@ -41,7 +41,7 @@ export class WrittenKeys {
     );
   }
 
-  #follow({ words: [name = '', ...args], database, reply }: Exchange): string | null {
+  #follow({ words: [name = '', ...args], database, reply }: SentCliCommand): string | null {
     if (reply === null || reply.kind === 'error' || INSPECTING_COMMANDS.test(name)) return null;
     const [key = ''] = args;
     const idOf = (each: string) => `${database} ${each}`;

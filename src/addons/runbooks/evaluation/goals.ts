@@ -1,6 +1,6 @@
 /** Checks that a manual failover reaches its goal: another master, or the one that the text asks for. */
 import { addRightsText } from '../../../lint/failoverRights.ts';
-import type { Step } from '../parser/runbook.ts';
+import type { RunbookStep } from '../parser/runbook.ts';
 import type { StepRun } from '../stepRun.ts';
 import { MASTER_WORD } from './claimPatterns.ts';
 import type { ClusterContext } from './clusterContext.ts';
@@ -11,19 +11,19 @@ const FAILBACK = new RegExp(
   'i',
 );
 
-const textsOf = ({ title, before, after, lines }: Step): string[] => [
+const textsOf = ({ title, before, after, lines }: RunbookStep): string[] => [
   title,
   ...[...before, ...after].filter(({ isShared }) => isShared !== true).map(({ text }) => text),
   ...lines.flatMap(({ text }) => /(?:^|\s)#\s(.*)/.exec(text)?.[1] ?? []),
 ];
 
 /** Whether the text says to repeat the step until it has the wanted result. */
-export const isRepeated = (step: Step): boolean =>
+export const isRepeated = (step: RunbookStep): boolean =>
   textsOf(step).some((text) => /\b(?:repeat|again|retry)\b.*\buntil\b/i.test(text));
 
 /** Returns the node that the text wants as master. Undefined if it names none. */
 function wantedMasterOf(
-  step: Step,
+  step: RunbookStep,
   name: string,
   { nodesByName, initialMasters }: ClusterContext,
 ): string | undefined {

@@ -4,7 +4,7 @@ import type { CommandRecord } from '../host/dockerHost.ts';
 import type { LineResult } from '../stepRun.ts';
 
 /** A master address returned by `SENTINEL get-master-addr-by-name`. */
-export interface ReportedMaster {
+export interface PrintedMaster {
   /** The master name that was queried. */
   readonly master: string;
   /** The node at this address. Null if there is none. */
@@ -20,7 +20,7 @@ export type NodeLookup = (host: string, port: number) => string | null;
 export function findReportedMasters(
   lineResults: readonly LineResult[],
   nodeAt: NodeLookup,
-): readonly ReportedMaster[] {
+): readonly PrintedMaster[] {
   return lineResults
     .flatMap(({ records }) => records)
     .flatMap((record) => {

@@ -1,6 +1,6 @@
 /** Evaluates whether a step does what its runbook says, by running all checks on the step's results. */
 
-import type { Sentence } from '../parser/runbook.ts';
+import type { RunbookSentence } from '../parser/runbook.ts';
 import type { StepRun } from '../stepRun.ts';
 import { checkPrintedClaim, checkSentence } from './claims.ts';
 import type { ClusterContext } from './clusterContext.ts';
@@ -171,7 +171,11 @@ export class StepEvaluator {
     ];
   }
 
-  #checkClaim({ text, line, isShared }: Sentence, run: StepRun, context: ClusterContext): StepFinding[] {
+  #checkClaim(
+    { text, line, isShared }: RunbookSentence,
+    run: StepRun,
+    context: ClusterContext,
+  ): StepFinding[] {
     const key = `${line} ${text}`;
     if (this.#checkedSentences.has(key)) return [];
     const verdict = checkSentence(text, run.lineResults, run, context);

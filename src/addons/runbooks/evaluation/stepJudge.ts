@@ -8,10 +8,10 @@ import { findExit, type StepFinding } from './errorFindings.ts';
 import { StepEvaluator } from './stepEvaluator.ts';
 import { shellProblemIn, Uncertainty } from './uncertainty.ts';
 
-export type StepVerdict = 'ok' | 'wrong' | 'skip';
+export type RunbookStepVerdict = 'ok' | 'wrong' | 'skip';
 
 export interface Judgement {
-  readonly verdict: StepVerdict;
+  readonly verdict: RunbookStepVerdict;
   /** One sentence on what happened, or on why the step was skipped. */
   readonly what: string;
   /** Differences from what the runbook says, each with its line. */

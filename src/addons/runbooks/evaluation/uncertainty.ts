@@ -2,8 +2,8 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
-import type { Gap, GapReach } from '../host/gaps.ts';
-import type { Runbook, Step } from '../parser/runbook.ts';
+import type { GapReach, SimulationGap } from '../host/gaps.ts';
+import type { Runbook, RunbookStep } from '../parser/runbook.ts';
 import {
   assignedVariablesOf,
   countersIn,
@@ -53,9 +53,9 @@ export function shellProblemIn(stderr: string): string | undefined {
   return message === undefined ? undefined : `the simulated shell reports "${message.slice(0, 120)}"`;
 }
 
-interface OpenGap extends Pick<Gap, 'reason' | 'reach'> {
+interface OpenGap extends Pick<SimulationGap, 'reason' | 'reach'> {
   /** Null for a gap of the deployment itself. */
-  readonly step: Step | null;
+  readonly step: RunbookStep | null;
 }
 
 export class Uncertainty {
@@ -86,7 +86,7 @@ export class Uncertainty {
   }
 
   /** Notes a step that was not run. */
-  skip(step: Step, reason: string): void {
+  skip(step: RunbookStep, reason: string): void {
     if (step.lines.some(({ text }) => CHANGES_NODES.test(text))) this.open({ reason, reach: 'state', step });
   }
 
@@ -101,7 +101,7 @@ export class Uncertainty {
       : `Docker chooses the addresses, so ${address} is only an example`;
   }
 
-  #examine(result: LineResult, step: Step): void {
+  #examine(result: LineResult, step: RunbookStep): void {
     const text = withCalledFunctions(result.source, this.#functions);
     const reads = [...readVariablesOf(text)];
     const files = result.source.match(/[\w./-]+/g) ?? [];
@@ -154,7 +154,7 @@ export class Uncertainty {
     return this.#knowledge.get(result)!;
   }
 
-  #describe({ reason, step }: OpenGap, current: Step): string {
+  #describe({ reason, step }: OpenGap, current: RunbookStep): string {
     return step === null || step === current ? reason : `it depends on step ${step.n}, where ${reason}`;
   }
 
@@ -183,7 +183,7 @@ export class Uncertainty {
   }
 
   /** Explains why a step without findings says nothing: it observes a fault that was not injected. */
-  missingFaultOf(step: Step, isScript: boolean): string | undefined {
+  missingFaultOf(step: RunbookStep, isScript: boolean): string | undefined {
     const gap = this.#open.find(
       ({ reach, step: other }) => reach === 'fault' && (isScript || other?.title === step.title),
     );

@@ -13,7 +13,7 @@ import type { DockerRuntime } from './containers/dockerRuntime.ts';
 import type { RunningContainer } from './containers/runningContainer.ts';
 
 /** A command that redis-cli sent, whether from its arguments, its input or its prompt. */
-export interface Exchange {
+export interface SentCliCommand {
   readonly words: readonly string[];
   readonly database: number;
   /** Null if none arrived. */
@@ -28,7 +28,7 @@ export interface CommandEffects {
   readonly isNodeDown: boolean;
   /** The volumes and bind mounts that had servers' data. */
   readonly keptData: readonly string[];
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly SentCliCommand[];
   /** The error replies, including those to redis-cli's login. */
   readonly errors: readonly string[];
   readonly isUnanswered: boolean;
@@ -57,7 +57,7 @@ function resp2Of(message: unknown, words: readonly string[]): Resp2Value {
   return toResp2(replyAsText(message as Reply, words));
 }
 
-function exchangesOf({ exchanges, order }: CliCall): Exchange[] {
+function exchangesOf({ exchanges, order }: CliCall): SentCliCommand[] {
   let { database } = order;
   return exchanges.map(({ words, answers: [answer] }) => {
     const reply = answer === undefined ? null : resp2Of(answer, words);

@@ -14,7 +14,7 @@ import { type CommandEffects, observeEffects } from './commandEffects.ts';
 import type { DockerRuntime } from './containers/dockerRuntime.ts';
 import { EditedFiles } from './containers/editedFiles.ts';
 import type { RunningContainer } from './containers/runningContainer.ts';
-import type { Gap, GapReach } from './gaps.ts';
+import type { GapReach, SimulationGap } from './gaps.ts';
 import type { HostSetting, ServerRun } from './hostSetting.ts';
 import {
   type CommandCall,
@@ -46,7 +46,7 @@ export class DockerHost {
   readonly shell: HostSession;
   readonly records: CommandRecord[] = [];
   readonly setting: HostSetting;
-  readonly gaps: Gap[] = [];
+  readonly gaps: SimulationGap[] = [];
   readonly editedFiles: EditedFiles;
   /** Containers and ports (`port 80`) that commands created outside the simulation, each with the reason. */
   readonly foreignNames = new Map<string, string>();

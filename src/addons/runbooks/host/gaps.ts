@@ -12,7 +12,7 @@
  */
 export type GapReach = 'detail' | 'output' | 'data' | 'placeholder' | 'state' | 'fault' | 'partial' | 'setup';
 
-export interface Gap {
+export interface SimulationGap {
   /** A clause such as `sentinelsim does not simulate curl`. */
   readonly reason: string;
   readonly reach: GapReach;

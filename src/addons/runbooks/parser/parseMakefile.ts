@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import { RULE_LINE } from '../host/commands/makefile.ts';
-import type { Runbook, Step } from './runbook.ts';
+import type { Runbook, RunbookStep } from './runbook.ts';
 
 export function isMakefile(file: string): boolean {
   return /^(?:GNU)?makefile(?:\.(?!md$)\w+)?$|\.mk$/i.test(basename(file));
@@ -10,7 +10,7 @@ export function isMakefile(file: string): boolean {
 
 export function parseMakefileRunbook(file: string, source: string): Runbook {
   const lines = source.split('\n');
-  const steps: Step[] = [];
+  const steps: RunbookStep[] = [];
   let isInDefinition = false;
   for (const [index, text] of lines.entries()) {
     if (/^(?:define|endef)\b/.test(text)) isInDefinition = text.startsWith('define');

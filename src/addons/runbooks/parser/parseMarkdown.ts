@@ -2,7 +2,13 @@
 import { isPrintedReply } from './expectedReply.ts';
 import { INLINE, type MarkdownBlock, parseMarkdownBlocks } from './markdownBlocks.ts';
 import { definedCommandsOf, type InteractiveSession, parseCodeBlock } from './parseCodeBlock.ts';
-import { type ChecklistItem, type Runbook, type Sentence, type Step, splitSentences } from './runbook.ts';
+import {
+  type ChecklistItem,
+  type Runbook,
+  type RunbookSentence,
+  type RunbookStep,
+  splitSentences,
+} from './runbook.ts';
 
 const SHELL_LANGUAGES =
   /^(?:|(?:ba|z|k|da|a)?sh|shell|console|shell-?session|sh-session|terminal|cmd|bash session)$/;
@@ -37,7 +43,7 @@ function isBoundary(block: MarkdownBlock): boolean {
   return block.kind === 'heading' || block.kind === 'item' || isStep(block);
 }
 
-function sentencesOf(blocks: readonly MarkdownBlock[]): Sentence[] {
+function sentencesOf(blocks: readonly MarkdownBlock[]): RunbookSentence[] {
   return blocks.filter(({ kind }) => kind === 'text').flatMap(({ text, line }) => splitSentences(text, line));
 }
 
@@ -45,7 +51,7 @@ function sentencesOf(blocks: readonly MarkdownBlock[]): Sentence[] {
  * Returns the sentences between the previous boundary and the step at `index`. Sentences that may refer to
  * the previous step instead are marked as shared.
  */
-function sentencesBefore(blocks: readonly MarkdownBlock[], index: number): Sentence[] {
+function sentencesBefore(blocks: readonly MarkdownBlock[], index: number): RunbookSentence[] {
   let from = index;
   while (from > 0 && !isBoundary(blocks[from - 1]!)) from--;
   const sentences = sentencesOf(blocks.slice(from, index));
@@ -58,7 +64,7 @@ function sentencesBefore(blocks: readonly MarkdownBlock[], index: number): Sente
   );
 }
 
-function sentencesAfter(blocks: readonly MarkdownBlock[], index: number): Sentence[] {
+function sentencesAfter(blocks: readonly MarkdownBlock[], index: number): RunbookSentence[] {
   let to = index + 1;
   while (to < blocks.length && !isBoundary(blocks[to]!)) to++;
   const sentences = sentencesOf(blocks.slice(index + 1, to));
@@ -94,7 +100,7 @@ function checklistOf(source: string): ChecklistItem[] {
 export function parseMarkdownRunbook(file: string, source: string): Runbook {
   // Text from a web page has non-breaking spaces, which would hide headings, lists and commands.
   const blocks = parseMarkdownBlocks(source.replaceAll('\u00a0', ' '));
-  const steps: Step[] = [];
+  const steps: RunbookStep[] = [];
   let title = '';
   let section = 0;
   // Shell blocks are numbered first, so that a step's number is that of its block.

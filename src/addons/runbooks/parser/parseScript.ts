@@ -1,5 +1,11 @@
 /** Splits a shell script into steps: groups of lines that start with a comment or a printed heading. */
-import { type CommandLine, type Runbook, type Sentence, type Step, splitSentences } from './runbook.ts';
+import {
+  type CommandLine,
+  type Runbook,
+  type RunbookSentence,
+  type RunbookStep,
+  splitSentences,
+} from './runbook.ts';
 import { functionsIn, type ShellFunction } from './shellText.ts';
 
 /** Matches a command that prints a message: `echo "== stop the master"`, `log "..."`, `step 3 "..."`. */
@@ -70,17 +76,17 @@ function findStepFunctions(source: string, functions: Functions): ReadonlySet<st
   return new Set(names.map(([name]) => name));
 }
 
-interface Block {
+interface ScriptBlock {
   readonly kind: string;
   readonly firstLine: number;
   lastLine: number;
 }
 
 /** Finds the compound commands, here-documents and continued commands that span several lines. */
-function findBlocks(lines: readonly CommandLine[]): Block[] {
-  const blocks: Block[] = [];
-  const open: Block[] = [];
-  let heredoc: (Block & { readonly end: string }) | null = null;
+function findBlocks(lines: readonly CommandLine[]): ScriptBlock[] {
+  const blocks: ScriptBlock[] = [];
+  const open: ScriptBlock[] = [];
+  let heredoc: (ScriptBlock & { readonly end: string }) | null = null;
   let pending = '';
   for (const { text, line } of lines) {
     if (heredoc !== null) {
@@ -119,9 +125,9 @@ export function readsArguments(source: string): boolean {
   return /\$[1-9]|\$\{[1-9](?:\}|:?\?|:-\})/.test(topLevel.replace(/(?:^|\s)#.*$|'[^'\n]*'/gm, ''));
 }
 
-interface Section {
+interface ScriptSection {
   readonly lines: CommandLine[];
-  readonly sentences: Sentence[];
+  readonly sentences: RunbookSentence[];
   /** The first line that holds a statement. */
   firstLine: number | null;
   /** Whether the section has a command other than a printed message or a plain assignment. */
@@ -132,11 +138,11 @@ interface Section {
 const STRUCTURE = /^\s*(?:fi|done|\}|\{|else|then|do|esac|;;|[^\s()]+\))\s*(?:#.*)?$/;
 
 class SectionBuilder {
-  readonly sections: Section[] = [];
+  readonly sections: ScriptSection[] = [];
   readonly stepFunctions: ReadonlySet<string>;
   readonly #lines: readonly CommandLine[];
   readonly #functions: Functions;
-  readonly #blocks: readonly Block[];
+  readonly #blocks: readonly ScriptBlock[];
 
   constructor(source: string) {
     this.#lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
@@ -219,7 +225,7 @@ export function parseScriptRunbook(file: string, source: string): Runbook {
   const steps = sections
     .filter(({ hasCommand, firstLine }) => hasCommand && firstLine !== null)
     .map(
-      ({ lines, sentences, firstLine, isHelper }, index): Step => ({
+      ({ lines, sentences, firstLine, isHelper }, index): RunbookStep => ({
         n: index + 1,
         line: firstLine!,
         lines,

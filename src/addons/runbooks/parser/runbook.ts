@@ -1,7 +1,7 @@
 /** Types of a parsed runbook (steps, surrounding sentences and checklist), and the sentence splitter. */
 
 /** A sentence of the runbook as written, with inline code still in backticks. */
-export interface Sentence {
+export interface RunbookSentence {
   readonly text: string;
   readonly line: number;
   /** Set if the sentence is between two steps and may refer to either. */
@@ -16,15 +16,15 @@ export interface CommandLine {
   readonly line: number;
 }
 
-export interface Step {
+export interface RunbookStep {
   /** Step number, starting at 1. */
   readonly n: number;
   /** Number of the step's first line in the runbook, starting at 1. */
   readonly line: number;
   readonly lines: readonly CommandLine[];
   /** The sentences before and after the step. */
-  readonly before: readonly Sentence[];
-  readonly after: readonly Sentence[];
+  readonly before: readonly RunbookSentence[];
+  readonly after: readonly RunbookSentence[];
   /** Lines of the sample output that the runbook shows for the step. */
   readonly sampleOutput: readonly string[];
   /** Why the step cannot be run. Null if it can. */
@@ -47,10 +47,10 @@ export interface Runbook {
   readonly file: string;
   readonly kind: 'markdown' | 'script' | 'makefile';
   readonly text: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunbookStep[];
   readonly checklist: readonly ChecklistItem[];
   /** Sentences that belong to no step. */
-  readonly prose: readonly Sentence[];
+  readonly prose: readonly RunbookSentence[];
   /** Names of the script's functions whose bodies count as steps. */
   readonly stepFunctions: ReadonlySet<string>;
 }
@@ -59,7 +59,7 @@ export interface Runbook {
  * Splits a text that starts at `line` into sentences. Dots in code, numbers and addresses do not end a
  * sentence.
  */
-export function splitSentences(text: string, line: number): Sentence[] {
+export function splitSentences(text: string, line: number): RunbookSentence[] {
   const ends = [
     ...text.matchAll(/`[^`]*`|(?<!(?:^|\n)\W*\d{1,2})[.!?]+[)*_"'»]*(?=\s|$)|\n\s*[-*] /g),
   ].filter(([end]) => !end.startsWith('`'));

@@ -2,7 +2,7 @@
 
 import { html, type Markup } from '../../../util/html/markup.ts';
 import { renderReportPage, renderSection } from '../../../util/html/reportPage.ts';
-import { type Row, renderTable } from '../../../util/html/table.ts';
+import { type HtmlRow, renderTable } from '../../../util/html/table.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {
@@ -17,7 +17,7 @@ import {
 
 const VERDICTS = { ok: 'met', wrong: 'missed', skip: 'open' } as const;
 
-function stepRow(step: StepReport): Row {
+function stepRow(step: StepReport): HtmlRow {
   const { n, line, verdict, title, commands } = step;
   return {
     head: html`<b>Step ${n}${title === '' ? '' : `: ${title}`}</b><small>line ${line}</small>${commands.map((command) => html`<pre>${command}</pre>`)}`,
@@ -25,7 +25,7 @@ function stepRow(step: StepReport): Row {
   };
 }
 
-function statementRow(item: CheckedStatement): Row {
+function statementRow(item: CheckedStatement): HtmlRow {
   const { line, holds, what } = item;
   return {
     head: html`${plainStatement(item)}<small>line ${line}</small>`,
@@ -33,7 +33,7 @@ function statementRow(item: CheckedStatement): Row {
   };
 }
 
-function tableSection(title: string, subject: string, rows: readonly Row[]): Markup | null {
+function tableSection(title: string, subject: string, rows: readonly HtmlRow[]): Markup | null {
   if (rows.length === 0) return null;
   const table = renderTable({
     caption: title,

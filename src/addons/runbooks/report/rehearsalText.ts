@@ -34,15 +34,15 @@ export interface RehearsalView {
   readonly paint: Paint;
 }
 
-interface Limits {
+interface TextLimits {
   readonly findings: number;
   readonly quoteLines: number;
   readonly resultLines: number;
 }
 
 /** Keeps one failure from taking the whole default screen. */
-const BRIEF: Limits = { findings: 2, quoteLines: 1, resultLines: 3 };
-const COMPLETE: Limits = { findings: Infinity, quoteLines: Infinity, resultLines: Infinity };
+const BRIEF: TextLimits = { findings: 2, quoteLines: 1, resultLines: 3 };
+const COMPLETE: TextLimits = { findings: Infinity, quoteLines: Infinity, resultLines: Infinity };
 
 const SKIP_REASONS_MAX = 3;
 const INDENT = 3;
@@ -71,7 +71,12 @@ function failureTitleLines(title: string, maxLines: number, paint: Paint): strin
   return [`${paint.red(VERDICT_SYMBOLS.wrong)}${paint.bold(first.slice(1))}`, ...more.map(paint.bold)];
 }
 
-function failedStepLines(report: RehearsalReport, step: StepReport, limits: Limits, paint: Paint): string[] {
+function failedStepLines(
+  report: RehearsalReport,
+  step: StepReport,
+  limits: TextLimits,
+  paint: Paint,
+): string[] {
   const { n, title } = step;
   const findings = step.findings.length > 0 ? distinctFindings(step) : [step];
   const hidden = findings.length - limits.findings;
@@ -88,7 +93,12 @@ function failedStepLines(report: RehearsalReport, step: StepReport, limits: Limi
   ];
 }
 
-function failedStatementLines(kind: string, item: CheckedStatement, limits: Limits, paint: Paint): string[] {
+function failedStatementLines(
+  kind: string,
+  item: CheckedStatement,
+  limits: TextLimits,
+  paint: Paint,
+): string[] {
   return [
     ...failureTitleLines(`${kind}, line ${item.line}: ${plainStatement(item)}`, 2 * limits.quoteLines, paint),
     ...indentedLines(item.what, limits.resultLines).map(paint.red),
@@ -97,7 +107,7 @@ function failedStatementLines(kind: string, item: CheckedStatement, limits: Limi
 }
 
 /** One block of lines per failure, grouped by kind: steps, checklist items, claims. */
-function failureBlocks(report: RehearsalReport, limits: Limits, paint: Paint): string[][][] {
+function failureBlocks(report: RehearsalReport, limits: TextLimits, paint: Paint): string[][][] {
   return [
     failedSteps(report).map((step) => failedStepLines(report, step, limits, paint)),
     failedChecklistItems(report).map((item) => failedStatementLines('Checklist', item, limits, paint)),

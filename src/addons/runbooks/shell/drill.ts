@@ -22,20 +22,21 @@ import type { PromptSession } from './session.ts';
 
 interface DrillCase {
   /** Describes the fault, for the debrief. */
-  readonly description: (nodes: Nodes) => string;
+  readonly description: (nodes: DrillNodes) => string;
   /** Describes the fix, for the debrief. */
-  readonly fix: (nodes: Nodes) => string;
-  readonly faults: (nodes: Nodes) => readonly Fault[];
-  readonly isApplicable?: (nodes: Nodes) => boolean;
+  readonly fix: (nodes: DrillNodes) => string;
+  readonly faults: (nodes: DrillNodes) => readonly Fault[];
+  readonly isApplicable?: (nodes: DrillNodes) => boolean;
 }
 
-interface Nodes {
+interface DrillNodes {
   readonly master: string;
   readonly replicas: readonly string[];
   readonly sentinels: readonly string[];
 }
 
-const sentinelMajority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
+const sentinelMajority = ({ sentinels }: DrillNodes) =>
+  sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
 
 /** The faults that a drill can inject: typical cases from a troubleshooting guide. */
 const DRILL_CASES: readonly DrillCase[] = [
@@ -90,7 +91,7 @@ function clientImpactRows({ name, gaps, lost, hasOpenOutage }: RunClient): (read
 export class Drill {
   readonly #seed: number;
   #case: DrillCase | null = null;
-  #nodes: Nodes = { master: '', replicas: [], sentinels: [] };
+  #nodes: DrillNodes = { master: '', replicas: [], sentinels: [] };
 
   constructor(seed: number) {
     this.#seed = seed;

@@ -19,7 +19,7 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { ownFirst } from '../../../verdict/check/reportOrder.ts';
 import type { SingleFileScope } from '../../../verdict/check/singleFile.ts';
-import { type Fact, factsOf, selectionsOf } from './facts.ts';
+import { type FindingGroup, factsOf, selectionsOf } from './facts.ts';
 import { type FindingStyle, findingLines } from './findingText.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
@@ -50,7 +50,7 @@ export interface CheckReport extends LintResult {
 
 const isNote = ({ severity }: LintFinding) => severity === 'note';
 
-function severityCounts(facts: readonly Fact[]): string[] {
+function severityCounts(facts: readonly FindingGroup[]): string[] {
   return (['error', 'warning', 'note'] as const).flatMap((severity) => {
     const { length } = facts.filter(([finding]) => finding.severity === severity);
     return length === 0 ? [] : [pluralize(length, severity)];
@@ -59,7 +59,7 @@ function severityCounts(facts: readonly Fact[]): string[] {
 
 function headerLines(
   { name, verdict, findings, allowed, unsupported, choices = [] }: CheckReport,
-  facts: readonly Fact[],
+  facts: readonly FindingGroup[],
   paint: Paint,
 ): string[] {
   const counts = formatList(severityCounts(facts));
@@ -152,7 +152,7 @@ function withBlankLines(sections: readonly (readonly string[])[]): string[] {
     .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
-function unlistedLines(facts: readonly Fact[]): string[] {
+function unlistedLines(facts: readonly FindingGroup[]): string[] {
   return facts.length === 0
     ? []
     : [`Not listed: ${formatList(severityCounts(facts))}. --verbose shows all findings.`];
@@ -161,13 +161,14 @@ function unlistedLines(facts: readonly Fact[]): string[] {
 /** Yields the layouts of the report, from the most detailed to the shortest. */
 function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
   const { findings, detail, fixFlags, targetArgs } = report;
-  const facts = detail === 'default' ? factsOf(findings) : ownFirst(findings).map((each): Fact => [each]);
+  const facts =
+    detail === 'default' ? factsOf(findings) : ownFirst(findings).map((each): FindingGroup => [each]);
   const header = headerLines(report, facts, paint);
-  const fixFlagOf = (fact: Fact): string | null => {
+  const fixFlagOf = (fact: FindingGroup): string | null => {
     const flags = new Set(fact.filter(({ causedBy }) => !causedBy).map((each) => fixFlags.get(each)));
     return flags.size === 1 ? (fixFlags.get(fact[0]) ?? null) : null;
   };
-  const blocksOf = (listed: readonly Fact[], level: FindingStyle['level']) =>
+  const blocksOf = (listed: readonly FindingGroup[], level: FindingStyle['level']) =>
     listed.map((fact) => findingLines(fact, { level, fixFlag: fixFlagOf(fact), targetArgs }, paint));
   if (detail !== 'default') {
     yield withBlankLines([

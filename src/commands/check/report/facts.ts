@@ -5,7 +5,7 @@ import type { LintFinding } from '../../../lint/runRules.ts';
 import { ownFirst } from '../../../verdict/check/reportOrder.ts';
 
 /** The findings that one change removes. The first is the most severe, and stands for all. */
-export type Fact = readonly [LintFinding, ...LintFinding[]];
+export type FindingGroup = readonly [LintFinding, ...LintFinding[]];
 
 /** Besides the errors. */
 const MAX_LISTED = 3;
@@ -23,7 +23,7 @@ function isSameFact(first: LintFinding, other: LintFinding): boolean {
 }
 
 /** `findings` come most severe first. */
-export function factsOf(findings: readonly LintFinding[]): Fact[] {
+export function factsOf(findings: readonly LintFinding[]): FindingGroup[] {
   const facts = new Map<LintFinding, [LintFinding, ...LintFinding[]]>();
   for (const finding of findings) {
     const fact = [...facts.values()].findLast((all) => all.some((each) => isSameFact(each, finding)));
@@ -34,12 +34,12 @@ export function factsOf(findings: readonly LintFinding[]): Fact[] {
 }
 
 /** The selections that a screen may list, the longest first. Each has the first fact and all errors. */
-export function selectionsOf(facts: readonly Fact[]): Fact[][] {
-  const isRequired = (fact: Fact) => fact === facts[0] || fact[0].severity === 'error';
+export function selectionsOf(facts: readonly FindingGroup[]): FindingGroup[][] {
+  const isRequired = (fact: FindingGroup) => fact === facts[0] || fact[0].severity === 'error';
   const hasOwnError = facts.some(([{ severity, isCommon }]) => severity === 'error' && !isCommon);
   const hasOnlyNotes = facts.every(([{ severity }]) => severity === 'note');
   const unchecked = facts.filter(([{ rule }]) => rule.id === NOT_CHECKED_RULE).slice(0, 1);
-  const matters = ([{ severity, isCommon }]: Fact): boolean =>
+  const matters = ([{ severity, isCommon }]: FindingGroup): boolean =>
     severity === 'note' ? hasOnlyNotes : !(isCommon && hasOwnError);
   const optional = [...new Set([...unchecked, ...facts.filter(matters)])].filter((fact) => !isRequired(fact));
   const count = Math.min(optional.length, facts[0]?.[0].severity === 'error' ? MAX_LISTED : MAX_LISTED - 1);

@@ -12,7 +12,7 @@ import { firstOfEach } from '../../../util/sorted.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
-import type { Fact } from './facts.ts';
+import type { FindingGroup } from './facts.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
 const INDENT = '  ';
@@ -56,14 +56,14 @@ function joinedText({ rule, at, statement }: LintFinding): string {
   return `Also ${rule.id} (${lineText(at)}): ${statement}`;
 }
 
-function fixOf(fact: Fact): string {
+function fixOf(fact: FindingGroup): string {
   const own = fact.filter(({ causedBy }) => causedBy === undefined);
   const distinct = firstOfEach(own, ({ fixWithoutRemark }) => fixWithoutRemark);
   return distinct.map(({ fix }) => fix).join(' ');
 }
 
 export function findingLines(
-  fact: Fact,
+  fact: FindingGroup,
   { level, fixFlag, targetArgs }: FindingStyle,
   paint: Paint,
 ): string[] {

@@ -5,14 +5,14 @@ import { formatList } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 
-export interface Rule {
+export interface GlossaryRule {
   readonly id: string;
   readonly title: string;
   /** Ids of the rules that this rule follows from. Empty if it needs its own implementation. */
   readonly follows: readonly string[];
 }
 
-export function loadRules(): Rule[] {
+export function loadRules(): GlossaryRule[] {
   return JSON.parse(readFileSync(distFile('rules.json'), 'utf8'));
 }
 
@@ -23,7 +23,7 @@ export function asRuleId(word: string): string | null {
 }
 
 /** Returns the rule with this ID, or else the rules of this group, or else all whose ID starts with it. */
-export function findRules(rules: readonly Rule[], id: string): Rule[] {
+export function findRules(rules: readonly GlossaryRule[], id: string): GlossaryRule[] {
   const matches = [
     rules.filter((rule) => rule.id === id),
     rules.filter((rule) => rule.id.startsWith(`${id}-`)),
@@ -33,7 +33,7 @@ export function findRules(rules: readonly Rule[], id: string): Rule[] {
 }
 
 /** The text of a rule, with the rules that it follows from. */
-export function ruleDescription({ title, follows }: Rule): string {
+export function ruleDescription({ title, follows }: GlossaryRule): string {
   return follows.length === 0 ? title : `${title} Follows from ${formatList(follows)}.`;
 }
 
@@ -45,7 +45,7 @@ const LEGEND: readonly (readonly [RegExp, string])[] = [
   [/\b\d{2,}00\b(?! ?(?:ms|s|bytes)\b)/, 'Durations without a unit are in milliseconds.'],
 ];
 
-export function rulesText(rules: readonly Rule[], paint: Paint): string {
+export function rulesText(rules: readonly GlossaryRule[], paint: Paint): string {
   const idWidth = Math.max(...rules.map(({ id }) => id.length)) + 2;
   const rows = rules.flatMap((rule) =>
     withLabelColumn(rule.id, wrap(ruleDescription(rule), PAGE_WIDTH - idWidth), idWidth),

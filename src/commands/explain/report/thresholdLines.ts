@@ -2,7 +2,7 @@
 
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../../util/text/wrap.ts';
-import type { JudgedThreshold } from '../judgeThresholds.ts';
+import type { IncidentThreshold } from '../judgeThresholds.ts';
 
 const OUTCOMES = [
   { status: 'failed', mark: '✗', colour: 'red', outcome: 'is not met' },
@@ -11,7 +11,7 @@ const OUTCOMES = [
 ] as const;
 
 /** Each threshold with its figure and reason, the worst first, and then a blank line. */
-export function thresholdLines(thresholds: readonly JudgedThreshold[], paint: Paint): string[] {
+export function thresholdLines(thresholds: readonly IncidentThreshold[], paint: Paint): string[] {
   const lines = OUTCOMES.flatMap(({ status, mark, colour, outcome }) =>
     thresholds
       .filter((each) => each.status === status)

@@ -9,26 +9,30 @@ import type { FaultVariant, RunFigure, VariantFigure } from '../shared/faultAnsw
 import { compareRuns } from './typicalRuns.ts';
 import { namesOf, plainNameOf } from './variantNames.ts';
 
-interface Entry extends RunFigure {
+interface VariantRunFigure extends RunFigure {
   readonly variant: FaultVariant;
 }
 
 /** The best and the worst variant by one figure. */
 interface Contrast {
-  readonly low: Entry;
-  readonly high: Entry;
+  readonly low: VariantRunFigure;
+  readonly high: VariantRunFigure;
   /** The names of `low` and `high`, in that order. */
   readonly names: readonly [string, string];
 }
 
-type Unit = VariantFigure['unit'];
+type VariantUnit = VariantFigure['unit'];
 
 export const hasTypicalRuns = (variants: readonly FaultVariant[]): boolean =>
   variants.length > 0 && variants.every(({ figures }) => figures[0]!.median !== undefined);
 
 /** Ascending, with unknown figures last. */
-function entriesOf(variants: readonly FaultVariant[], unit: Unit, statistic: 'median' | 'worst'): Entry[] {
-  const entries = variants.map((variant): Entry => {
+function entriesOf(
+  variants: readonly FaultVariant[],
+  unit: VariantUnit,
+  statistic: 'median' | 'worst',
+): VariantRunFigure[] {
+  const entries = variants.map((variant): VariantRunFigure => {
     const figure = variant.figures.find((each) => each.unit === unit)!;
     if (statistic === 'median') return { ...figure.median!, variant };
     return { ...figure.runs!.toSorted(compareRuns).at(-1)!, variant };
@@ -36,14 +40,19 @@ function entriesOf(variants: readonly FaultVariant[], unit: Unit, statistic: 'me
   return entries.sort(compareRuns);
 }
 
-function differ(a: RunFigure, b: RunFigure, unit: Unit): boolean {
+function differ(a: RunFigure, b: RunFigure, unit: VariantUnit): boolean {
   if (a.isLowerBound || b.isLowerBound) return a.isLowerBound !== b.isLowerBound;
   return compareFigure(a.value!, b.value!, unit) !== 'undecided';
 }
 
 /** Names only one setting of a grid if the others change neither figure. */
-function contrastNamesOf(low: Entry, high: Entry, entries: readonly Entry[], unit: Unit): [string, string] {
-  const decides = (entry: Entry, index: number): boolean => {
+function contrastNamesOf(
+  low: VariantRunFigure,
+  high: VariantRunFigure,
+  entries: readonly VariantRunFigure[],
+  unit: VariantUnit,
+): [string, string] {
+  const decides = (entry: VariantRunFigure, index: number): boolean => {
     const title = entry.variant.varied?.[index]?.title;
     const alike = entries.filter(({ variant }) => variant.varied?.[index]?.title === title);
     return title !== undefined && alike.every((each) => each.value !== null && !differ(each, entry, unit));
@@ -54,11 +63,11 @@ function contrastNamesOf(low: Entry, high: Entry, entries: readonly Entry[], uni
 }
 
 /** Of equally good variants it takes the one most like the worst, so that no setting is named by chance. */
-function contrastOf(all: readonly Entry[], unit: Unit): Contrast | undefined {
+function contrastOf(all: readonly VariantRunFigure[], unit: VariantUnit): Contrast | undefined {
   const entries = all.filter(({ value }) => value !== null);
   const high = entries.at(-1);
   if (high === undefined) return undefined;
-  const sharedCountOf = ({ variant: { varied = [] } }: Entry): number =>
+  const sharedCountOf = ({ variant: { varied = [] } }: VariantRunFigure): number =>
     varied.filter(({ title }, index) => title === high.variant.varied?.[index]?.title).length;
   const [low] = entries
     .filter((each) => !differ(entries[0]!, each, unit) && differ(each, high, unit))
@@ -78,17 +87,20 @@ function lossClause({ low, high, names: [first, second] }: Contrast): string {
   return `loses ${fewest} with ${first}, and ${formatNumber(high.value!)} with ${second}`;
 }
 
-function spanOf(entries: readonly Entry[], format: (value: number) => string): string {
+function spanOf(entries: readonly VariantRunFigure[], format: (value: number) => string): string {
   return [...new Set([entries[0]!, entries.at(-1)!].map(({ value }) => format(value!)))].join(' to ');
 }
 
-function sharedDowntimeClause(entries: readonly Entry[]): string {
+function sharedDowntimeClause(entries: readonly VariantRunFigure[]): string {
   if (entries[0]!.isLowerBound) return 'do not resume';
   if (entries.at(-1)!.value === 0) return 'do not stop';
   return `stop for ${spanOf(entries, durationCell)}`;
 }
 
-function sharedLossSentences(losses: readonly Entry[], variants: readonly FaultVariant[]): string[] {
+function sharedLossSentences(
+  losses: readonly VariantRunFigure[],
+  variants: readonly FaultVariant[],
+): string[] {
   const known = losses.filter(({ value }) => value !== null);
   if (!known[0]?.value) return [];
   const names = namesOf(
@@ -112,7 +124,7 @@ function failoverSentences(variants: readonly FaultVariant[]): string[] {
 /** The worst variant of the first of `comparisonSentences`. Undefined if the typical figures do not differ. */
 export function typicallyWorstOf(
   variants: readonly FaultVariant[],
-): { readonly variant: FaultVariant; readonly unit: Unit } | undefined {
+): { readonly variant: FaultVariant; readonly unit: VariantUnit } | undefined {
   if (!hasTypicalRuns(variants)) return undefined;
   for (const unit of ['ms', 'count'] as const) {
     const contrast = contrastOf(entriesOf(variants, unit, 'median'), unit);

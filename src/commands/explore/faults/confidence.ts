@@ -5,28 +5,31 @@ import { effectiveWorkloadOf, hasDataOrLoad } from '../../../domain/scenario/sna
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import type { RequestedSetting } from '../shared/dimensions.ts';
-import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
-import { type Point, spansText } from './sentences.ts';
+import { intervalsOf, limitsOf, type ProbedInterval } from './findLimits.ts';
+import { type ProbedVariant, spansText } from './sentences.ts';
 
 /** The exact one-sided 95 % bound after this many runs without a failure. */
 const boundAfter = (runs: number): number => 1 - 0.05 ** (1 / runs);
 
 /** The values beside one that fails, or else both ends of the range. */
-function confirmedPointsOf(interval: Interval<Point>): Point[] {
+function confirmedPointsOf(interval: ProbedInterval<ProbedVariant>): ProbedVariant[] {
   const { first, last, below, above } = interval;
   return below || above ? [below ? first : [], above ? last : []].flat() : limitsOf(interval);
 }
 
 /** 0 unless each limit was confirmed under named faults. */
-const faultSeedsOf = (points: readonly Point[]): number =>
+const faultSeedsOf = (points: readonly ProbedVariant[]): number =>
   Math.min(...points.map(({ faultSeeds = 0 }) => faultSeeds));
 
-export function failureRateOf(interval: Interval<Point>): { failureRateBound?: number } {
+export function failureRateOf(interval: ProbedInterval<ProbedVariant>): { failureRateBound?: number } {
   const seeds = faultSeedsOf(confirmedPointsOf(interval));
   return seeds === 0 ? {} : { failureRateBound: boundAfter(seeds) };
 }
 
-export function confirmationSentences(intervals: readonly Interval<Point>[], isTest: boolean): string[] {
+export function confirmationSentences(
+  intervals: readonly ProbedInterval<ProbedVariant>[],
+  isTest: boolean,
+): string[] {
   const points = intervals.flatMap(confirmedPointsOf);
   if (points.length === 0) return [];
   const lead = `Confirmed at ${formatList([...new Set(points.map(({ variant }) => variant.name))])} with`;
@@ -59,7 +62,7 @@ export function halvedSpeedsOf(scenario: Scenario): RequestedSetting[] {
 
 export interface HalfSpeedSearch {
   readonly speeds: readonly string[];
-  readonly points: readonly Point[];
+  readonly points: readonly ProbedVariant[];
   readonly hasMoved: boolean;
 }
 

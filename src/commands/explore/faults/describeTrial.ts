@@ -17,16 +17,16 @@ import { valuesOf, valueText } from '../shared/settingValues.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { Trial } from './trial.ts';
 
-type Metric = Pick<ThresholdRow, 'label' | 'noun'>;
+type MetricLabel = Pick<ThresholdRow, 'label' | 'noun'>;
 
-const metricOf = ({ check }: SearchFinding): Metric =>
+const metricOf = ({ check }: SearchFinding): MetricLabel =>
   thresholdNamed(check.requirement!.expectation.kind) ?? { label: check.name, noun: null };
 
 /** `absent` is the value if no run measured one. */
 function figureOf(
   { results, isCutShort }: Trial,
   name: string,
-  { label, noun }: Metric,
+  { label, noun }: MetricLabel,
   absent: number | null,
 ): WorstFigure {
   const [worst] = results

@@ -1,13 +1,13 @@
 /** Finds where the values of a range stop meeting the thresholds: a grid, then bisection, then more seeds. */
 import { roundValue, type ValueRange } from '../shared/valueRange.ts';
 
-export interface Probe {
+export interface LimitProbe {
   readonly value: number;
   /** Whether it gets the larger number of seeds. */
   readonly isConfirming: boolean;
 }
 
-export interface Probed extends Probe {
+export interface Probed extends LimitProbe {
   /** The checks that do not hold. Empty if the value meets the thresholds. */
   readonly unmet: readonly string[];
   /** How the cluster got through the faults, such as with or without a failover. */
@@ -53,7 +53,7 @@ const mayHideLimit = (low: Probed, high: Probed): boolean =>
     ? low.behaviour !== high.behaviour
     : !low.unmet.some((name) => high.unmet.includes(name));
 
-export interface Interval<Point> {
+export interface ProbedInterval<Point> {
   readonly first: Point;
   readonly last: Point;
   /** The neighbours that fail. Undefined at the ends of the range. */
@@ -62,7 +62,7 @@ export interface Interval<Point> {
 }
 
 /** The runs of ascending points that meet the thresholds. */
-export function intervalsOf<Point extends Probed>(points: readonly Point[]): Interval<Point>[] {
+export function intervalsOf<Point extends Probed>(points: readonly Point[]): ProbedInterval<Point>[] {
   return points.flatMap((first, index) => {
     const below = points[index - 1];
     if (!meets(first) || (below !== undefined && meets(below))) return [];
@@ -72,10 +72,12 @@ export function intervalsOf<Point extends Probed>(points: readonly Point[]): Int
 }
 
 /** An end of the range counts too: an extreme value can fail with a few seeds only. */
-export const limitsOf = <Point>({ first, last }: Interval<Point>): Point[] => [...new Set([first, last])];
+export const limitsOf = <Point>({ first, last }: ProbedInterval<Point>): Point[] => [
+  ...new Set([first, last]),
+];
 
 /** What to try after the ascending `points`, which include the grid. Null once every limit is confirmed. */
-export function nextProbe(range: ValueRange, points: readonly Probed[]): Probe | null {
+export function nextProbe(range: ValueRange, points: readonly Probed[]): LimitProbe | null {
   for (const [index, high] of points.slice(1).entries()) {
     const low = points[index]!;
     const value = mayHideLimit(low, high) ? between(range, low.value, high.value) : null;

@@ -28,18 +28,18 @@ import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confi
 import { describeTrial } from './describeTrial.ts';
 import { withExplainedFailure } from './explainFailure.ts';
 import { withValue } from './faultStudy.ts';
-import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
+import { intervalsOf, limitsOf, type ProbedInterval } from './findLimits.ts';
 import { movedPartSentences } from './movedParts.ts';
 import { promotionSentences } from './promotedReplicas.ts';
 import { regressionSentences } from './regressions.ts';
-import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
+import { type ConfigurationJudge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
+  type FaultScope,
   goalHint,
-  type Point,
+  type ProbedVariant,
   passingSentence,
   questionOf,
   rangeSentences,
-  type Scope,
   scopeOf,
 } from './sentences.ts';
 import { failureSentences, knownFailuresIn } from './sharedFailures.ts';
@@ -60,7 +60,7 @@ const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
   trial.results[0]!.summary.findings.some(({ verdict }) => verdict === 'falsified');
 
 /** Thresholds ask which variants pass. Without any, the answer is what changes, even if none passes. */
-function listSentences(study: FaultStudy, listed: readonly Judged[], scope: Scope): string[] {
+function listSentences(study: FaultStudy, listed: readonly Judged[], scope: FaultScope): string[] {
   const variants = listed.map(({ variant }) => variant);
   const passing = passingSentence(study, variants, scope);
   const failures = [...failureSentences(listed), ...rejectionSentences(variants)];
@@ -88,7 +88,7 @@ function rangeAnswerSentences(
   study: FaultStudy,
   range: ValueRange,
   searches: readonly RangeSearch['points'][],
-  scope: Scope,
+  scope: FaultScope,
 ): string[] {
   const differences = [
     ...unequalPassesOf(searches.flat().map(({ variant }) => variant)).map(unequalPassSentence),
@@ -121,7 +121,7 @@ async function judgeConfigurations(study: FaultStudy, host: TrialHost) {
   const { configurations, range, timeMs } = study;
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
   let [runs, isOutOfTime] = [0, false];
-  const judge: Judge = async (configuration, purpose) => {
+  const judge: ConfigurationJudge = async (configuration, purpose) => {
     isOutOfTime = runs > 0 && performance.now() >= deadline;
     if (isOutOfTime || host.stop.aborted) return null;
     const trial = await runTrial(study, configuration, purpose, host);
@@ -148,10 +148,10 @@ function statusOf(all: readonly Judged[], accepted: readonly Judged[]): CheckSta
 
 function rangesOf(
   { configurations, range }: FaultStudy,
-  intervals: readonly Interval<Point>[],
+  intervals: readonly ProbedInterval<ProbedVariant>[],
   slower: readonly NonNullable<RangeSearch['atHalfSpeed']>[],
 ): Pick<FaultAnswer, 'ranges' | 'atHalfSpeed'> {
-  const passingRangeOf = ({ first, last }: Interval<Point>) => ({
+  const passingRangeOf = ({ first, last }: ProbedInterval<ProbedVariant>) => ({
     name: range!.name,
     min: first.value,
     max: last.value,

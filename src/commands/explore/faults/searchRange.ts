@@ -7,8 +7,8 @@ import { valuesOf } from '../shared/settingValues.ts';
 import { type ValueRange, valueTextOf } from '../shared/valueRange.ts';
 import { type HalfSpeedSearch, halvedSpeedsOf } from './confidence.ts';
 import { withValue } from './faultStudy.ts';
-import { gridOf, intervalsOf, nextProbe, type Probe } from './findLimits.ts';
-import { type Point, spansText } from './sentences.ts';
+import { gridOf, intervalsOf, type LimitProbe, nextProbe } from './findLimits.ts';
+import { type ProbedVariant, spansText } from './sentences.ts';
 import type { Purpose, Trial } from './trial.ts';
 
 const BEHAVIOURS = ['failover', 'full-resync', 'two-masters'] as const;
@@ -19,7 +19,7 @@ export interface Judged {
 }
 
 /** Null once the study has been stopped. */
-export type Judge = (configuration: Configuration, purpose: Purpose) => Promise<Judged | null>;
+export type ConfigurationJudge = (configuration: Configuration, purpose: Purpose) => Promise<Judged | null>;
 
 /** Empty if the nodes differ, or their value is outside the range. */
 function currentValuesOf(configuration: Configuration, { name, parse, min, max }: ValueRange): number[] {
@@ -28,9 +28,9 @@ function currentValuesOf(configuration: Configuration, { name, parse, min, max }
   return value !== null && value >= min && value <= max ? [value] : [];
 }
 
-type Points = readonly (Point & Judged)[];
+type Points = readonly (ProbedVariant & Judged)[];
 
-function purposeOf({ value, isConfirming }: Probe, points: Points): Purpose {
+function purposeOf({ value, isConfirming }: LimitProbe, points: Points): Purpose {
   if (!isConfirming) return 'search';
   const isFarEnd = intervalsOf(points).some(
     ({ first, last, below, above }) =>
@@ -43,8 +43,8 @@ function purposeOf({ value, isConfirming }: Probe, points: Points): Purpose {
 async function probeAll(
   configuration: Configuration,
   range: ValueRange,
-  judge: Judge,
-  next: (points: Points) => Probe | null,
+  judge: ConfigurationJudge,
+  next: (points: Points) => LimitProbe | null,
   known: Points = [],
 ): Promise<Points> {
   const current = currentValuesOf(configuration, range);
@@ -75,10 +75,10 @@ async function probeAll(
 function bisect(
   configuration: Configuration,
   range: ValueRange,
-  judge: Judge,
+  judge: ConfigurationJudge,
   values: readonly number[],
 ): Promise<Points> {
-  const grid = [...new Set(values)].map((value): Probe => ({ value, isConfirming: false }));
+  const grid = [...new Set(values)].map((value): LimitProbe => ({ value, isConfirming: false }));
   return probeAll(configuration, range, judge, (points) => {
     const probe = grid.shift() ?? nextProbe(range, points);
     return probe?.isConfirming ? null : probe;
@@ -93,7 +93,7 @@ export interface RangeSearch {
 export async function searchRange(
   configuration: Configuration,
   range: ValueRange,
-  judge: Judge,
+  judge: ConfigurationJudge,
 ): Promise<RangeSearch> {
   const found = await bisect(configuration, range, judge, [
     ...gridOf(range),

@@ -6,14 +6,17 @@ import { durationCell } from '../../../verdict/measuredValues.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { ValueRange } from '../shared/valueRange.ts';
-import { type Interval, intervalsOf, type Probed } from './findLimits.ts';
+import { intervalsOf, type Probed, type ProbedInterval } from './findLimits.ts';
 
-export type Point = Probed & { readonly variant: FaultVariant; readonly faultSeeds: number | undefined };
+export type ProbedVariant = Probed & {
+  readonly variant: FaultVariant;
+  readonly faultSeeds: number | undefined;
+};
 
-const spanText = (first: Point, last: Point): string =>
+const spanText = (first: ProbedVariant, last: ProbedVariant): string =>
   first === last ? first.variant.name : `from ${first.variant.name} to ${last.variant.name}`;
 
-export const spansText = (intervals: readonly Interval<Point>[]): string =>
+export const spansText = (intervals: readonly ProbedInterval<ProbedVariant>[]): string =>
   formatList(intervals.map(({ first, last }) => spanText(first, last)));
 
 const quoted = (texts: readonly string[]): string => formatList(texts.map((text) => `"${text}"`));
@@ -24,10 +27,10 @@ export function figureText({ value, unit, isLowerBound }: WorstFigure): string {
 }
 
 /** The faults that a verdict covers, in full and in brief. */
-export type Scope = readonly [full: string, brief: string];
+export type FaultScope = readonly [full: string, brief: string];
 
 /** `timelines` says for each target whether it has a timeline of its own. */
-export function scopeOf({ fault }: FaultStudy, timelines: readonly boolean[]): Scope {
+export function scopeOf({ fault }: FaultStudy, timelines: readonly boolean[]): FaultScope {
   const own = timelines.length === 1 ? 'the timeline' : 'their timelines';
   if (fault.length > 0) {
     const brief = fault.length === 1 ? 'the given fault' : 'the given faults';
@@ -38,7 +41,7 @@ export function scopeOf({ fault }: FaultStudy, timelines: readonly boolean[]): S
 }
 
 /** From the longest wording to the shortest. */
-function goalWordings(study: FaultStudy, [full, brief]: Scope): string[] {
+function goalWordings(study: FaultStudy, [full, brief]: FaultScope): string[] {
   return [
     `${goalText(study)} ${full}`,
     `${briefGoalText(study)} ${full}`,
@@ -75,14 +78,14 @@ export function questionOf(study: FaultStudy): string {
 function limitSentences(
   study: FaultStudy,
   { name, isOfFault }: ValueRange,
-  points: readonly Point[],
-  scope: Scope,
+  points: readonly ProbedVariant[],
+  scope: FaultScope,
 ): string[] {
   const intervals = intervalsOf(points);
   const [lowest, highest] = [points[0]!, points.at(-1)!];
   const { configuration } = lowest.variant;
   const lead = configuration === '' ? '' : `With ${configuration}, `;
-  const failures = (failed: readonly Point[]) =>
+  const failures = (failed: readonly ProbedVariant[]) =>
     [...new Set(failed)].map(({ variant }) => `At ${fullNameOf(variant)}, ${variant.failure}.`);
   const goals = goalWordings(study, scope);
   if (intervals.length === 0)
@@ -110,8 +113,8 @@ function limitSentences(
 export function rangeSentences(
   study: FaultStudy,
   range: ValueRange,
-  searches: readonly (readonly Point[])[],
-  scope: Scope,
+  searches: readonly (readonly ProbedVariant[])[],
+  scope: FaultScope,
 ): string[] {
   const answers = searches
     .toSorted((a, b) => intervalsOf(b).length - intervalsOf(a).length)
@@ -131,7 +134,11 @@ const quotedNameOf = ({ name }: FaultVariant): string =>
 
 const MAX_NAMED = 3;
 
-export function passingSentence(study: FaultStudy, variants: readonly FaultVariant[], scope: Scope): string {
+export function passingSentence(
+  study: FaultStudy,
+  variants: readonly FaultVariant[],
+  scope: FaultScope,
+): string {
   const passing = variants.filter(({ failure }) => failure === null);
   const [count, all] = [passing.length, pluralize(variants.length, 'variant')];
   const subject =

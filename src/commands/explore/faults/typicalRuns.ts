@@ -1,7 +1,7 @@
 /** Adds to a listed variant the figures of each run, its typical runs, and the runs that end otherwise. */
 
 import { lossPartsOf } from '../../../diagnosis/lossParts.ts';
-import { type Replay, replay } from '../../../diagnosis/replay.ts';
+import { type ReplayedRun, replay } from '../../../diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
@@ -15,17 +15,17 @@ import { causeOfSeed } from './explainRuns.ts';
 import type { Judged } from './searchRange.ts';
 import type { Trial } from './trial.ts';
 
-type Measured = Omit<RunFigure, 'seed'>;
+type UnseededFigure = Omit<RunFigure, 'seed'>;
 
 /** An outage that has not ended, and an unknown loss, rank above every other. */
-export function compareRuns(a: Measured, b: Measured): number {
-  const rankOf = ({ value, isLowerBound }: Measured): number => Number(value === null || isLowerBound);
+export function compareRuns(a: UnseededFigure, b: UnseededFigure): number {
+  const rankOf = ({ value, isLowerBound }: UnseededFigure): number => Number(value === null || isLowerBound);
   return rankOf(a) - rankOf(b) || (a.value ?? 0) - (b.value ?? 0);
 }
 
 const medianOf = (runs: readonly RunFigure[]): RunFigure => quantile(runs.toSorted(compareRuns), 50)!;
 
-function downtimePartsOf(run: Replay): FigurePart[] {
+function downtimePartsOf(run: ReplayedRun): FigurePart[] {
   return (run.breakdown()?.parts ?? [])
     .toSorted((a, b) => a.spans[0]![0] - b.spans[0]![0])
     .map(({ condition, text, ms }) => ({ condition, text, value: ms }));

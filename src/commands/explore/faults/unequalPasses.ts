@@ -9,26 +9,26 @@ import { figureText, fullNameOf } from './sentences.ts';
 import { compareRuns } from './typicalRuns.ts';
 import { nameAfter, plainNameOf } from './variantNames.ts';
 
-type Entry = WorstFigure & { readonly variant: FaultVariant };
+type VariantWorstFigure = WorstFigure & { readonly variant: FaultVariant };
 
 export interface UnequalPass {
-  readonly worst: Entry;
+  readonly worst: VariantWorstFigure;
   /** One of the best, with as many runs as possible. */
-  readonly best: Entry;
+  readonly best: VariantWorstFigure;
   /** The number of further ones that are clearly worse than `best`. */
   readonly otherCount: number;
 }
 
 const MARGINS = { ms: DOWNTIME_MARGIN_MS, count: MINOR_LOSS_WRITES } as const;
 
-function isClearlyWorse(entry: Entry, other: Entry): boolean {
+function isClearlyWorse(entry: VariantWorstFigure, other: VariantWorstFigure): boolean {
   if (other.isLowerBound) return false;
   if (entry.isLowerBound) return true;
   return entry.value! > other.value! && differsClearly(entry.value!, other.value!, MARGINS[entry.unit]);
 }
 
 /** A threshold can measure the same figure under more faults. Empty if it is unknown. */
-function entriesOf(variant: FaultVariant, index: number): Entry[] {
+function entriesOf(variant: FaultVariant, index: number): VariantWorstFigure[] {
   const figure = variant.figures[index]!;
   return [figure, ...variant.requirements.filter(({ label }) => label === figure.label)]
     .filter(({ value }) => value !== null)
@@ -37,7 +37,7 @@ function entriesOf(variant: FaultVariant, index: number): Entry[] {
     .map((each) => ({ ...each, variant }));
 }
 
-function unequalPassIn(ascending: readonly Entry[]): UnequalPass | undefined {
+function unequalPassIn(ascending: readonly VariantWorstFigure[]): UnequalPass | undefined {
   const [lowest, worst] = [ascending[0]!, ascending.at(-1)!];
   const [best] = ascending
     .filter((each) => !isClearlyWorse(each, lowest) && isClearlyWorse(worst, each))

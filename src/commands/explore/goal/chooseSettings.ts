@@ -6,7 +6,7 @@
 import { searchChanges, type Tried } from '../../../experiment/changeSearch.ts';
 import { subjectOf } from '../../../verdict/search/recordedSearch.ts';
 import type { Check } from '../../../verdict/search/searchPlan.ts';
-import { type Choice, keyOf, limitOfCheck, type Probes } from './probes.ts';
+import { keyOf, limitOfCheck, type Probes, type TunedValues } from './probes.ts';
 import type { Tunable } from './tunables.ts';
 
 /** Those that the fewest settings can help come first. */
@@ -30,33 +30,33 @@ const SAFE_FACTOR = 1.15;
 const BETTER_SHARE = 0.97;
 const MAX_EXPANSIONS = 6;
 
-export interface Selection {
-  readonly choice: Choice;
+export interface SettingSelection {
+  readonly choice: TunedValues;
   /** Undefined if all checks pass. Otherwise `choice` is the nearest that was found. */
   readonly missed: Check | undefined;
 }
 
 /** The figure of each check must stay within its limit. A change may break only later ones. */
-export type Limits = ReadonlyMap<Check, number>;
+export type CheckLimits = ReadonlyMap<Check, number>;
 
-export function limitsOf(checks: readonly Check[], share = 1): Limits {
+export function limitsOf(checks: readonly Check[], share = 1): CheckLimits {
   const rankOf = (check: Check) => ORDER.indexOf(subjectOf(check));
   const sorted = checks.toSorted((a, b) => rankOf(a) - rankOf(b) || limitOfCheck(a) - limitOfCheck(b));
   return new Map(sorted.map((check) => [check, share * limitOfCheck(check)]));
 }
 
-interface Candidate extends Selection {
+interface RatedSelection extends SettingSelection {
   /** The figure of the missed check. */
   readonly figure: number;
 }
 
-type Setting = [Tunable, number];
+type TunedValue = [Tunable, number];
 
-export const withValue = (choice: Choice, tunable: Tunable, value: number): Choice =>
+export const withValue = (choice: TunedValues, tunable: Tunable, value: number): TunedValues =>
   new Map(choice).set(tunable, value);
-const without = (choice: Choice, tunable: Tunable): Choice =>
+const without = (choice: TunedValues, tunable: Tunable): TunedValues =>
   new Map([...choice].filter(([each]) => each !== tunable));
-export const lastResortsIn = ({ choice }: Pick<Selection, 'choice'>): number =>
+export const lastResortsIn = ({ choice }: Pick<SettingSelection, 'choice'>): number =>
   [...choice.keys()].filter((each) => each.isLastResort).length;
 
 /** The values beyond `from`, the nearest first. */
@@ -73,10 +73,10 @@ export class SettingSearch {
   readonly #probes: Probes;
   readonly #tunables: readonly Tunable[];
   readonly #checks: readonly Check[];
-  readonly #limits: Limits;
+  readonly #limits: CheckLimits;
   readonly #isOver: () => boolean;
 
-  constructor(probes: Probes, tunables: readonly Tunable[], limits: Limits, isOver: () => boolean) {
+  constructor(probes: Probes, tunables: readonly Tunable[], limits: CheckLimits, isOver: () => boolean) {
     this.#probes = probes;
     this.#tunables = tunables;
     this.#checks = [...limits.keys()];
@@ -84,7 +84,7 @@ export class SettingSearch {
     this.#isOver = isOver;
   }
 
-  async firstMissed(choice: Choice, checks = this.#checks, share = 1): Promise<Check | undefined> {
+  async firstMissed(choice: TunedValues, checks = this.#checks, share = 1): Promise<Check | undefined> {
     for (const check of checks) {
       const limit = share * this.#limits.get(check)!;
       if ((await this.#probes.measure(choice, check, limit)) > limit) return check;
@@ -92,17 +92,17 @@ export class SettingSearch {
     return undefined;
   }
 
-  async #judge(choice: Choice): Promise<Candidate> {
+  async #judge(choice: TunedValues): Promise<RatedSelection> {
     const missed = await this.firstMissed(choice);
     return { choice, missed, figure: missed ? await this.#probes.measure(choice, missed) : 0 };
   }
 
   /** Moves one setting until the missed check passes, or else as far as that helps. Null if it does not help. */
   async #move(
-    { choice, missed, figure }: Candidate,
+    { choice, missed, figure }: RatedSelection,
     tunable: Tunable,
     direction: 'raise' | 'lower',
-  ): Promise<Choice | null> {
+  ): Promise<TunedValues | null> {
     const { step, isUnordered } = tunable;
     const from = choice.has(tunable) ? [choice.get(tunable)!] : tunable.current;
     const earlier = this.#checks.slice(0, this.#checks.indexOf(missed!));
@@ -124,7 +124,7 @@ export class SettingSearch {
       (await isUseless(values[1]!))
     )
       return null;
-    let [best, bestFigure, allowed] = [null as Choice | null, figure, from[0]!];
+    let [best, bestFigure, allowed] = [null as TunedValues | null, figure, from[0]!];
     while (values.length > 0 && bestFigure > limit && !this.#isOver()) {
       const value = values.shift()!;
       const measured = await figureBelow(value, bestFigure);
@@ -145,17 +145,17 @@ export class SettingSearch {
   }
 
   /** Continues from the nearest candidate, and allows a last resort only if nothing else passes. */
-  async find(from: Choice = new Map()): Promise<Selection> {
-    const progressOf = ({ missed }: Candidate) =>
+  async find(from: TunedValues = new Map()): Promise<SettingSelection> {
+    const progressOf = ({ missed }: RatedSelection) =>
       missed ? this.#checks.indexOf(missed) : this.#checks.length;
-    const nearestFirst = (a: Candidate, b: Candidate) =>
+    const nearestFirst = (a: RatedSelection, b: RatedSelection) =>
       progressOf(b) - progressOf(a) || a.figure - b.figure || 0;
     const start = { changes: [...from], outcome: await this.#judge(from) };
     if (start.outcome.missed === undefined) return start.outcome;
-    const tried: Candidate[] = [];
+    const tried: RatedSelection[] = [];
     for (const allowsLastResort of [false, true]) {
       const seen = new Set([keyOf(from)]);
-      const { found, ranked } = await searchChanges<Setting, Candidate>(
+      const { found, ranked } = await searchChanges<TunedValue, RatedSelection>(
         {
           candidates: (parent) => this.#movesFrom(parent, allowsLastResort, seen),
           judge: (settings) => this.#judge(new Map(settings)),
@@ -182,11 +182,11 @@ export class SettingSearch {
   }
 
   *#movesFrom(
-    { outcome: parent }: Tried<Setting, Candidate>,
+    { outcome: parent }: Tried<TunedValue, RatedSelection>,
     allowsLastResort: boolean,
     seen: Set<string>,
-  ): Generator<Promise<Setting[] | null>> {
-    const unlessSeen = (choice: Choice | null) =>
+  ): Generator<Promise<TunedValue[] | null>> {
+    const unlessSeen = (choice: TunedValues | null) =>
       choice === null || seen.has(keyOf(choice)) || !seen.add(keyOf(choice)) ? null : [...choice];
     for (const tunable of this.#tunables.filter((each) => allowsLastResort || !each.isLastResort))
       for (const direction of ['lower', 'raise'] as const)
@@ -195,7 +195,7 @@ export class SettingSearch {
   }
 
   /** Moves each setting back towards the files, as far as leaves a margin. */
-  async withMargins(start: Choice): Promise<Choice> {
+  async withMargins(start: TunedValues): Promise<TunedValues> {
     let choice = start;
     for (const tunable of choice.keys())
       if (!tunable.isUnordered && !tunable.isLastResort) choice = await this.#withMargin(choice, tunable);
@@ -203,7 +203,7 @@ export class SettingSearch {
   }
 
   /** The value nearest to the files that has a margin, or else the middle one of those that pass. */
-  async #withMargin(choice: Choice, tunable: Tunable): Promise<Choice> {
+  async #withMargin(choice: TunedValues, tunable: Tunable): Promise<TunedValues> {
     const direction = choice.get(tunable)! < Math.max(...tunable.current) ? 'lower' : 'raise';
     const passing: number[] = [];
     let reason = await this.firstMissed(without(choice, tunable));

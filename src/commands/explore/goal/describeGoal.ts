@@ -37,12 +37,12 @@ import { narrowThresholdsOf } from './nearThresholds.ts';
 import { type GoalResult, isMet } from './searchGoal.ts';
 import { tieMsOf } from './settingChooser.ts';
 
-interface Edit extends GoalEdit {
+interface DescribedEdit extends GoalEdit {
   readonly move?: SettingMove | undefined;
   readonly cost?: string | undefined;
 }
 
-function editOf(change: Change, { repaired, prepared }: GoalResult): Edit {
+function editOf(change: Change, { repaired, prepared }: GoalResult): DescribedEdit {
   const { name, value } = change;
   const library = prepared.scenario.clients[0]?.library;
   if (name === 'wait')
@@ -195,7 +195,7 @@ function verdictOf(result: GoalResult, end: GoalAnswer['end']): Verdict {
 export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<GoalAnswer, 'command'> {
   const { before, after, repaired, knownFailures } = result;
   const changes = result.changes.filter(({ name }) => name !== 'client');
-  const edits: Edit[] = [
+  const edits: DescribedEdit[] = [
     ...repaired.repairs.map((each) => ({
       text: repairClause(each),
       at: [each.at],

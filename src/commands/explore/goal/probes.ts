@@ -26,15 +26,15 @@ import type { TestSetup } from '../../../verdict/testDeployment.ts';
 import type { Tunable } from './tunables.ts';
 
 /** The tunables that differ from the files, each with its value. */
-export type Choice = ReadonlyMap<Tunable, number>;
+export type TunedValues = ReadonlyMap<Tunable, number>;
 
-export const changesOf = (choice: Choice): Change[] =>
+export const changesOf = (choice: TunedValues): Change[] =>
   firstOfEach(
     [...choice].flatMap(([tunable, value]) => tunable.changesOf(value)).reverse(),
     ({ name }) => name,
   ).reverse();
 
-export const keyOf = (choice: Choice): string =>
+export const keyOf = (choice: TunedValues): string =>
   String(
     changesOf(choice)
       .map(({ name, value }) => `${name}=${value}`)
@@ -53,7 +53,7 @@ function figureOf({ requirement }: Check, verdict: PropertyVerdict | undefined):
   return isUnexplained ? Infinity : upperBoundOf(verdict);
 }
 
-interface Probe {
+interface SearchRunProbe {
   readonly plan: SearchPlan;
   readonly index: number;
 }
@@ -65,7 +65,7 @@ const stepOf = ({ round, refines, shortMs }: SingleFaultCase): string =>
   refines ? `${refines.round} ${shortMs! - refines.shortMs!}` : String(round);
 
 /** The run of `plan` with the fault of the probe. Its length follows the new timeouts, so a race stays a race. */
-function counterpartIn(plan: SearchPlan, probe: Probe): number {
+function counterpartIn(plan: SearchPlan, probe: SearchRunProbe): number {
   const { space } = probe.plan;
   if (isNamedFaultRun(probe.index) || space.kind !== 'single' || plan.space.kind !== 'single')
     return probe.index;
@@ -87,7 +87,7 @@ export class Probes {
   runs = 0;
   readonly #base: PreparedRun;
   readonly #setupOf: (seed: number) => TestSetup;
-  readonly #byCheck = new Map<string, { check: Check; probes: Probe[] }>();
+  readonly #byCheck = new Map<string, { check: Check; probes: SearchRunProbe[] }>();
   readonly #prepared = new Map<string, PreparedRun | null>();
   readonly #verdicts = new Map<string, readonly PropertyVerdict[]>();
   readonly #plans = memoize((_: PreparedRun) => new Map<number, SearchPlan>());
@@ -103,7 +103,7 @@ export class Probes {
   }
 
   /** Null if the deployment cannot take these settings. */
-  prepare(choice: Choice): PreparedRun | null {
+  prepare(choice: TunedValues): PreparedRun | null {
     const key = keyOf(choice);
     if (!this.#prepared.has(key))
       this.#prepared.set(
@@ -135,7 +135,7 @@ export class Probes {
   }
 
   /** The worst figure of the check. It ends with the first that exceeds `enough`. */
-  async measure(choice: Choice, check: Check, enough = Infinity): Promise<number> {
+  async measure(choice: TunedValues, check: Check, enough = Infinity): Promise<number> {
     const prepared = this.prepare(choice);
     if (prepared === null) return Infinity;
     let worst = 0;
@@ -151,7 +151,7 @@ export class Probes {
     return worst;
   }
 
-  async #run(prepared: PreparedRun, probe: Probe): Promise<readonly PropertyVerdict[]> {
+  async #run(prepared: PreparedRun, probe: SearchRunProbe): Promise<readonly PropertyVerdict[]> {
     // Lets the handler of Ctrl-C run.
     await setImmediate();
     const { seed } = probe.plan;

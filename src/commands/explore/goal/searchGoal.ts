@@ -24,7 +24,7 @@ import { type DeploymentTest, type TestSetup, testDeployment } from '../../../ve
 import { isBesideQuestion, isInFiles } from '../shared/studyFailures.ts';
 import { lastResortsIn } from './chooseSettings.ts';
 import { failsBeyondSplitVotes, narrowThresholdsOf, repetitionsAfter } from './nearThresholds.ts';
-import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
+import { changesOf, limitOfCheck, Probes, type TunedValues } from './probes.ts';
 import { SettingChooser } from './settingChooser.ts';
 import { tunablesOf } from './tunables.ts';
 
@@ -123,14 +123,14 @@ class GoalSearch {
     this.#counters.push(probes);
     const chooser = new SettingChooser(probes, tunablesOf(base.scenario), isOver);
     /** With `before` as its test, a result is unconfirmed. */
-    const resultOf = (choice: Choice, after = before, conflict: readonly Check[] = []): Tuning => ({
+    const resultOf = (choice: TunedValues, after = before, conflict: readonly Check[] = []): Tuning => ({
       changes: changesOf(choice),
       prepared: probes.prepare(choice)!,
       after,
       conflict,
       hasLastResort: lastResortsIn({ choice }) > 0,
     });
-    const tested = async (choice: Choice, test: (prepared: PreparedRun) => Promise<DeploymentTest>) => {
+    const tested = async (choice: TunedValues, test: (prepared: PreparedRun) => Promise<DeploymentTest>) => {
       onCandidate(changesOf(choice));
       return unlessInterrupted(test(probes.prepare(choice)!), before);
     };

@@ -7,15 +7,15 @@ import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { subjectOf } from '../../../verdict/search/recordedSearch.ts';
 import type { Check } from '../../../verdict/search/searchPlan.ts';
 import {
-  type Limits,
+  type CheckLimits,
   lastResortsIn,
   limitsOf,
   SAFE_SHARE,
-  type Selection,
   SettingSearch,
+  type SettingSelection,
   withValue,
 } from './chooseSettings.ts';
-import { type Choice, limitOfCheck, type Probes } from './probes.ts';
+import { limitOfCheck, type Probes, type TunedValues } from './probes.ts';
 import type { Tunable } from './tunables.ts';
 
 /** A split vote may cost this many times the strictest limit on time. */
@@ -41,7 +41,7 @@ export class SettingChooser {
     this.#isOver = isOver;
   }
 
-  #search(limits: Limits): SettingSearch {
+  #search(limits: CheckLimits): SettingSearch {
     return new SettingSearch(this.#probes, this.#tunables, limits, this.#isOver);
   }
 
@@ -51,7 +51,7 @@ export class SettingChooser {
   }
 
   /** Files that meet the checks stay as they are, also without a margin. */
-  async choose(checks: readonly Check[]): Promise<Selection> {
+  async choose(checks: readonly Check[]): Promise<SettingSelection> {
     const search = this.#search(limitsOf(checks));
     const found = await search.find();
     if (found.missed !== undefined || found.choice.size === 0 || this.#isOver()) return found;
@@ -62,7 +62,7 @@ export class SettingChooser {
   }
 
   /** Takes the thresholds in their order. Each gets as near as it can, without worsening an earlier one. */
-  async nearest(builtIn: readonly Check[], [first, ...others]: readonly Check[]): Promise<Choice> {
+  async nearest(builtIn: readonly Check[], [first, ...others]: readonly Check[]): Promise<TunedValues> {
     let { choice } = await this.choose([...builtIn, first!]);
     const held = new Map(limitsOf(builtIn));
     for (const [index, check] of others.entries()) {
@@ -76,12 +76,12 @@ export class SettingChooser {
   }
 
   /** The runs of a test rarely have a split vote, so no probe asks for a shorter failover-timeout. */
-  async withShorterTie(choice: Choice, checks: readonly Check[]): Promise<Choice> {
+  async withShorterTie(choice: TunedValues, checks: readonly Check[]): Promise<TunedValues> {
     const timeLimitsMs = checks
       .filter((check) => ['downtime', 'failover'].includes(subjectOf(check)))
       .map(limitOfCheck)
       .filter((ms) => ms > 0);
-    const isCostly = (each: Choice) =>
+    const isCostly = (each: TunedValues) =>
       tieMsOf(this.#probes.prepare(each)!.scenario.deployment) > MAX_TIE_FACTOR * Math.min(...timeLimitsMs);
     const tunable = this.#tunables.find(({ name }) => name === 'failover-timeout')!;
     let best = choice;

@@ -1,6 +1,6 @@
 /** The settings that a goal may change, their round values, and the checks that each can help. */
 
-import type { Options } from '../../../domain/clients/libraryProfile.ts';
+import type { LibraryOptionValues } from '../../../domain/clients/libraryProfile.ts';
 import { adviceFor, recommendedFirst } from '../../../domain/clients/optionFixes.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
@@ -35,7 +35,7 @@ const LAGS_SEC = [1, 2, 3, 5, 10, 15, 20, 30, 60];
 const SHORTENED_BY_DOWN_AFTER = ['downtime', 'failover', 'lostWrites'];
 const OUTAGES = ['takes-over', 'writes-go-on', 'downtime', 'failover'];
 
-function optionChanges(options: Options, timeoutFactor: number, prefix = ''): Change[] {
+function optionChanges(options: LibraryOptionValues, timeoutFactor: number, prefix = ''): Change[] {
   return Object.entries(options).flatMap(([key, value]) => {
     if (isRecord(value)) return optionChanges(value, timeoutFactor, `${prefix}${key}.`);
     const scaled = typeof value === 'number' && /timeout/i.test(key) ? value * timeoutFactor : value;

@@ -7,8 +7,8 @@ import { reportChangedRun } from '../../../domain/secrets/scriptNotice.ts';
 import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
 import { sampleDurationMs } from '../../../experiment/faults/durationDistributions.ts';
 import {
+  type AffectedMachines,
   type FaultInjection,
-  type FaultTarget,
   injectionsOf,
   possibleTargetsOf,
   type TargetGroup,
@@ -70,7 +70,7 @@ export function withoutPasswords(job: Job): Job {
 export interface SampledRun {
   readonly seed: number;
   readonly forMs: number;
-  readonly target: FaultTarget;
+  readonly target: AffectedMachines;
   readonly injections: readonly FaultInjection[];
 }
 

@@ -2,16 +2,13 @@
  * Parses the URL of the Redis queue that distributes a study's runs to workers: `redis://host`, or
  * `sentinel://host1,host2/mymaster` for a Redis behind Sentinels.
  */
-interface Host {
-  readonly host: string;
-  readonly port: number;
-}
+import type { HostPort } from '../../../../models/network/address.ts';
 
 /** Connection options for ioredis. */
 interface RedisOptions {
   readonly host?: string;
   readonly port?: number;
-  readonly sentinels?: Host[];
+  readonly sentinels?: HostPort[];
   readonly name?: string;
   readonly failoverDetector?: boolean;
   readonly tls?: object;
@@ -31,7 +28,7 @@ const URL_PATTERN =
   /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/]+))?(?:\/(\d+))?$/;
 const HOST_PATTERN = /^(\[[^\]]+\]|[^:]+)(?::(\d+))?$/;
 
-function parseHosts(text: string, defaultPort: number): Host[] | null {
+function parseHosts(text: string, defaultPort: number): HostPort[] | null {
   const hosts = text.split(',').map((each) => HOST_PATTERN.exec(each));
   if (hosts.some((host) => host === null)) return null;
   return hosts.map((host) => ({

@@ -28,7 +28,7 @@ export interface QueueConnection {
   readonly bullmq: typeof BullMq;
   readonly address: QueueAddress;
   /** Connection options for all BullMQ objects. */
-  readonly connection: ConnectionOptions;
+  readonly connection: QueueConnectionOptions;
   /** The name of the queue. */
   readonly name: string;
   /** Counts the connected peers that have this role and the same build. Null without `CLIENT LIST`. */
@@ -41,7 +41,7 @@ export interface QueueConnection {
 }
 
 type RetryStrategy = (times: number) => number | null;
-type ConnectionOptions = QueueAddress['connection'] & {
+type QueueConnectionOptions = QueueAddress['connection'] & {
   readonly retryStrategy: RetryStrategy;
   readonly sentinelRetryStrategy: RetryStrategy;
 };

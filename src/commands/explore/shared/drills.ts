@@ -10,7 +10,7 @@ import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import type { Variant } from './studyDefinition.ts';
 
 /** A fault defined by a scenario file. The timeline is loaded later, once the variants are known. */
-export interface Drill extends Pick<YearlyFault, 'name' | 'about' | 'perYear' | 'source' | 'basis'> {
+export interface ScenarioFault extends Pick<YearlyFault, 'name' | 'about' | 'perYear' | 'source' | 'basis'> {
   readonly scenario: string;
   readonly scenarioAt: Position;
 }
@@ -33,7 +33,7 @@ function loadForVariant({ name, scenario }: Variant, file: string, aliases: Alia
 
 /** Loads a drill as a fault. Every node that the file names must exist in every variant. */
 export function loadDrill(
-  { scenario, scenarioAt, ...drill }: Drill,
+  { scenario, scenarioAt, ...drill }: ScenarioFault,
   variants: readonly Variant[],
   problems: Problems,
 ): YearlyFault {

@@ -9,7 +9,7 @@ import { workloadSettingNamed } from '../../../domain/scenario/workloadSettings.
 import { APP_CLIENT_NAME } from '../../../experiment/faults/studyInjections.ts';
 import { serializeCluster } from '../../../experiment/pool/serializeCluster.ts';
 import {
-  type Application,
+  type ApplicationUnderTest,
   originIn,
   parseApplication,
   selectApplications,
@@ -27,7 +27,7 @@ import type { StudyRequest } from './studyFile.ts';
 import { buildVariant, type VariantBase, variantNameOf } from './variants.ts';
 
 /** The client library that the deployment's own services use, if one was detected. */
-export function ownApplicationOf({ deployment }: Scenario): Application | undefined {
+export function ownApplicationOf({ deployment }: Scenario): ApplicationUnderTest | undefined {
   return selectApplications([], deployment).find(({ isOwn }) => isOwn);
 }
 

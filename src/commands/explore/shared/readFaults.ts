@@ -25,7 +25,7 @@ import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { validateYaml } from '../../../util/parsing/validateYaml.ts';
 import { child, entriesOf, toPlain, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { parseDuration, parseDurationRange } from '../../../util/text/durations.ts';
-import type { Drill } from './drills.ts';
+import type { ScenarioFault } from './drills.ts';
 
 const rate = lazy(() => z.number({ error: 'expected a number of times per year' }).min(0).max(1_000_000));
 
@@ -107,7 +107,7 @@ function toCustomFault(name: string, input: CustomFaultInput): YearlyFault {
   };
 }
 
-function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Problems): Drill {
+function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Problems): ScenarioFault {
   const { about = name, perYear } = input;
   const scenario = targetFrom(dirname(node.at.file), input.scenario, node.at);
   const scenarioAt = child(node, 'scenario')!.at;
@@ -173,7 +173,9 @@ function overriddenFaults(
   const defaultName = hasPods ? DEFAULT_POD_PRESET : DEFAULT_PRESET;
   const plain = PRESETS[preset === undefined ? defaultName : String(toPlain(preset))] ?? [];
   const presetFaults = hasPods ? podPresetOf(plain) : plain;
-  const faults = new Map<string, YearlyFault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
+  const faults = new Map<string, YearlyFault | ScenarioFault>(
+    presetFaults.map((fault) => [fault.name, fault]),
+  );
   for (const [name, { keyAt, value: valueNode }] of entriesOf(node)) {
     if (name === 'preset') continue;
     const value = input[name] as FaultOverride | CustomFaultInput | DrillInput;
@@ -193,7 +195,7 @@ function overriddenFaults(
   );
 }
 
-type StudyFaults = readonly (YearlyFault | Drill)[];
+type StudyFaults = readonly (YearlyFault | ScenarioFault)[];
 
 export interface RequestedFaults {
   readonly faults: StudyFaults;

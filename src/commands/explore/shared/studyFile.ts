@@ -27,7 +27,7 @@ import {
 } from '../../../util/parsing/yamlTree.ts';
 import type { DeploymentSource } from './configuration.ts';
 import type { Dimension, RequestedSetting } from './dimensions.ts';
-import type { Drill } from './drills.ts';
+import type { ScenarioFault } from './drills.ts';
 import { faultsSchema, type RequestedFaults, readFaults } from './readFaults.ts';
 
 const deployment = lazy(() =>
@@ -74,7 +74,7 @@ export interface StudyRequest {
   readonly sources: readonly DeploymentSource[];
   readonly dimensions: readonly Dimension[];
   readonly namedVariants: readonly NamedVariant[];
-  readonly faults: readonly (YearlyFault | Drill)[] | null;
+  readonly faults: readonly (YearlyFault | ScenarioFault)[] | null;
   /** Replaces `faults` if all deployments are pods. */
   readonly podFaults?: RequestedFaults['podFaults'];
   readonly require: readonly string[];

@@ -12,7 +12,7 @@ import {
   fixedSection,
   moreLineFor,
   RANK,
-  type Section,
+  type ScreenSection,
 } from '../../../cli/runScreen/screenLayout.ts';
 import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
 import { spoiltClauseOf, unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
@@ -66,7 +66,7 @@ import { endStateOf } from '../../../verdict/search/runEnding.ts';
 import { lossReasonText } from './clientResults.ts';
 
 /** The results kept from one run. */
-export interface RunSummary {
+export interface SeedSummary {
   readonly seed: number;
   readonly outcome: FailoverOutcome | 'none';
   readonly figures: RunMetrics;
@@ -86,7 +86,7 @@ export function summarizeRun(
   document: RunDocument,
   tests: readonly MasterVerdict[],
   scenario?: Scenario,
-): RunSummary {
+): SeedSummary {
   const { seed, failovers, clients } = document;
   const completed = failovers.find(({ outcome }) => outcome === 'completed');
   return {
@@ -140,7 +140,7 @@ const rowLabel = (text: string) => `  ${capitalize(text)}`;
 
 /** The summary text, without a trailing newline. */
 export function runsSummaryText(
-  runs: readonly RunSummary[],
+  runs: readonly SeedSummary[],
   context: SummaryContext,
   { colour, isVerbose, maxLines }: SummaryOptions,
 ): string {
@@ -185,7 +185,7 @@ export function runsSummaryText(
   return fitSections(sections, isVerbose ? Infinity : maxLines);
 }
 
-function countText(runs: readonly RunSummary[], total: string): string {
+function countText(runs: readonly SeedSummary[], total: string): string {
   const unmet = runs.filter((run) => run.unmet.length > 0);
   const failed = unmet.filter(hasFailed);
   if (failed.length > 0) return `${formatNumber(failed.length)} of ${total} failed.`;
@@ -195,7 +195,7 @@ function countText(runs: readonly RunSummary[], total: string): string {
 }
 
 /** What is worse than any figure. The downtime itself says if writes do not resume. */
-function leadingTexts(runs: readonly RunSummary[], { problemWithoutFaults }: SummaryContext): string[] {
+function leadingTexts(runs: readonly SeedSummary[], { problemWithoutFaults }: SummaryContext): string[] {
   const broken = problemWithoutFaults ? [`${capitalize(BROKEN_CLUSTER)}: ${problemWithoutFaults}.`] : [];
   const { outcome } = worstFirst(runs.map((run) => ({ outcome: run.worstOutcome })))[0]!;
   if (broken.length > 0 && outcome !== 'data-lost') return broken;
@@ -204,7 +204,7 @@ function leadingTexts(runs: readonly RunSummary[], { problemWithoutFaults }: Sum
   return [`${capitalize(OUTCOME_TEXTS[outcome])} in ${pluralize(length, 'run')}.`, ...broken];
 }
 
-function headlineTexts(runs: readonly RunSummary[], context: SummaryContext): string[] {
+function headlineTexts(runs: readonly SeedSummary[], context: SummaryContext): string[] {
   const total = `${pluralize(runs.length, 'run')} of ${escapeLine(context.scenario)}`;
   const mostLost = runs.reduce((most, { figures }) => Math.max(most, figures.lost ?? 0), 0);
   const whose = runs.find(({ figures }) => figures.lost === mostLost)?.whoseLoss;
@@ -222,7 +222,7 @@ function headlineTexts(runs: readonly RunSummary[], context: SummaryContext): st
   return [capitalize(podFailure), `With a killed pod, ${result}`, ...figures];
 }
 
-function talliesSection(runs: readonly RunSummary[], isVerbose: boolean): Section {
+function talliesSection(runs: readonly SeedSummary[], isVerbose: boolean): ScreenSection {
   const outcomes = runs.map(({ outcome }) => ({ [outcome]: 1 }));
   const refusals = runs.flatMap((run) => run.refusals);
   const losses = runs.flatMap((run) => run.losses);
@@ -251,7 +251,7 @@ interface Distribution {
   readonly worstSeed: number | null;
 }
 
-function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
+function distributionsOf(runs: readonly SeedSummary[]): Distribution[] {
   return SHOWN_METRICS.flatMap((name) => {
     const known = runs.flatMap(({ seed, figures, hasOpenOutage: isDown }) => {
       const value = figures[name];
@@ -264,7 +264,7 @@ function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
   });
 }
 
-function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] {
+function distributionLines(runs: readonly SeedSummary[], paint: Paint): string[] {
   const rows = distributionsOf(runs).map(({ name, known, worstSeed }) => {
     const { label, unit } = RUN_METRICS[name];
     const cells = [0, 50, 95, 100]
@@ -281,7 +281,7 @@ function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] 
 }
 
 /** Every seed that the summary mentions, with the reason it is mentioned. */
-export function notableSeeds(runs: readonly RunSummary[]): Map<number, string> {
+export function notableSeeds(runs: readonly SeedSummary[]): Map<number, string> {
   const reasons = new Map<number, string>();
   const addSeed = (seed: number, reason: string) => {
     if (!reasons.has(seed)) reasons.set(seed, reason);
@@ -321,7 +321,7 @@ const MAX_SEEDS = 8;
 const unmetWord = ({ status }: RunCheck): string => (status === 'failed' ? 'failed' : 'not measured');
 
 /** Each unmet expectation or step, with the seeds of the runs in which it was not met. */
-function unmetSeeds(runs: readonly RunSummary[]): { check: RunCheck; seeds: number[] }[] {
+function unmetSeeds(runs: readonly SeedSummary[]): { check: RunCheck; seeds: number[] }[] {
   const all = runs.flatMap(({ seed, unmet }) => unmet.map((check) => ({ seed, check })));
   return [...groupBy(all, ({ check }) => `${check.status} ${check.text}`).values()].map((group) => ({
     check: group[0]!.check,
@@ -329,7 +329,7 @@ function unmetSeeds(runs: readonly RunSummary[]): { check: RunCheck; seeds: numb
   }));
 }
 
-function failuresSection(runs: readonly RunSummary[], context: SummaryContext, paint: Paint): Section {
+function failuresSection(runs: readonly SeedSummary[], context: SummaryContext, paint: Paint): ScreenSection {
   let previousReplay = '';
   const entries = unmetSeeds(runs).map(({ check, seeds }) => {
     const shown = seeds.slice(0, MAX_SEEDS).join(', ') + (seeds.length > MAX_SEEDS ? ', …' : '');
@@ -350,10 +350,10 @@ function failuresSection(runs: readonly RunSummary[], context: SummaryContext, p
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-const hasFailed = ({ unmet }: RunSummary): boolean => unmet.some(({ status }) => status === 'failed');
+const hasFailed = ({ unmet }: SeedSummary): boolean => unmet.some(({ status }) => status === 'failed');
 
 /** A failed run precedes the others. Then the gravest outcome decides, the downtime, and last the loss. */
-export function worstRunOf(runs: readonly RunSummary[]): RunSummary {
+export function worstRunOf(runs: readonly SeedSummary[]): SeedSummary {
   return runs.toSorted(
     (a, b) =>
       Number(hasFailed(b)) - Number(hasFailed(a)) ||

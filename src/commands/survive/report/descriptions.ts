@@ -16,7 +16,7 @@ import {
   pluralize,
 } from '../../../util/text/format.ts';
 import { machineName, type Topology } from '../failures.ts';
-import { hasFatalLoss, longDowntimeMs, type Range, type SurvivalSummary } from '../survivalSummary.ts';
+import { hasFatalLoss, longDowntimeMs, type MinMax, type SurvivalSummary } from '../survivalSummary.ts';
 import type { Score, Scores, SuggestedChange, Survival } from '../survive.ts';
 import type { TableRow } from './tableRows.ts';
 
@@ -28,7 +28,7 @@ export interface SurvivalColumn {
 
 const MINUTES_FROM_MS = 120_000;
 
-function timeText([from, to]: Range): string {
+function timeText([from, to]: MinMax): string {
   const format = (ms: number) =>
     ms < MINUTES_FROM_MS ? formatRoughTime(ms) : `${Math.round(ms / 60_000)} min`;
   if (format(from) === format(to)) return format(to);

@@ -6,13 +6,13 @@
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
 import { type ChartFrame, renderChart, roundPixels, svgText } from '../../../util/html/plot.ts';
-import type { ComponentKind, Failure } from '../failures.ts';
+import type { ComponentFailure, ComponentKind } from '../failures.ts';
 import type { Survival } from '../survive.ts';
 
-type Nodes = readonly string[];
+type MachineMembers = readonly string[];
 
 interface MachinePosition {
-  readonly nodes: Nodes;
+  readonly nodes: MachineMembers;
   readonly x: number;
   readonly y: number;
 }
@@ -26,15 +26,15 @@ const GLYPH_WIDTH = 22;
  * Returns true if the cluster survives the loss of exactly these components, whether they crash or just stop
  * responding.
  */
-type SurvivalLookup = (kind: ComponentKind, ...ends: readonly Nodes[]) => boolean;
+type SurvivalLookup = (kind: ComponentKind, ...ends: readonly MachineMembers[]) => boolean;
 
 function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
-  const keyOf = (kind: ComponentKind, ends: readonly Nodes[]) =>
+  const keyOf = (kind: ComponentKind, ends: readonly MachineMembers[]) =>
     `${kind}: ${ends
       .map((nodes) => nodes.join())
       .sort()
       .join(' | ')}`;
-  const hasSingleKind = ({ parts }: Failure) =>
+  const hasSingleKind = ({ parts }: ComponentFailure) =>
     parts.every(({ kind }) => kind !== 'link' && kind === parts[0]!.kind);
   const fatal = lines
     .filter(({ isSurvived }) => !isSurvived)
@@ -55,7 +55,10 @@ function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
 }
 
 /** Arranges the machines in a circle that fills the frame, with the master's machine at the top. */
-function layOutMachines(machines: readonly Nodes[], { width, height }: ChartFrame): MachinePosition[] {
+function layOutMachines(
+  machines: readonly MachineMembers[],
+  { width, height }: ChartFrame,
+): MachinePosition[] {
   const widest = Math.max(...machines.map(widthOf));
   const tallest = Math.max(...machines.map(heightOf));
   const isCramped = 2 * widest + PADDING > width;
@@ -84,9 +87,9 @@ function layOutMachines(machines: readonly Nodes[], { width, height }: ChartFram
   return machines.map((nodes, index) => ({ nodes, x: x[index]!, y: y[index]! }));
 }
 
-const widthOf = (nodes: Nodes) =>
+const widthOf = (nodes: MachineMembers) =>
   2 * PADDING + GLYPH_WIDTH + CHAR_WIDTH * Math.max(...nodes.map(({ length }) => length));
-const heightOf = (nodes: Nodes) => LINE_HEIGHT * nodes.length + PADDING;
+const heightOf = (nodes: MachineMembers) => LINE_HEIGHT * nodes.length + PADDING;
 
 const colourOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--bad)');
 

@@ -14,7 +14,7 @@ import {
   objectsOnlyInInstall,
 } from './rollout/changes/renderedChanges.ts';
 
-type Sides = [TestRequest, LoadedTarget, Baseline];
+type UpgradeSides = [TestRequest, LoadedTarget, Baseline];
 
 const UPGRADE = { key: 'upgrade', value: 'true' };
 
@@ -26,7 +26,7 @@ function asUpgrade({ path, reading = {} }: PreparedRun): PreparedRun | null {
 }
 
 /** The upgrades are simulated if they have an edit that the installs lack. The other rendering is only compared. */
-export function withUpgrades(request: TestRequest, target: LoadedTarget, baseline: Baseline): Sides {
+export function withUpgrades(request: TestRequest, target: LoadedTarget, baseline: Baseline): UpgradeSides {
   const [before, after] = [baseline.old, target.base].map((each) => filesOf(each)?.draft.release);
   const isGiven = request.set?.some(({ key }) => key === UPGRADE.key);
   if (!before || !after || isGiven || !differsOnlyAsUpgrade([before, after]))

@@ -46,8 +46,8 @@ import type { MissingBaseline } from '../report/withoutBaseline.ts';
 import { acceptanceOf } from './acceptance.ts';
 import { upgradeNotesOf, withUpgrades } from './chartUpgrade.ts';
 import { isCutShort } from './compareTests.ts';
-import { type Difference, isNew, isRegression, unknownInOneOf } from './differences.ts';
-import { type Change, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
+import { type BaselineDifference, isNew, isRegression, unknownInOneOf } from './differences.ts';
+import { type ChangeUnderTest, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
 import { type Baseline, type LoadedTarget, loadTarget, withBaseline } from './loadBaseline.ts';
 import {
   type BaselineResult,
@@ -93,7 +93,7 @@ async function testBoth(
 
 function resultText(
   verdict: Verdict,
-  differences: readonly Difference[],
+  differences: readonly BaselineDifference[],
   before: JudgedTest,
   after: JudgedTest,
 ): string {
@@ -108,7 +108,7 @@ function resultText(
       knownFailures.find(({ required }) => required === 'unexercised')?.text ?? inconclusiveText(summary)
     );
   if (isCutShort(before)) return 'Nothing was compared, because a node of the baseline does not start.';
-  const countOf = (wanted: Difference['status']) =>
+  const countOf = (wanted: BaselineDifference['status']) =>
     differences.filter(({ status }) => status === wanted).length;
   if (countOf('accepted') > 0) return `This change is accepted. ${differences[0]!.text}`;
   const warnings = countOf('new-warning');
@@ -138,7 +138,7 @@ const UNCHANGED = 'The deployment is the same as in the baseline';
 
 function jsonOf(
   { before, after, verdict, differences, saved, rollout, acceptance }: JudgedChange,
-  { base, isSame, changedLines }: Change,
+  { base, isSame, changedLines }: ChangeUnderTest,
   name: string,
   target: string,
 ): object {
@@ -171,7 +171,7 @@ function jsonOf(
 
 function resultOf(
   judged: JudgedChange,
-  { base, isSame, changedLines }: Change,
+  { base, isSame, changedLines }: ChangeUnderTest,
   request: TestRequest,
   note: string,
 ): BaselineResult {

@@ -12,8 +12,8 @@ import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import {
-  type CheckedRun,
   caseOfRun,
+  type RecordedVerdict,
   runsOfCheck,
   subjectOf,
   verdictOfCheck,
@@ -27,8 +27,8 @@ export interface CheckChange {
   readonly finding: SearchFinding;
   readonly status: 'newly-fails' | 'worse' | 'still-fails' | 'fixed' | 'better' | 'same';
   /** The runs that were compared. Undefined if the check was not exercised. */
-  readonly before: CheckedRun | undefined;
-  readonly after: CheckedRun | undefined;
+  readonly before: RecordedVerdict | undefined;
+  readonly after: RecordedVerdict | undefined;
 }
 
 const MAX_REPEATS = 40;
@@ -42,14 +42,14 @@ const MAX_SUSPECTS = 3;
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
 const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== null;
-const suspectsAmong = (runs: readonly CheckedRun[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
+const suspectsAmong = (runs: readonly RecordedVerdict[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
 
 /** If a node does not start, the test ends at its first failure, so its runs are too few to compare. */
 export const isCutShort = (test: JudgedTest): boolean =>
   test.knownFailures.some(isStartFailure) && failedChecksOf(test).length > 0;
 
 /** Tells apart the nodes of one class of faults. */
-function targetOf({ plan }: JudgedTest, { index, faultClass }: CheckedRun): string {
+function targetOf({ plan }: JudgedTest, { index, faultClass }: RecordedVerdict): string {
   const faultCase = caseOfRun(plan, index);
   return `${faultClass} ${faultCase?.name} ${faultCase?.master}`;
 }
@@ -64,7 +64,7 @@ export function exceeds(check: Check, before: PropertyVerdict, after: PropertyVe
   );
 }
 
-class Comparison {
+class TestComparison {
   readonly #before: JudgedTest;
   readonly #after: JudgedTest;
   readonly #evaluateProperties: PropertyEvaluator;
@@ -79,7 +79,7 @@ class Comparison {
   #repeat(
     { plan }: JudgedTest,
     source: JudgedTest,
-    { index }: CheckedRun,
+    { index }: RecordedVerdict,
     { name }: Check,
     countsSplitVotes = false,
   ): (count: number) => PropertyVerdict[] {
@@ -92,7 +92,7 @@ class Comparison {
   }
 
   /** A failure is new unless the baseline has it about as often, or it is a split vote that does not recur. */
-  #isNewFailure(check: Check, run: CheckedRun, isShared = false): boolean {
+  #isNewFailure(check: Check, run: RecordedVerdict, isShared = false): boolean {
     const old = this.#repeat(this.#before, this.#after, run, check, run.hasSplitVote);
     const now = this.#repeat(this.#after, this.#after, run, check, true);
     const comparison = new PairedComparison(isShared ? CONVINCING_RUNS_IF_SHARED : CONVINCING_RUNS);
@@ -111,9 +111,9 @@ class Comparison {
   /** A failure of a new class of faults, or else one that has spread to another node or become much more frequent. */
   #newFailureOf(
     check: Check,
-    olds: readonly CheckedRun[],
-    runs: readonly CheckedRun[],
-  ): CheckedRun | undefined {
+    olds: readonly RecordedVerdict[],
+    runs: readonly RecordedVerdict[],
+  ): RecordedVerdict | undefined {
     const known = new Set(olds.filter(hasFailed).map(({ faultClass }) => faultClass));
     const failed = runs.filter(hasFailed);
     const oldsByTarget = groupBy(olds, (run) => targetOf(this.#before, run));
@@ -130,7 +130,7 @@ class Comparison {
   }
 
   /** Whether the fault keeps exceeding all that the baseline shows, under that fault and under its own worst. */
-  #isWorse(check: Check, worst: CheckedRun, run: CheckedRun): boolean {
+  #isWorse(check: Check, worst: RecordedVerdict, run: RecordedVerdict): boolean {
     const olds = [
       this.#repeat(this.#before, this.#after, run, check),
       this.#repeat(this.#before, this.#before, worst, check),
@@ -150,7 +150,7 @@ class Comparison {
   }
 
   /** The measured runs of both sides, the worst first, without the faults from which the baseline does not recover. */
-  #comparableRuns(check: Check): CheckedRun[][] {
+  #comparableRuns(check: Check): RecordedVerdict[][] {
     const isLoss = LOSSES.includes(subjectOf(check));
     const broken = new Set(
       [...OUTAGE_CHECKS, ...(isLoss ? ['keeps-data'] : []), ...(check.requirement ? [] : [check.name])]
@@ -226,6 +226,6 @@ export function compareChecks(
   after: JudgedTest,
   evaluateProperties: PropertyEvaluator,
 ): CheckChange[] {
-  const comparison = new Comparison(before, after, evaluateProperties);
+  const comparison = new TestComparison(before, after, evaluateProperties);
   return after.summary.findings.map((finding) => comparison.of(finding));
 }

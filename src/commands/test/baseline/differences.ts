@@ -27,7 +27,7 @@ import { counterexampleSummary, failureText } from '../../../verdict/faultSummar
 import { durationCell } from '../../../verdict/measuredValues.ts';
 import { failedOperationsOf, isOperationFailure } from '../../../verdict/operationFailures.ts';
 import { figureOfCheck, outcomeOfCheck } from '../../../verdict/search/checkAdvice.ts';
-import type { CheckedRun } from '../../../verdict/search/recordedSearch.ts';
+import type { RecordedVerdict } from '../../../verdict/search/recordedSearch.ts';
 import { isRequested, type SearchFinding, verdictOfSearch } from '../../../verdict/search/search.ts';
 import { checksOf, titleOf } from '../../../verdict/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../verdict/search/searchTasks.ts';
@@ -37,7 +37,7 @@ import { losingClientsText, measuringClientText } from '../report/checkRows.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
-export interface Difference {
+export interface BaselineDifference {
   readonly label: string;
   readonly status: CheckChange['status'] | 'new-warning' | 'accepted';
   /** A figure, `passes` or `fails`. */
@@ -61,7 +61,7 @@ export interface Difference {
   readonly replay?: string;
 }
 
-const ORDER: readonly Difference['status'][] = [
+const ORDER: readonly BaselineDifference['status'][] = [
   'newly-fails',
   'worse',
   'new-warning',
@@ -72,14 +72,14 @@ const ORDER: readonly Difference['status'][] = [
   'same',
 ];
 
-export const isRegression = ({ status }: Pick<Difference, 'status'>): boolean =>
+export const isRegression = ({ status }: Pick<BaselineDifference, 'status'>): boolean =>
   status === 'newly-fails' || status === 'worse';
 
 /** What can stop a job. */
-export const isNew = (difference: Difference): boolean =>
+export const isNew = (difference: BaselineDifference): boolean =>
   isRegression(difference) || difference.status === 'new-warning';
 
-function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: JudgedTest): SearchFinding {
+function withRun(finding: SearchFinding, { index }: RecordedVerdict, { plan }: JudgedTest): SearchFinding {
   if (finding.counterexample?.index === index) return finding;
   const checkIndex = checksOf(plan).findIndex(({ name }) => name === finding.check.name);
   const result = createSearchTaskHandler(
@@ -99,11 +99,11 @@ function addedMsOf({ before, after }: CheckChange, { check, counterexample }: Se
   return (added * Math.min(...intervalsUs)) / 1000;
 }
 
-function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
+function differenceOf(change: CheckChange, tested: JudgedTest): BaselineDifference {
   const { status } = change;
   const { check } = change.finding;
   const { label, show } = displayOf(check);
-  const cellOf = (run: CheckedRun | undefined): string => {
+  const cellOf = (run: RecordedVerdict | undefined): string => {
     if (run === undefined) return 'not tested';
     if (show && run.value !== undefined && (check.requirement || run.violation === null))
       return asLowerBound(show(run.value), run.isOpen);
@@ -123,9 +123,12 @@ function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
 }
 
 /** Its cost comes from a single run, so only a longer failover-timeout can make that worse. */
-function splitVoteDifferences({ splitVote: old }: JudgedTest, { splitVote: now }: JudgedTest): Difference[] {
+function splitVoteDifferences(
+  { splitVote: old }: JudgedTest,
+  { splitVote: now }: JudgedTest,
+): BaselineDifference[] {
   if (old === null || now === null) return [];
-  const worse = (label: string, before: string, after: string): Difference[] => [
+  const worse = (label: string, before: string, after: string): BaselineDifference[] => [
     { label, status: 'worse', before, after, text: `${label}: ${after} instead of ${before}.` },
   ];
   const isLonger =
@@ -145,7 +148,7 @@ function splitVoteDifferences({ splitVote: old }: JudgedTest, { splitVote: now }
 function statusOfOperation(
   { operation, isAfterFailover }: OperationCase,
   { plan: { space, seed }, operations, knownFailures }: JudgedTest,
-): Difference['status'] {
+): BaselineDifference['status'] {
   const known = operations?.results.find(
     (each) => each.operation === operation && each.isAfterFailover === isAfterFailover,
   );
@@ -160,7 +163,7 @@ function statusOfOperation(
   return runs > 0 ? 'newly-fails' : 'new-warning';
 }
 
-function reported(failure: KnownFailure, status: Difference['status']): Difference {
+function reported(failure: KnownFailure, status: BaselineDifference['status']): BaselineDifference {
   const { code, text, at, outcome } = failure;
   return {
     failure,
@@ -174,9 +177,12 @@ function reported(failure: KnownFailure, status: Difference['status']): Differen
 }
 
 /** A test reports only its worst operation, which must not hide that another newly fails. */
-function operationDifferences(before: JudgedTest, { plan: { space }, operations }: JudgedTest): Difference[] {
+function operationDifferences(
+  before: JudgedTest,
+  { plan: { space }, operations }: JudgedTest,
+): BaselineDifference[] {
   if (operations === null || !('base' in space)) return [];
-  const differences: Difference[] = [];
+  const differences: BaselineDifference[] = [];
   for (const result of failedOperationsOf(operations)) {
     const facts = {
       prepared: space.base,
@@ -196,7 +202,7 @@ function gravityOf(failure: KnownFailure): number {
   return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
 }
 
-function knownFailureDifferences(before: JudgedTest, after: JudgedTest): Difference[] {
+function knownFailureDifferences(before: JudgedTest, after: JudgedTest): BaselineDifference[] {
   // The project's libraries are tried only after a pass.
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
   return after.knownFailures.flatMap((failure) => {
@@ -225,7 +231,7 @@ function knownFailureDifferences(before: JudgedTest, after: JudgedTest): Differe
 }
 
 /** Operations and libraries are tried only if the checks pass, so their absence may be no repair. */
-function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
+function repairedFailures(before: JudgedTest, after: JudgedTest): BaselineDifference[] {
   const hasTriedAll =
     verdictOfSearch(after.summary, []) === 'PASS' && !after.knownFailures.some(isStartFailure);
   const gone = before.knownFailures.filter(
@@ -242,7 +248,7 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
 }
 
 /** No run can show it: without a required spread, the target has no zone that must be survived. */
-function lostSpreadDifferences(before: JudgedTest, after: JudgedTest): Difference[] {
+function lostSpreadDifferences(before: JudgedTest, after: JudgedTest): BaselineDifference[] {
   const [old, now] = [before, after].map(({ plan: { space } }) =>
     'base' in space ? zonesOf(space.base.scenario.deployment) : undefined,
   );
@@ -286,8 +292,8 @@ function failoverObstaclesOf(test: JudgedTest): string[] {
 export function differencesOf(
   before: JudgedTest,
   after: JudgedTest,
-  ofRollout: readonly Difference[] = [],
-): Difference[] {
+  ofRollout: readonly BaselineDifference[] = [],
+): BaselineDifference[] {
   const known = knownFailureDifferences(before, after);
   const lostSpread = lostSpreadDifferences(before, after);
   // A test that was cut short, or takes no zone down any more, has too few runs to show an improvement.
@@ -316,7 +322,7 @@ export function differencesOf(
 }
 
 function verdictOfRegression(
-  { status, finding }: Difference,
+  { status, finding }: BaselineDifference,
   before: JudgedTest,
   after: JudgedTest,
 ): Verdict {
@@ -330,7 +336,7 @@ function verdictOfRegression(
 }
 
 export function verdictOfDifferences(
-  differences: readonly Difference[],
+  differences: readonly BaselineDifference[],
   before: JudgedTest,
   after: JudgedTest,
 ): Verdict {

@@ -15,7 +15,13 @@ import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type Acceptance, acceptanceOf } from './acceptance.ts';
 import { type ChangedLines, changedLinesOf, withSourceEdits } from './changedLines.ts';
-import { type Difference, differencesOf, isNew, isRegression, verdictOfDifferences } from './differences.ts';
+import {
+  type BaselineDifference,
+  differencesOf,
+  isNew,
+  isRegression,
+  verdictOfDifferences,
+} from './differences.ts';
 import type { Baseline, LoadedTarget } from './loadBaseline.ts';
 import { regressionAdviceOf } from './regressionAdvice.ts';
 import { checkRollout, type Rollout, UNNEEDED_ROLLOUT } from './rollout/checkRollout.ts';
@@ -23,7 +29,7 @@ import type { Version } from './rollout/versions.ts';
 import { sourceEditsOf } from './sourceEdits.ts';
 import { isUnchanged } from './unchanged.ts';
 
-export interface Change {
+export interface ChangeUnderTest {
   readonly old: Version;
   readonly base: Version;
   /** Pairs each file that the target has read with that of the baseline. */
@@ -39,7 +45,7 @@ export interface JudgedChange {
   readonly before: JudgedTest;
   readonly after: JudgedTest;
   readonly rollout: Rollout;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly BaselineDifference[];
   /** A sentence for each edited setting whose effect the figures do not show. */
   readonly unusedSettings: readonly string[];
   readonly verdict: Verdict;
@@ -48,7 +54,7 @@ export interface JudgedChange {
   readonly acceptance: Acceptance | null;
 }
 
-export function changeOf(target: LoadedTarget, baseline: Baseline): Change {
+export function changeOf(target: LoadedTarget, baseline: Baseline): ChangeUnderTest {
   const { roots, formerPathOf } = baseline;
   const old = roots ? { ...baseline.old, root: roots[0] } : baseline.old;
   const base = roots ? { ...target.base, root: roots[1] } : target.base;
@@ -63,7 +69,7 @@ export function changeOf(target: LoadedTarget, baseline: Baseline): Change {
 }
 
 function unusedSettingTexts(
-  { old, base, changedLines }: Change,
+  { old, base, changedLines }: ChangeUnderTest,
   before: JudgedTest,
   after: JudgedTest,
 ): string[] {
@@ -79,7 +85,7 @@ function unusedSettingTexts(
 
 /** `explain` is that stage of the target's test. Saves the runs of what is worse in `out`, unless that is null. */
 export async function judgeChange(
-  change: Change,
+  change: ChangeUnderTest,
   [before, after]: readonly [JudgedTest, JudgedTest],
   accepted: readonly string[],
   explain: () => Promise<ExplainedTest>,
@@ -94,7 +100,7 @@ export async function judgeChange(
   const acceptance = found.some(isNew) ? acceptanceOf(files, change.edits, accepted) : null;
   const findings = found.flatMap(({ finding }) => finding ?? []);
   const saved = out === null ? [] : saveCounterexamples(findings, after.plan, out);
-  const differences = found.map((each): Difference => {
+  const differences = found.map((each): BaselineDifference => {
     const run = saved.find(({ finding }) => finding === each.finding);
     return {
       ...each,

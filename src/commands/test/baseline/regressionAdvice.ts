@@ -10,7 +10,7 @@ import { causeText } from '../../../diagnosis/causeText.ts';
 import { defectsFixText, defectsText } from '../../../diagnosis/defects/defect.ts';
 import { harmOfMissed } from '../../../diagnosis/harms.ts';
 import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
-import { type Replay, replay } from '../../../diagnosis/replay.ts';
+import { type ReplayedRun, replay } from '../../../diagnosis/replay.ts';
 import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -31,7 +31,7 @@ import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type ChangedLines, changedText } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
-import type { Difference } from './differences.ts';
+import type { BaselineDifference } from './differences.ts';
 import { repeaterOf } from './repeatRun.ts';
 
 const MAX_REPEATS = 10;
@@ -76,7 +76,10 @@ function editText(edit: ChangedLines, changedLines: readonly ChangedLines[]): st
   return `The edit at ${linesText(source.at)}, which changes ${edit.text}`;
 }
 
-function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides): CauseAndFix | undefined {
+function adviceByUndoing(
+  finding: SearchFinding,
+  { changedLines, after }: RegressionSides,
+): CauseAndFix | undefined {
   const edits = changedLines.filter(({ undo }) => undo?.length).slice(0, MAX_UNDONE_EDITS);
   const edit = edits.find(({ undo }) => isCuredBy(undo!, finding, after));
   return (
@@ -90,13 +93,17 @@ function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides)
 const isSamePlace = (a: Position, b: Position): boolean =>
   a.line === b.line && resolve(a.file) === resolve(b.file);
 
-function onlyChangeOf({ changedLines }: Sides): CauseAndFix {
+function onlyChangeOf({ changedLines }: RegressionSides): CauseAndFix {
   const only = changedLines.find(({ isOnlySource }) => isOnlySource || changedLines.length === 1);
   return only === undefined ? {} : { cause: `The only change: ${changedText(only)}` };
 }
 
 /** Compares the downtime of run `index` with that of the baseline under the same fault. */
-function grownPartText(run: Replay, index: number, { before, after }: Sides): string | undefined {
+function grownPartText(
+  run: ReplayedRun,
+  index: number,
+  { before, after }: RegressionSides,
+): string | undefined {
   const old = repeaterOf({ ...before.plan, evaluateProperties }, after.plan, index)?.(0).run;
   const breakdown = run.breakdown();
   if (!old || !breakdown || breakdown.isOpen) return undefined;
@@ -109,7 +116,7 @@ function grownPartText(run: Replay, index: number, { before, after }: Sides): st
 }
 
 /** The edit that is to blame, and the Cause of the run. A defect that the baseline has too is not the answer. */
-function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
+function adviceOnCheck(finding: SearchFinding, sides: RegressionSides): CauseAndFix {
   const undone = adviceByUndoing(finding, sides);
   const missed = figureOfCheck(finding.check);
   if (missed === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
@@ -129,7 +136,10 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
 }
 
 /** The text of the difference states the defect, so the cause is the edit behind it. */
-function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix | undefined {
+function adviceOfLint(
+  { label, failure }: BaselineDifference,
+  sides: RegressionSides,
+): CauseAndFix | undefined {
   const context = filesOf(sides.base);
   const findings = context ? unprovenFindingsOf(context).filter(({ rule }) => rule.id === label) : [];
   const finding = findings.find(({ at }) => failure?.at && isSamePlace(at, failure.at)) ?? findings[0];
@@ -142,7 +152,7 @@ function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix
   };
 }
 
-interface Sides {
+interface RegressionSides {
   readonly base: PreparedRun;
   readonly before: JudgedTest;
   readonly after: JudgedTest;
@@ -151,8 +161,8 @@ interface Sides {
 
 /** `explain` is that stage of `test`. Its advice is left out if it may be about a failure that the baseline has too. */
 export async function regressionAdviceOf(
-  difference: Difference,
-  sides: Sides,
+  difference: BaselineDifference,
+  sides: RegressionSides,
   explain: () => Promise<ExplainedTest>,
 ): Promise<CauseAndFix> {
   const { status, label, finding, failure } = difference;

@@ -27,13 +27,13 @@ import type { JudgedTest } from '../../../verdict/testDeployment.ts';
 import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
 import { changedText } from './changedLines.ts';
-import { type Difference, differencesOf, isNew, isRegression } from './differences.ts';
+import { type BaselineDifference, differencesOf, isNew, isRegression } from './differences.ts';
 
 export interface BaselineResult {
   readonly verdict: Verdict;
   /** The first sentence of the report. */
   readonly result: string;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly BaselineDifference[];
   readonly changedLines: readonly ChangedLines[];
   /** Sentences about edits whose effect the figures do not show. */
   readonly unusedSettings: readonly string[];
@@ -47,7 +47,7 @@ export interface BaselineResult {
   readonly next: string;
 }
 
-const STATUSES: Readonly<Record<Difference['status'], readonly [mark: string, text: string]>> = {
+const STATUSES: Readonly<Record<BaselineDifference['status'], readonly [mark: string, text: string]>> = {
   'newly-fails': ['✗', 'newly fails'],
   worse: ['✗', 'worse'],
   'new-warning': ['!', 'new warning'],
@@ -71,7 +71,7 @@ const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[]
   ]),
 ];
 
-const sentenceOf = ({ status, text }: Difference): string =>
+const sentenceOf = ({ status, text }: BaselineDifference): string =>
   status === 'still-fails' ? `In both: ${text}` : text;
 
 /** Each piece of advice once, after its finding. A fix that was tried replaces an untried one for the same defect. */

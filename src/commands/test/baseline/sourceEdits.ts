@@ -9,7 +9,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { looksRandom, wordsOf } from '../../../util/text/randomTokens.ts';
 import { type ChangedLines, UNNAMED } from './changedLines.ts';
 
-interface Line {
+interface EditedLine {
   readonly text: string;
   readonly at: Position;
   /** The key, variable or host that it sets. Empty if there is none. */
@@ -41,7 +41,7 @@ function textOf(file: string): string {
 }
 
 /** Without comments. */
-function linesOf(file: string): Line[] {
+function linesOf(file: string): EditedLine[] {
   const whole = textOf(file);
   const isYaml = !TEMPLATE.test(file) && /^[\w-]+:|^- /m.test(whole);
   const keys = new Map<number, string>();

@@ -17,7 +17,7 @@ import { judgeRunAt } from '../../../verdict/search/searchTasks.ts';
 import { limitsUnbounded } from '../../../verdict/search/unboundedFigures.ts';
 import { displayOf } from './checkTable.ts';
 import { untestedText } from './reportLayout.ts';
-import type { Row } from './subjectRows.ts';
+import type { ReportRow } from './subjectRows.ts';
 
 /** The built-in checks that can fail, each with its label and what its failure means. */
 const BUILT_IN_TEXTS: Readonly<Record<string, readonly [label: string, failure: string]>> = {
@@ -100,7 +100,7 @@ export function measuringClientText(
   return ` (writes${whoseLossText(clients)})`;
 }
 
-function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
+function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): ReportRow {
   const threshold = thresholdOn(figure, search);
   const limit = threshold ? ` (max ${limitText(threshold.check.requirement!.expectation)})` : '';
   const text =
@@ -114,7 +114,7 @@ function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPla
   };
 }
 
-function thresholdRow(finding: SearchFinding, search: SearchSummary): Row {
+function thresholdRow(finding: SearchFinding, search: SearchSummary): ReportRow {
   const [label, name] = ['Threshold', `"${finding.check.name}"`];
   if (finding.verdict === 'not tested')
     return { mark: '·', label, texts: [`${name} was not tested: ${untestedText(finding)}`] };
@@ -123,7 +123,7 @@ function thresholdRow(finding: SearchFinding, search: SearchSummary): Row {
 }
 
 /** For a test in which no check fails. */
-export function figureRows(search: SearchSummary, plan: SearchPlan): Row[] {
+export function figureRows(search: SearchSummary, plan: SearchPlan): ReportRow[] {
   const figures = search.findings.filter(
     ({ check, worst }) =>
       worst !== null &&
@@ -153,7 +153,7 @@ function failureOf(finding: SearchFinding): readonly [label: string, text: strin
 }
 
 /** The headline names the fault of the first. */
-export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): Row[] {
+export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): ReportRow[] {
   const runsWithoutFailover = failed.find(({ check }) => check.name === 'takes-over')?.tally.violations;
   // Writes stop in every run that lacks a failover.
   const shown = failed.filter(
@@ -169,7 +169,7 @@ export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): 
 }
 
 /** One row for the subjects and the checks that pass in a failed test. Empty if none does. */
-export function passedRow({ findings }: SearchSummary, subjects: readonly Row[]): Row[] {
+export function passedRow({ findings }: SearchSummary, subjects: readonly ReportRow[]): ReportRow[] {
   // What the failovers of other runs took would read like a denial of the missing one.
   const lacksFailover = findings.some(
     ({ check, verdict }) => check.name === 'takes-over' && verdict === 'falsified',

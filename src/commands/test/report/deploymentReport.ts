@@ -21,8 +21,13 @@ import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../.
 import type { SearchPlan } from '../../../verdict/search/searchPlan.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
 import { checkTableLines } from './checkTable.ts';
-import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';
-import { briefSubjectRows, detailedSubjectRows, formatRows, type Row } from './subjectRows.ts';
+import {
+  assembleReport,
+  inconclusiveSentences,
+  type TestReport,
+  type TestReportContext,
+} from './reportLayout.ts';
+import { briefSubjectRows, detailedSubjectRows, formatRows, type ReportRow } from './subjectRows.ts';
 
 const MAX_NAMED_KINDS = 3;
 
@@ -36,14 +41,14 @@ function coveredFaultsText({ space }: SearchPlan, isAll: boolean): string {
 }
 
 /** The faults that thresholds bring with them, and that have runs of their own. */
-function separateFaultsOf({ plan, operations }: ReportContext): string[] {
+function separateFaultsOf({ plan, operations }: TestReportContext): string[] {
   const named = plan.requirements.flatMap(({ faults }) => (faults ? `"${faults.join(' and ')}"` : []));
   return [...new Set(named), ...(operations?.results.some(({ runs }) => runs > 0) ? ['restarts'] : [])];
 }
 
 function verdictText(
   { findings, runs, coveredRuns }: SearchSummary,
-  context: ReportContext,
+  context: TestReportContext,
 ): string | Sentence[] {
   const { plan, operations } = context;
   const [failed] = failedWorstFirst(findings);
@@ -87,7 +92,7 @@ function omitsProjectThresholds({ space }: SearchPlan): boolean {
 }
 
 /** How to accept a loss of data. Without a failure, what the test left out. */
-function verdictNotes({ findings }: SearchSummary, context: ReportContext): string[] {
+function verdictNotes({ findings }: SearchSummary, context: TestReportContext): string[] {
   const [failed] = failedWorstFirst(findings);
   if (failed !== undefined)
     return failed.check.name === 'keeps-data' && !context.advice?.hasOtherCause
@@ -122,7 +127,7 @@ function faultsText({ space }: SearchPlan, isComplete: boolean): string {
   return `One in each run, with each promotable server as the master: ${faults}.${isComplete ? '' : ' Too few runs to try them all.'}`;
 }
 
-function notesOf(search: SearchSummary, context: ReportContext, verdict: Verdict): string[] {
+function notesOf(search: SearchSummary, context: TestReportContext, verdict: Verdict): string[] {
   const { ownLibraries = [], knownFailures = [] } = context;
   const { unbounded, expectedOutages, unmeasuredMaster } = search.figures;
   if (knownFailures.some(isStartFailure)) return [];
@@ -153,7 +158,7 @@ function notesOf(search: SearchSummary, context: ReportContext, verdict: Verdict
 }
 
 /** The figures and the subjects. In a failed test, what fails, and one row for what passes. */
-function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly Row[]): Row[] {
+function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly ReportRow[]): ReportRow[] {
   const failed = failedWorstFirst(search.findings);
   const marked = (marks: string) => subjects.filter(({ mark }) => marks.includes(mark));
   if (failed.length === 0)
@@ -165,7 +170,7 @@ function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly R
   return [...failedRows(failed, plan), ...marked(marks), ...passedRow(search, subjects)];
 }
 
-export function deploymentReport(context: ReportContext, paint: Paint): Report {
+export function deploymentReport(context: TestReportContext, paint: Paint): TestReport {
   const { summary: search, plan, knownFailures = [], splitVote = null, operations = null } = context;
   const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
   const verdict = verdictOfSearch(search, knownFailures);

@@ -8,9 +8,9 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { counterexampleLines } from './counterexampleBlock.ts';
 import { hintLines } from './hints.ts';
-import { earlyKnownAdviceLines, inconclusiveSentences, type Report } from './reportLayout.ts';
+import { earlyKnownAdviceLines, inconclusiveSentences, type TestReport } from './reportLayout.ts';
 
-export function quietReport(test: ExplainedTest, paint: Paint): Report {
+export function quietReport(test: ExplainedTest, paint: Paint): TestReport {
   const { plan, summary, verdict, saved, knownFailures, operations, diagnosis, advice } = test;
   const result = verdict === 'INCONCLUSIVE' ? inconclusiveSentences(summary) : '';
   const headline = headlineOf({ verdict, result, knownFailures }, paint);

@@ -30,7 +30,7 @@ import type { ExplainedTest } from '../explainTest.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
 import { briefHintLines, hintLines } from './hints.ts';
 
-export interface ReportContext extends Partial<ExplainedTest> {
+export interface TestReportContext extends Partial<ExplainedTest> {
   readonly plan: SearchPlan;
   readonly summary: SearchSummary;
   /** The command to suggest if nothing failed, or if it writes the fix. */
@@ -40,13 +40,13 @@ export interface ReportContext extends Partial<ExplainedTest> {
 }
 
 /** The start can be printed before the search for a Fix, and the rest after it. */
-export interface Report {
+export interface TestReport {
   /** From the verdict to the Cause. It leaves lines for the Fix. */
   start(): string[];
   rest(startLines: number): string[];
 }
 
-export function reportLines({ start, rest }: Report): string[] {
+export function reportLines({ start, rest }: TestReport): string[] {
   const lines = start();
   return [...lines, ...rest(lines.length)];
 }
@@ -156,7 +156,7 @@ function distinctRuns(saved: readonly SavedCounterexample[]): SavedCounterexampl
 
 function replayCommands(
   runs: readonly SavedCounterexample[],
-  { splitVote, knownFailures = [] }: ReportContext,
+  { splitVote, knownFailures = [] }: TestReportContext,
   isVerbose: boolean,
 ): string[] {
   // With `--verbose`, each failure has its command in its own block.
@@ -200,8 +200,8 @@ const MIN_BODY_LINES = 3 + MIN_RUN_LINES;
 const hasSeveralHarms = ({ findings }: SearchSummary): boolean =>
   new Set(failedWorstFirst(findings).map(({ check }) => figureOfCheck(check))).size > 1;
 
-class Layout {
-  readonly #context: ReportContext;
+class ReportLayout {
+  readonly #context: TestReportContext;
   readonly #parts: ReportParts;
   readonly #runs: readonly SavedCounterexample[];
   readonly #failed: readonly SavedCounterexample[];
@@ -210,7 +210,7 @@ class Layout {
   readonly #isBrief: boolean;
   readonly #showsKnown: boolean;
 
-  constructor(context: ReportContext, parts: ReportParts) {
+  constructor(context: TestReportContext, parts: ReportParts) {
     const { saved = [], knownFailures = [], maxLines } = context;
     this.#context = context;
     this.#parts = parts;
@@ -327,8 +327,8 @@ function statisticsLines(summary: SearchSummary): string[] {
   return [...labelledRow('Reached', reached), ...labelledText('Speed', speedText(summary))];
 }
 
-export function assembleReport(context: ReportContext, paint: Paint, parts: ReportParts): Report {
+export function assembleReport(context: TestReportContext, paint: Paint, parts: ReportParts): TestReport {
   if (context.summary.runs === 0) return { start: () => ['No run finished.'], rest: () => [] };
-  const layout = new Layout(context, parts);
+  const layout = new ReportLayout(context, parts);
   return { start: () => layout.start(paint), rest: (startLines) => layout.rest(startLines) };
 }

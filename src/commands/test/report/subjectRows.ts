@@ -26,15 +26,15 @@ import { type SplitVote, splitVoteCountText, splitVoteTimeText } from '../../../
 import { SUBJECT_PROPERTIES } from '../../../verdict/search/subjectFigures.ts';
 
 /** `brief` replaces the text without `--verbose`. */
-type Observation = readonly [mark: '✓' | '!' | '✗' | '·', text: string, brief?: string];
+type MarkedText = readonly [mark: '✓' | '!' | '✗' | '·', text: string, brief?: string];
 
-interface Subject {
+interface ReportSubject {
   readonly label: string;
   /** The configured value of each node. */
   settings(deployment: Deployment): string[];
   /** What went wrong in the runs in which this subject stopped writes. */
   readonly failure: string;
-  observe(search: SearchSummary, deployment: Deployment): Observation;
+  observe(search: SearchSummary, deployment: Deployment): MarkedText;
 }
 
 function monitoredMasters(deployment: Deployment) {
@@ -62,7 +62,7 @@ function minReplicasSettings(deployment: Deployment) {
 function observeMinReplicas(
   { figures: { refusalMs, unrefusedMs } }: SearchSummary,
   deployment: Deployment,
-): Observation {
+): MarkedText {
   if (unknownDirectivesOf(deployment).includes('min-replicas-to-write'))
     return ['·', 'its value is not known'];
   const servers = minReplicasSettings(deployment);
@@ -84,7 +84,7 @@ function observeMinReplicas(
 const quorumSettings = (deployment: Deployment): string[] =>
   monitoredMasters(deployment).map(({ quorum, voters }) => `${quorum} of ${voters}`);
 
-function observeQuorum({ figures: { runsWithOdown } }: SearchSummary, deployment: Deployment): Observation {
+function observeQuorum({ figures: { runsWithOdown } }: SearchSummary, deployment: Deployment): MarkedText {
   if (runsWithOdown === 0) return ['·', 'in no run did a quorum mark the master as down'];
   const [first, ...others] = new Set(quorumSettings(deployment));
   return [
@@ -94,7 +94,7 @@ function observeQuorum({ figures: { runsWithOdown } }: SearchSummary, deployment
   ];
 }
 
-function observeElections({ figures: { elections, splitVotes }, exercised }: SearchSummary): Observation {
+function observeElections({ figures: { elections, splitVotes }, exercised }: SearchSummary): MarkedText {
   if (elections === 0) return ['·', 'no leader was elected'];
   const counts = `${pluralize(elections, 'election')}; ${pluralize(splitVotes, 'split vote')}`;
   return exercised.includes('one-leader-an-epoch')
@@ -108,14 +108,14 @@ function rangeText([fromMs, toMs]: readonly [number, number]): string {
   return fromMs >= 100 && toMs < 60_000 ? formatTimeRange(fromMs, toMs) : `${from} to ${to}`;
 }
 
-function observeFailoverTime({ figures: { detectionMs, promotionMs } }: SearchSummary): Observation {
+function observeFailoverTime({ figures: { detectionMs, promotionMs } }: SearchSummary): MarkedText {
   if (promotionMs === null) return ['·', 'no failover followed a single fault'];
   const detection = detectionMs === null ? '' : `detection ${rangeText(detectionMs)}, `;
   const promotion = `slowest promotion took ${durationCell(promotionMs[1])}`;
   return ['✓', detection + promotion, promotion];
 }
 
-const SUBJECTS: Readonly<Record<OutageCause, Subject>> = {
+const SUBJECTS: Readonly<Record<OutageCause, ReportSubject>> = {
   quorum: {
     label: 'Quorum',
     settings: quorumSettings,
@@ -146,7 +146,7 @@ const SUBJECTS: Readonly<Record<OutageCause, Subject>> = {
   },
 };
 
-function observationOf(cause: OutageCause, search: SearchSummary, deployment: Deployment): Observation {
+function observationOf(cause: OutageCause, search: SearchSummary, deployment: Deployment): MarkedText {
   const outages = search.figures.outages[cause];
   if (outages !== undefined) return ['✗', `${SUBJECTS[cause].failure}, in ${pluralize(outages, 'run')}`];
   const names: readonly string[] = SUBJECT_PROPERTIES[cause];
@@ -166,8 +166,8 @@ function settingText(settings: readonly string[]): string {
 }
 
 /** A line of the report, with further lines below it. Only `--verbose` shows the setting. */
-export interface Row {
-  readonly mark: Observation[0] | ' ';
+export interface ReportRow {
+  readonly mark: MarkedText[0] | ' ';
   readonly label: string;
   readonly setting?: string;
   readonly texts: readonly string[];
@@ -183,7 +183,7 @@ interface SubjectFacts {
 const findingNamed = ({ findings }: SearchSummary, name: string) =>
   findings.find(({ check }) => check.name === name);
 
-function splitVoteRow(splitVote: SplitVote): Row {
+function splitVoteRow(splitVote: SplitVote): ReportRow {
   const { failoverTimeoutMs, breaks, interval, latencyUs, jitterUs } = splitVote;
   const percents = interval.map((share) => Number((100 * share).toPrecision(2)));
   const jitter = jitterUs === 0 ? '' : ` and ${jitterUs / 1000} ms jitter`;
@@ -198,7 +198,7 @@ function splitVoteRow(splitVote: SplitVote): Row {
   };
 }
 
-function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean): Row {
+function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean): ReportRow {
   const { partialResyncs, fullResyncs, mainFullResync, lostLoad, badEnds = [] } = search.figures;
   const recovery = findingNamed(search, 'comes-back');
   const isStuck = recovery?.verdict === 'falsified';
@@ -222,7 +222,7 @@ function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean):
   };
 }
 
-function operationsRow({ results }: OperationResults, deployment: Deployment): Row {
+function operationsRow({ results }: OperationResults, deployment: Deployment): ReportRow {
   const total = results.reduce((sum, { runs }) => sum + runs, 0);
   const head = { label: 'Restarts', setting: pluralize(total, 'run') };
   const namesOf = (some: typeof results) =>
@@ -235,7 +235,7 @@ function operationsRow({ results }: OperationResults, deployment: Deployment): R
     : { ...head, mark: '✓', texts: [`${plannedDowntimeText(results)} of a full or rolling restart`] };
 }
 
-function subjectRow(cause: OutageCause, { search, deployment }: SubjectFacts, isBrief: boolean): Row {
+function subjectRow(cause: OutageCause, { search, deployment }: SubjectFacts, isBrief: boolean): ReportRow {
   const { label, settings } = SUBJECTS[cause];
   const [mark, text, brief = text] = observationOf(cause, search, deployment);
   return isBrief
@@ -245,7 +245,7 @@ function subjectRow(cause: OutageCause, { search, deployment }: SubjectFacts, is
 
 const CAUSES = Object.keys(SUBJECTS) as OutageCause[];
 
-export function detailedSubjectRows(facts: SubjectFacts): Row[] {
+export function detailedSubjectRows(facts: SubjectFacts): ReportRow[] {
   return [
     ...CAUSES.map((cause) => subjectRow(cause, facts, false)),
     replicationRow(facts, false),
@@ -254,7 +254,7 @@ export function detailedSubjectRows(facts: SubjectFacts): Row[] {
   ];
 }
 
-function withSplitVote(election: Row, splitVote: SplitVote): Row {
+function withSplitVote(election: ReportRow, splitVote: SplitVote): ReportRow {
   const cost = `a split vote would stop writes for ${splitVoteTimeText(splitVote)}`;
   const frequency = `${formatNumber(splitVote.splitVotes)} of ${pluralize(splitVote.elections, 'separate election')} split`;
   const risk = [`${cost}, over your threshold`, frequency];
@@ -268,7 +268,7 @@ function withSplitVote(election: Row, splitVote: SplitVote): Row {
 }
 
 /** Restarts get a row only if they fail, or stop writes for longer than any fault. */
-export function briefSubjectRows(facts: SubjectFacts): Row[] {
+export function briefSubjectRows(facts: SubjectFacts): ReportRow[] {
   const { search, splitVote, operations } = facts;
   const hasFailed = search.findings.some(({ verdict }) => verdict === 'falsified');
   const worstMs = findingNamed(search, 'takes-over')?.worst?.value ?? 0;
@@ -290,7 +290,7 @@ export function briefSubjectRows(facts: SubjectFacts): Row[] {
 const LABEL_WIDTH = 23;
 
 /** The lines of each row. */
-export function formatRows(rows: readonly Row[], paint: Paint): string[][] {
+export function formatRows(rows: readonly ReportRow[], paint: Paint): string[][] {
   const colours = { '✓': paint.green, '!': paint.yellow, '✗': paint.red, '·': paint.dim, ' ': String };
   const settingWidth = Math.max(0, ...rows.map(({ setting }) => (setting ? setting.length + 3 : 0)));
   const indent = 2 + LABEL_WIDTH + settingWidth;

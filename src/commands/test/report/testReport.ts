@@ -13,7 +13,12 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { measuredText, percentileText } from '../../../verdict/measuredValues.ts';
 import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../verdict/search/search.ts';
-import { assembleReport, inconclusiveSentences, type Report, type ReportContext } from './reportLayout.ts';
+import {
+  assembleReport,
+  inconclusiveSentences,
+  type TestReport,
+  type TestReportContext,
+} from './reportLayout.ts';
 
 const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {
   held: '✓',
@@ -72,7 +77,7 @@ function findingLines(finding: SearchFinding, seed: number, paint: Paint): strin
   return text.map((line, index) => `${index === 0 ? mark : ' '} ${line}`);
 }
 
-export interface PropertyReportContext extends ReportContext {
+export interface PropertyReportContext extends TestReportContext {
   /** Properties that were skipped because real Sentinel violates them, although users often expect them. */
   readonly skipped: readonly string[];
 }
@@ -107,7 +112,7 @@ function countRows(findings: readonly SearchFinding[], paint: Paint): string[][]
 
 const ROW_ORDER: readonly SearchFinding['verdict'][] = ['falsified', 'held', 'not tested'];
 
-export function searchReport(context: PropertyReportContext, paint: Paint): Report {
+export function searchReport(context: PropertyReportContext, paint: Paint): TestReport {
   const { summary: search, plan, skipped, knownFailures = [] } = context;
   const { findings } = search;
   const title = `  ${'Check'.padEnd(NAME_WIDTH)}${'Exercised in'.padStart(RUNS_WIDTH)}   `;

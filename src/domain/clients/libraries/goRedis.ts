@@ -1,5 +1,5 @@
 /** go-redis: how it is detected, and the advice for it. */
-import type { LibraryProfile, Options } from '../libraryProfile.ts';
+import type { LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
 const GO_UNITS: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ function goValue(value: unknown): string {
   return amount === '1' ? GO_UNITS[unit!]! : `${amount} * ${GO_UNITS[unit!]}`;
 }
 
-function goFields(options: Options): string[] {
+function goFields(options: LibraryOptionValues): string[] {
   return Object.entries(options).map(([name, value]) => `${name}: ${goValue(value)}`);
 }
 

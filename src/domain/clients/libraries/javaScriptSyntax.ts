@@ -1,14 +1,14 @@
 /** Formats options as JavaScript. */
-import type { Options } from '../libraryProfile.ts';
+import type { LibraryOptionValues } from '../libraryProfile.ts';
 import { HOSTS } from './snippetParts.ts';
 
 function jsLiteral(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${jsProperties(value as Options).join(', ')} }`;
+  return `{ ${jsProperties(value as LibraryOptionValues).join(', ')} }`;
 }
 
-export function jsProperties(options: Options): string[] {
+export function jsProperties(options: LibraryOptionValues): string[] {
   return Object.entries(options).map(([name, value]) => `${name}: ${jsLiteral(value)}`);
 }
 

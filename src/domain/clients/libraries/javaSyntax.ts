@@ -1,5 +1,5 @@
 /** Formats options as Java. */
-import type { Options } from '../libraryProfile.ts';
+import type { LibraryOptionValues } from '../libraryProfile.ts';
 
 const JAVA_UNITS: Readonly<Record<string, string>> = { ms: 'Millis', s: 'Seconds', m: 'Minutes', h: 'Hours' };
 
@@ -10,12 +10,12 @@ function javaValue(value: unknown): string {
 
 /** Formats options as Java builder calls. Nested options are flattened. */
 export function javaBuilderCalls(options: unknown): string[] {
-  return Object.entries((options ?? {}) as Options).flatMap(([name, value]) =>
+  return Object.entries((options ?? {}) as LibraryOptionValues).flatMap(([name, value]) =>
     typeof value === 'object' ? javaBuilderCalls(value) : [`${name}(${javaValue(value)})`],
   );
 }
 
-export function javaSetterCalls(options: Options): string[] {
+export function javaSetterCalls(options: LibraryOptionValues): string[] {
   return Object.entries(options).map(
     ([name, value]) => `set${name[0]!.toUpperCase()}${name.slice(1)}(${javaValue(value)})`,
   );
@@ -25,12 +25,12 @@ export function javaSetterCalls(options: Options): string[] {
 export const methodChain = (calls: readonly string[]) => calls.map((each) => `\n    .${each}`).join('');
 
 /** Returns the group of Lettuce's options that `SocketOptions` takes. */
-export function socketOptionsOf({ clientOptions }: Options): Options {
-  return ((clientOptions as Options | undefined)?.socketOptions ?? {}) as Options;
+export function socketOptionsOf({ clientOptions }: LibraryOptionValues): LibraryOptionValues {
+  return ((clientOptions as LibraryOptionValues | undefined)?.socketOptions ?? {}) as LibraryOptionValues;
 }
 
 /** Formats the calls on Lettuce's `SocketOptions.Builder`. */
-export function socketOptionCalls({ keepAlive, ...others }: Options): string[] {
+export function socketOptionCalls({ keepAlive, ...others }: LibraryOptionValues): string[] {
   if (keepAlive === undefined) return javaBuilderCalls(others);
   const value =
     typeof keepAlive === 'object'

@@ -1,5 +1,5 @@
 /** Ruby's redis-client, alone and in Sidekiq: how it is detected, and the advice for it. */
-import type { Framework, LibraryAdvice, LibraryProfile, Options } from '../libraryProfile.ts';
+import type { Framework, LibraryAdvice, LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
 function rubyValue(value: unknown): string {
@@ -7,11 +7,11 @@ function rubyValue(value: unknown): string {
   return value === null ? 'nil' : JSON.stringify(value);
 }
 
-function rubyKeywords(options: Options): string[] {
+function rubyKeywords(options: LibraryOptionValues): string[] {
   return Object.entries(options).map(([name, value]) => `${name}: ${rubyValue(value)}`);
 }
 
-function sentinelKeywords(options: Options): string {
+function sentinelKeywords(options: LibraryOptionValues): string {
   const sentinels = `sentinels: %w[${HOSTS.join(' ')}].map { |host| { host: host, port: 26379 } }`;
   return multilineItems(['name: "mymaster"', sentinels, ...rubyKeywords(options)], '  ');
 }

@@ -2,7 +2,7 @@
 
 import { traitsOf } from '../../../../models/client/libraries/redisPy/versions.ts';
 import { matchesVersion } from '../../../../models/client/libraries/versions.ts';
-import type { Framework, LibraryAdvice, LibraryProfile, Options } from '../libraryProfile.ts';
+import type { Framework, LibraryAdvice, LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
 const QUICK = { socket_timeout: 1, socket_connect_timeout: 1 };
@@ -19,10 +19,10 @@ const KEEPALIVE = { TCP_KEEPIDLE: 5, TCP_KEEPINTVL: 1, TCP_KEEPCNT: 3 };
 /** The versions whose recommended options are in test/conformance/fixtures/redis-py-*.json. */
 const RECORDED = ['4.3', '4.6', '5.2', '6.2', '6.4', '7.1', '7.4', '8.1'];
 
-type Candidates = Pick<LibraryAdvice, 'candidates' | 'byCommand'>;
+type OptionCandidates = Pick<LibraryAdvice, 'candidates' | 'byCommand'>;
 
 /** The last candidate of each list is for a client that has `sentinel_kwargs`, which then inherits nothing. */
-function candidatesBefore6(): Candidates {
+function candidatesBefore6(): OptionCandidates {
   const sentinel_kwargs = { socket_timeout: 1 };
   const waiting = [
     { sentinel: { socket_timeout: WAITING_TIMEOUT_SEC } },
@@ -39,7 +39,7 @@ function candidatesBefore6(): Candidates {
 }
 
 /** Timeouts alone are no candidate: each retry of a silent Sentinel would wait for them again. */
-function candidatesSince6(version: string): Candidates {
+function candidatesSince6(version: string): OptionCandidates {
   const { hasDefaultsOf8, listensWithoutTimeout } = traitsOf(version);
   const lookup = { socket_connect_timeout: 1, sentinel_kwargs: { ...QUICK, ...NO_RETRY } };
   const waiting = { sentinel: { socket_timeout: WAITING_TIMEOUT_SEC, ...lookup } };
@@ -88,13 +88,13 @@ function pythonValue(name: string, value: unknown): string {
 }
 
 function pythonKeywordArgs(options: unknown): string[] {
-  return Object.entries((options ?? {}) as Options).map(
+  return Object.entries((options ?? {}) as LibraryOptionValues).map(
     ([name, value]) => `${name}=${pythonValue(name, value)}`,
   );
 }
 
 /** Returns the import lines that the options need. */
-function pythonImports(options: Options): string[] {
+function pythonImports(options: LibraryOptionValues): string[] {
   const source = pythonKeywordArgs(options).join();
   const used = (module: string, pattern: RegExp) => {
     const names = [...new Set(source.match(pattern))].sort();
@@ -139,9 +139,9 @@ const celery: Framework = {
       : [`broker_transport_options.update(${pythonKeywordArgs(sentinel).join(', ')})`],
   language: 'python',
   snippet(options) {
-    const { sentinel_kwargs, ...others } = options.sentinel as Options;
+    const { sentinel_kwargs, ...others } = options.sentinel as LibraryOptionValues;
     const shared = ["master_name='mymaster'", 'sentinel_kwargs=sentinel_kwargs'];
-    const assignments = (values: Options) =>
+    const assignments = (values: LibraryOptionValues) =>
       pythonKeywordArgs(values).map((each) => each.replace('=', ' = '));
     const lines = [
       ...assignments({ sentinel_kwargs }),

@@ -1,12 +1,12 @@
 /** Redisson: how it is detected, and the advice for it. */
-import type { LibraryProfile, Options } from '../libraryProfile.ts';
+import type { LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { javaSetterCalls, methodChain } from './javaSyntax.ts';
 import { CONNECT_COST, HOSTS } from './snippetParts.ts';
 
 const STARTER = 'org.redisson:redisson-spring-boot-starter';
 
 /** The starter passes on `timeout` and `connect-timeout`, unless it is given Redisson's own YAML. */
-const springProperties = (options: Options) =>
+const springProperties = (options: LibraryOptionValues) =>
   Object.entries(options).map(
     ([name, ms]) =>
       `spring.data.redis.${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}=${ms}ms`,

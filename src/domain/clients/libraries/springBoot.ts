@@ -3,7 +3,7 @@
  * `MasterReplica.connect` only if `readFrom` is set (`StandaloneConnectionProvider`).
  */
 import { compareVersions } from '../../../../models/client/libraries/versions.ts';
-import type { Framework, Options } from '../libraryProfile.ts';
+import type { Framework, LibraryOptionValues } from '../libraryProfile.ts';
 import { socketOptionCalls, socketOptionsOf } from './javaSyntax.ts';
 
 /** The first release of Spring Boot with each version of Lettuce, newest first (`spring-boot-dependencies`). */
@@ -45,7 +45,7 @@ function keepAliveBean(keepAlive: unknown): string {
   );
 }
 
-function format(options: Options, version: string): string[] {
+function format(options: LibraryOptionValues, version: string): string[] {
   const { connectTimeout, keepAlive } = socketOptionsOf(options);
   const prefix = isAtLeast(version, '3.0') ? 'spring.data.redis' : 'spring.redis';
   const property = (name: string, value: unknown) =>

@@ -1,13 +1,13 @@
 /** StackExchange.Redis: how it is detected, and the advice for it. */
-import type { LibraryProfile, Options } from '../libraryProfile.ts';
+import type { LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { HOSTS } from './snippetParts.ts';
 
 /** Formats options as the entries of a connection string. */
-function connectionStringEntries(options: Options): string[] {
+function connectionStringEntries(options: LibraryOptionValues): string[] {
   return Object.entries(options).map(([name, value]) => `${name}=${value}`);
 }
 
-function connectionString(options: Options): string {
+function connectionString(options: LibraryOptionValues): string {
   const sentinels = HOSTS.map((host) => `${host}:26379`);
   return [...sentinels, 'serviceName=mymaster', ...connectionStringEntries(options)].join(',');
 }

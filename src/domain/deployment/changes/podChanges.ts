@@ -1,8 +1,6 @@
 /** Keeps the pods of a deployment in step with its nodes. */
-import type { Deployment } from '../deployment.ts';
+import type { PodSetup } from '../hostGroups.ts';
 import type { Kubernetes, Pod } from '../platforms/kubernetes.ts';
-
-type Pods = Pick<Deployment, 'containerSetup' | 'kubernetes'>;
 
 export function withPods(
   kubernetes: Kubernetes,
@@ -25,7 +23,7 @@ export function withPods(
 }
 
 /** Removes the containers whose nodes are not among `names`, and the pods that ran only such nodes. */
-export function podsWithNodes({ containerSetup, kubernetes }: Pods, names: readonly string[]): Pods {
+export function podsWithNodes({ containerSetup, kubernetes }: PodSetup, names: readonly string[]): PodSetup {
   if (containerSetup === undefined || kubernetes === undefined) return {};
   const all = containerSetup.containers;
   const absent = all.filter(({ firstStart }) => firstStart?.calls.every(({ node }) => !names.includes(node)));

@@ -11,12 +11,12 @@ import {
 import type { RedisNode, SentinelNode } from '../deployment.ts';
 import { hasTradeOff, type SettingMove } from './tradeOffs.ts';
 
-type Setting = SettingMove['setting'];
+type MovedSetting = SettingMove['setting'];
 
 /** Returns a number that grows when the setting is raised or turned on. */
 const SERVER_LEVELS: Readonly<
   Record<
-    Exclude<Setting, 'quorum' | 'protected-mode' | MasterSettingName<string>>,
+    Exclude<MovedSetting, 'quorum' | 'protected-mode' | MasterSettingName<string>>,
     (config: RedisConfig) => number
   >
 > = {
@@ -35,7 +35,7 @@ const SERVER_LEVELS: Readonly<
   'maxmemory-policy': (config) => Number(config.maxmemoryPolicy !== 'noeviction'),
 };
 
-function levelOf(node: RedisNode | SentinelNode, setting: Setting): number | undefined {
+function levelOf(node: RedisNode | SentinelNode, setting: MovedSetting): number | undefined {
   if (setting === 'protected-mode') return Number(node.config.protectedMode);
   if (node.kind === 'redis') return lookUp(SERVER_LEVELS, setting)?.(node.config);
   const field = masterFieldOf(setting);

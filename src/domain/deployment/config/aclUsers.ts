@@ -28,7 +28,7 @@ const HINTS: Readonly<Record<string, string>> = {
 };
 
 /** State shared while parsing the users of one server. */
-interface ParseContext extends AclSyntax, ServerKind {
+interface AclParseContext extends AclSyntax, ServerKind {
   /** Maps `user <name>` to the line that declares the user. */
   readonly userLines: Map<string, ConfLine>;
 }
@@ -42,7 +42,7 @@ interface UserDeclaration {
 }
 
 /** A version whose commands are not all known is taken to have those that the line names. */
-function userOf(line: ConfLine, context: ParseContext): ReturnType<typeof readUser> {
+function userOf(line: ConfLine, context: AclParseContext): ReturnType<typeof readUser> {
   const { ruleContext, problems, version, isSentinel } = context;
   const [name, rules] = [line.words[1]!.text, simulatedRulesOf(line, context)];
   const knows = (word: string): boolean | null => {
@@ -65,7 +65,7 @@ function userOf(line: ConfLine, context: ParseContext): ReturnType<typeof readUs
 function addUser(
   users: User[],
   { line, formatError, duplicateError }: UserDeclaration,
-  context: ParseContext,
+  context: AclParseContext,
 ): void {
   const { userLines, problems } = context;
   const name = line.words[1]!.text;
@@ -154,7 +154,7 @@ function aclFileLines(opened: Exclude<FileReadResult, { readonly error: string }
   return lines;
 }
 
-function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): User[] {
+function readAclFile(aclfile: ConfLine, folder: string, context: AclParseContext): User[] {
   const { problems } = context;
   const word = aclfile.words[1]!;
   const path = posix.join(word.text.startsWith('/') ? '' : folder, word.text);
@@ -238,7 +238,7 @@ export function applyUsers(
   roles: readonly ConfLine[] = [],
 ): ReadonlyMap<string, ConfLine> {
   const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
-  const context: ParseContext = {
+  const context: AclParseContext = {
     ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
     userLines: new Map(),
     problems,

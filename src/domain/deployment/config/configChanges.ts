@@ -2,7 +2,7 @@
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 
-export type ServerConfig = RedisConfig | SentinelConfig;
+export type AnyConfig = RedisConfig | SentinelConfig;
 
 const differ = (one: unknown, other: unknown): boolean =>
   one !== other && JSON.stringify(one) !== JSON.stringify(other);
@@ -30,21 +30,19 @@ function applySentinelChanges(
 }
 
 /** Returns `target` with those settings of `after` that differ from `before`. All three are of one kind. */
-export function applyConfigChanges<Config extends ServerConfig>(
+export function applyConfigChanges<Config extends AnyConfig>(
   target: Config,
-  before: ServerConfig,
-  after: ServerConfig,
+  before: AnyConfig,
+  after: AnyConfig,
 ): Config {
   const isSentinel = 'masters' in target && 'masters' in before && 'masters' in after;
   return (
-    isSentinel
-      ? applySentinelChanges(target, before, after)
-      : applyChanges<ServerConfig>(target, before, after)
+    isSentinel ? applySentinelChanges(target, before, after) : applyChanges<AnyConfig>(target, before, after)
   ) as Config;
 }
 
 /** The settings by name. Those of a monitored master are `<master> <setting>`, and `<master> ` is the master itself. */
-function settingsOf(config: ServerConfig): Map<string, unknown> {
+function settingsOf(config: AnyConfig): Map<string, unknown> {
   const { masters = [], ...own } = config as Partial<SentinelConfig>;
   const ofMasters = masters.flatMap((master) =>
     [['', true], ...Object.entries(master)].map(([key, value]) => [`${master.name} ${key}`, value] as const),
@@ -52,14 +50,14 @@ function settingsOf(config: ServerConfig): Map<string, unknown> {
   return new Map([...Object.entries(own), ...ofMasters]);
 }
 
-export function changedSettings(before: ServerConfig, after: ServerConfig): string[] {
+export function changedSettings(before: AnyConfig, after: AnyConfig): string[] {
   const [old, now] = [settingsOf(before), settingsOf(after)];
   const names = new Set([...old.keys(), ...now.keys()]);
   return [...names].filter((name) => differ(old.get(name), now.get(name)));
 }
 
 /** Returns `target` with the named settings as they are in `source`. The names are those of `changedSettings`. */
-export function withSettingsOf<Config extends ServerConfig>(
+export function withSettingsOf<Config extends AnyConfig>(
   target: Config,
   source: Config,
   names: readonly string[],

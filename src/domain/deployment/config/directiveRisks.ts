@@ -13,7 +13,7 @@ import { mayBeRefused } from './acceptedValues.ts';
 import type { ConfLine } from './confFile.ts';
 import { SENTINEL_DIRECTIVE_COVERAGE, SERVER_DIRECTIVE_COVERAGE } from './directiveCoverage.ts';
 
-interface Setting {
+interface DirectiveInContext {
   readonly name: string;
   readonly value: string;
   readonly config: RedisConfig;
@@ -69,35 +69,35 @@ const LATER_DEFAULTS: Readonly<Record<string, string>> = {
   'cluster-slot-migration-write-pause-timeout': '10000',
 };
 
-function isDefault({ name, value }: Setting): boolean {
+function isDefault({ name, value }: DirectiveInContext): boolean {
   return canonicalDirective(name) === null
     ? /^(?:no|off|0|)$/i.test(value) || value === lookUp(LATER_DEFAULTS, name)
     : value === directiveValueIn(DEFAULTS, name);
 }
 
-const isSameOnAll = ({ name, value, peers }: Setting): boolean =>
+const isSameOnAll = ({ name, value, peers }: DirectiveInContext): boolean =>
   peers.every((peer) => directiveValueIn(peer, name) === value);
 
 /** True unless the first master, which is known to serve the application, has a higher limit than another server. */
-function isNowhereLower({ name, peers }: Setting): boolean {
+function isNowhereLower({ name, peers }: DirectiveInContext): boolean {
   const limitOf = (config: RedisConfig) => Number(directiveValueIn(config, name)) || Number.POSITIVE_INFINITY;
   const master = peers.find(({ replicaof }) => replicaof === null) ?? peers[0]!;
   return peers.every((peer) => limitOf(peer) >= limitOf(master));
 }
 
-const evictsEverywhere = ({ peers }: Setting): boolean =>
+const evictsEverywhere = ({ peers }: DirectiveInContext): boolean =>
   peers.every(
     ({ maxmemoryBytes, maxmemoryPolicy }) => maxmemoryBytes === 0 || maxmemoryPolicy.startsWith('allkeys'),
   );
 
-const isTlsOff = ({ config }: Setting): boolean =>
+const isTlsOff = ({ config }: DirectiveInContext): boolean =>
   directiveValueIn(config, 'tls-port') === '0' && directiveValueIn(config, 'tls-replication') === 'no';
 
-const hasClientKeyPair = (setting: Setting): boolean =>
+const hasClientKeyPair = (setting: DirectiveInContext): boolean =>
   isTlsOff(setting) ||
   ['cert', 'key'].every((part) => directiveValueIn(setting.config, `tls-client-${part}-file`) !== '');
 
-function isOwnDataFile({ name, value, config }: Setting): boolean {
+function isOwnDataFile({ name, value, config }: DirectiveInContext): boolean {
   const others = ['dbfilename', 'appendfilename', 'appenddirname', 'logfile'].filter((each) => each !== name);
   return (
     /^\w[\w.-]{0,200}(?<!\.conf|\.acl)$/.test(value) &&
@@ -122,7 +122,7 @@ function bundledModulesOf(
   return areBundled && new Set(all).size === all.length ? all.sort().join() : null;
 }
 
-const HARMLESS: Readonly<Record<string, (setting: Setting) => boolean>> = {
+const HARMLESS: Readonly<Record<string, (setting: DirectiveInContext) => boolean>> = {
   databases: isSameOnAll,
   'proto-max-bulk-len': isSameOnAll,
   'client-query-buffer-limit': isSameOnAll,
@@ -166,7 +166,7 @@ const HARMLESS: Readonly<Record<string, (setting: Setting) => boolean>> = {
 /** The locales that exist without being installed. */
 export const BUILT_IN_LOCALE = /^(?:C|POSIX|C\.UTF-?8|)$/i;
 
-function whyUnchecked(setting: Setting): string | null {
+function whyUnchecked(setting: DirectiveInContext): string | null {
   if (mayBeRefused(setting.name, setting.value)) return 'the server may refuse this value, and not start';
   const why = whyNotChecked(SERVER_DIRECTIVE_COVERAGE, setting.name);
   return why === null || isDefault(setting) || lookUp(HARMLESS, setting.name)?.(setting) ? null : why;

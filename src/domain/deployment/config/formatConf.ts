@@ -102,12 +102,12 @@ function masterLines(master: MonitoredMaster): string[] {
   ];
 }
 
-type Option = readonly [
+type FormattedDirective = readonly [
   directive: string,
   words: (config: SentinelNode['config']) => readonly (string | number)[],
 ];
 
-const SENTINEL_OPTIONS: readonly Option[] = [
+const SENTINEL_OPTIONS: readonly FormattedDirective[] = [
   ['port', (config) => [plainPortOf(config)]],
   ['tls-port', ({ tls }) => [tls?.port ?? 0]],
   ['tls-replication', ({ tls }) => [yesNo(tls?.replication ?? false)]],

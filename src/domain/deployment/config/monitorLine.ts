@@ -5,14 +5,17 @@ import { HOST_NETWORK } from '../../../../models/network/membership.ts';
 import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import { servicePortOf } from '../../../../models/tls.ts';
 import { type Addressing, fixedAddressOf, machineOf, resolveNode } from '../addressResolution.ts';
-import type { RedisNode, SentinelNode } from '../deployment.ts';
+import type { DeploymentNode, RedisNode, SentinelNode } from '../deployment.ts';
 import { addressPlaceholder, withoutInvented } from '../inventedValues.ts';
 import { resolvesHostnamesOnce } from '../versions/versions.ts';
 
-type Node = RedisNode | SentinelNode;
-
 /** 127.0.0.1 if all nodes share a machine, else the address or name that the files give the master. */
-function hostOf(master: string, sentinel: string, nodes: readonly Node[], addressing: Addressing): string {
+function hostOf(
+  master: string,
+  sentinel: string,
+  nodes: readonly DeploymentNode[],
+  addressing: Addressing,
+): string {
   const { wiring } = addressing;
   const machine = machineOf(master, wiring);
   if (nodes.every(({ name }) => machineOf(name, wiring) === machine)) return '127.0.0.1';
@@ -33,7 +36,7 @@ export function suggestMonitorLine(
   { name: sentinel, config, server }: SentinelNode,
   { name, quorum }: Pick<MonitoredMaster, 'name' | 'quorum'>,
   master: RedisNode,
-  nodes: readonly Node[],
+  nodes: readonly DeploymentNode[],
   addressing: Addressing,
 ): { readonly line: string; readonly advice: string } {
   const host = hostOf(master.name, sentinel, nodes, addressing);

@@ -2,16 +2,14 @@
 
 import { defaultRedisConfig } from '../../../../models/redis/config/config.ts';
 import { memoize } from '../../../util/memoize.ts';
-import type { RedisNode, SentinelNode } from '../deployment.ts';
+import type { DeploymentNode } from '../deployment.ts';
 import { withCompatibleDirectiveNames } from '../versions/versions.ts';
 import { parseLines, splitWords } from './confFile.ts';
-import type { ServerConfig } from './configChanges.ts';
+import type { AnyConfig } from './configChanges.ts';
 import { applyConfigChanges } from './configChanges.ts';
 import { formatRedisConf, formatSentinelConf } from './formatConf.ts';
 import { applyRedisLines } from './redisConf.ts';
 import { readSentinelLines } from './sentinelConf.ts';
-
-type Node = RedisNode | SentinelNode;
 
 export interface NodeSetting {
   readonly node: string;
@@ -21,7 +19,7 @@ export interface NodeSetting {
   readonly value: string | null;
 }
 
-const linesOf = memoize((node: Node): readonly string[] =>
+const linesOf = memoize((node: DeploymentNode): readonly string[] =>
   node.kind === 'redis' ? formatRedisConf(node) : formatSentinelConf(node),
 );
 
@@ -39,7 +37,7 @@ function settingNameOf(line: string): string {
 
 /** The values that differ from their defaults. */
 export const settingsOfNode = memoize(
-  (node: Node): ReadonlyMap<string, string> =>
+  (node: DeploymentNode): ReadonlyMap<string, string> =>
     new Map(linesOf(node).map((line) => [settingNameOf(line), line.slice(settingNameOf(line).length + 1)])),
 );
 
@@ -53,7 +51,7 @@ export const placeKeyOf = (name: string): string =>
         .slice(0, 2)
         .join(' ');
 
-function configOf({ kind, server }: Node, texts: readonly string[]): ServerConfig {
+function configOf({ kind, server }: DeploymentNode, texts: readonly string[]): AnyConfig {
   const lines = parseLines(withCompatibleDirectiveNames([server], texts.join('\n')), '', []);
   if (kind === 'sentinel') return readSentinelLines(lines, [], server).config;
   const config = { ...defaultRedisConfig(), protectedMode: false };
@@ -62,7 +60,7 @@ function configOf({ kind, server }: Node, texts: readonly string[]): ServerConfi
 }
 
 /** Ignores the settings of other nodes. */
-export function withNodeSettings<Changed extends Node>(
+export function withNodeSettings<Changed extends DeploymentNode>(
   node: Changed,
   settings: readonly NodeSetting[],
 ): Changed {
@@ -79,7 +77,7 @@ export function withNodeSettings<Changed extends Node>(
   return { ...node, config: applyConfigChanges(node.config, configOf(node, before), configOf(node, after)) };
 }
 
-export function hasNodeSetting(node: Node, setting: NodeSetting): boolean {
+export function hasNodeSetting(node: DeploymentNode, setting: NodeSetting): boolean {
   return (
     settingsOfNode(withNodeSettings(node, [setting])).get(setting.name) ===
     settingsOfNode(node).get(setting.name)
@@ -87,7 +85,7 @@ export function hasNodeSetting(node: Node, setting: NodeSetting): boolean {
 }
 
 /** The line of the setting, or else of the node. */
-export const lineOfSetting = (node: Node, name: string): Node['at'] =>
+export const lineOfSetting = (node: DeploymentNode, name: string): DeploymentNode['at'] =>
   node.lines?.get(placeKeyOf(name)) ?? node.at;
 
 interface SettingChange {
@@ -95,10 +93,10 @@ interface SettingChange {
   /** Null for the default. */
   readonly before: string | null;
   readonly after: string | null;
-  readonly at: Node['at'];
+  readonly at: DeploymentNode['at'];
 }
 
-export function settingChangesOf(before: Node, after: Node): SettingChange[] {
+export function settingChangesOf(before: DeploymentNode, after: DeploymentNode): SettingChange[] {
   const [old, now] = [settingsOfNode(before), settingsOfNode(after)];
   return [...new Set([...now.keys(), ...old.keys()])]
     .filter((name) => old.get(name) !== now.get(name))

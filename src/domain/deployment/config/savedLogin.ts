@@ -4,15 +4,15 @@ import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.t
 import { withDefaultPassword } from '../../../../models/acl/userLine.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { isVersionAtLeast } from '../versions/versions.ts';
-import type { ServerConfig } from './configChanges.ts';
+import type { AnyConfig } from './configChanges.ts';
 
 /** `saved` with that line. It is left out unless the `next` version has another password, since only then it matters. */
 export function withSavedLogin(
-  saved: ServerConfig,
-  first: ServerConfig,
-  next: ServerConfig,
+  saved: AnyConfig,
+  first: AnyConfig,
+  next: AnyConfig,
   server: ServerVersion | undefined,
-): ServerConfig {
+): AnyConfig {
   const isOther = ({ name }: User): boolean => name !== DEFAULT_USER;
   if (
     first.requirepass === next.requirepass ||

@@ -8,13 +8,13 @@ import {
   UNKNOWN_STATEMENT,
 } from './sentinelMasters.ts';
 
-type Setter = (draft: DraftSentinel, value: string) => DirectiveRefusal | null;
+type GlobalSetter = (draft: DraftSentinel, value: string) => DirectiveRefusal | null;
 
 /** A setter for a yes/no directive. `option` is the directive's name in Sentinel's error message. */
 function yesNoSetter(
   field: 'denyScriptsReconfig' | 'resolveHostnames' | 'announceHostnames',
   option: string,
-): Setter {
+): GlobalSetter {
   return (draft, value) => {
     const word = value.toLowerCase();
     if (word !== 'yes' && word !== 'no') {
@@ -34,14 +34,14 @@ function setMyId(draft: DraftSentinel, value: string): DirectiveRefusal | null {
 }
 
 /** A setter that accepts any value. */
-function anyValueSetter(set: (draft: DraftSentinel, value: string) => void): Setter {
+function anyValueSetter(set: (draft: DraftSentinel, value: string) => void): GlobalSetter {
   return (draft, value) => {
     set(draft, value);
     return null;
   };
 }
 
-export const GLOBAL_DIRECTIVES: ReadonlyMap<string, Setter> = new Map([
+export const GLOBAL_DIRECTIVES: ReadonlyMap<string, GlobalSetter> = new Map([
   ['announce-ip', anyValueSetter((draft, value) => (draft.announceIp = value === '' ? null : value))],
   ['announce-port', anyValueSetter((draft, value) => (draft.announcePort = atoi(value)))],
   ['sentinel-user', anyValueSetter((draft, value) => (draft.sentinelUser = value))],

@@ -91,13 +91,17 @@ export function applyMonitor(draft: DraftSentinel, words: readonly string[]): Di
   return refusal;
 }
 
-type Setter = (master: DraftMaster, args: readonly string[], draft: DraftSentinel) => DirectiveRefusal | null;
+type MasterSetter = (
+  master: DraftMaster,
+  args: readonly string[],
+  draft: DraftSentinel,
+) => DirectiveRefusal | null;
 
 /** A per-master directive: its setter, its allowed argument counts, and the usage shown for a wrong count. */
 interface MasterDirective {
   readonly usage: string;
   readonly args: readonly number[];
-  readonly set: Setter;
+  readonly set: MasterSetter;
 }
 
 const USAGE_BY_TYPE = {

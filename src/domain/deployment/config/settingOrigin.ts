@@ -20,18 +20,18 @@ export interface SourcedSetting<Value = string> {
   readonly at?: Position;
 }
 
-type Settings = RedisConfig | Pick<MonitoredMaster, NonNullable<ReturnType<typeof masterFieldOf>>>;
+type SettingHolder = RedisConfig | Pick<MonitoredMaster, NonNullable<ReturnType<typeof masterFieldOf>>>;
 
 interface SettingContext {
   /** The monitored master, for a setting of Sentinel. */
   readonly masterName?: string;
   /** What the running process has. Default: what the node starts with. */
-  readonly present?: Settings | undefined;
+  readonly present?: SettingHolder | undefined;
 }
 
 const DEFAULTS = { redis: defaultRedisConfig(), sentinel: defaultMonitoredMaster('', '', 0, 0) };
 
-function valueIn(settings: Settings, name: string): string {
+function valueIn(settings: SettingHolder, name: string): string {
   if ('quorum' in settings) return String(settings[masterFieldOf(name)!]);
   return getDirectives(settings, name)[0]![1];
 }

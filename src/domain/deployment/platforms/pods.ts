@@ -1,10 +1,11 @@
 /** Finds the pods of a deployment, their nodes, and the names under which applications reach them. */
 
+import type { HostPort } from '../../../../models/network/address.ts';
 import { servicePortOf } from '../../../../models/tls.ts';
 import { memoize } from '../../../util/memoize.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { fixedAddressOf, type HostPort, machineOf } from '../addressResolution.ts';
+import { fixedAddressOf, machineOf } from '../addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import type { Kubernetes, Pod, Service, Workload } from './kubernetes.ts';
 import { proxyInstancesOf } from './proxy.ts';

@@ -2,12 +2,12 @@
  * Resolves configuration lines that refer to a server by host and port, and explains why a reference fails.
  */
 
-import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
+import { type HostPort, isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../../models/network/membership.ts';
 import { listensOn, servicePortOf } from '../../../../models/tls.ts';
 import type { DiagnosticCode, Position } from '../../../util/parsing/diagnostic.ts';
 import { addWarning } from '../../../util/parsing/problems.ts';
-import { type HostPort, isPublished, machineOf } from '../addressResolution.ts';
+import { isPublished, machineOf } from '../addressResolution.ts';
 import { FLAT_NETWORK, type RedisNode } from '../deployment.ts';
 import { type DeploymentDraft, findNodeName } from '../deploymentDraft.ts';
 import { withoutInvented } from '../inventedValues.ts';

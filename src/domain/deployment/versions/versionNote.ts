@@ -7,7 +7,7 @@ import type { DeploymentDraft, RedisDraft } from '../deploymentDraft.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import { isFloating, isNewerThanKnown, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
 
-interface Difference {
+interface VersionDifference {
   /** The directive that causes it, or `version`. */
   readonly item: string;
   readonly matters: (server: RedisDraft) => boolean;
@@ -18,7 +18,7 @@ interface Difference {
 const argumentOf = ({ places }: RedisDraft, directive: string) => places.get(directive)?.words[1]?.text ?? '';
 
 /** All of these concern replication. */
-const DIFFERENCES: readonly Difference[] = [
+const DIFFERENCES: readonly VersionDifference[] = [
   {
     item: 'version',
     matters: ({ node }) => !serverHas(node.server, 'partialResyncAfterFailover'),

@@ -8,14 +8,14 @@ import { type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import { hasFeature, isVersionAtLeast } from './versions.ts';
 import { FIRST_VALKEY_VERSION, type FirstVersions } from './versionTable.ts';
 
-interface Row extends FirstVersions {
+interface VersionRow extends FirstVersions {
   /** The first Redis version that no longer supports the row's names. */
   readonly until?: string;
   readonly words: string;
 }
 
 /** Directives of redis.conf by the version that introduced them. Those older than 4.0 are not listed. */
-const DIRECTIVES: readonly Row[] = [
+const DIRECTIVES: readonly VersionRow[] = [
   {
     redis: '4.0',
     valkey: FIRST_VALKEY_VERSION,
@@ -129,7 +129,7 @@ const DIRECTIVES: readonly Row[] = [
 ];
 
 /** `sentinel ...` directives by the version that introduced them. */
-const SENTINEL_DIRECTIVES: readonly Row[] = [
+const SENTINEL_DIRECTIVES: readonly VersionRow[] = [
   { redis: '4.0', valkey: FIRST_VALKEY_VERSION, words: 'deny-scripts-reconfig' },
   { redis: '5.0', valkey: FIRST_VALKEY_VERSION, words: 'known-replica rename-command' },
   { redis: '6.0', valkey: FIRST_VALKEY_VERSION, words: 'auth-user' },
@@ -143,7 +143,7 @@ const SENTINEL_DIRECTIVES: readonly Row[] = [
 ];
 
 /** The ACL rules on databases and roles, and `#` for a comment in an ACL file. `db` stands for `db=0,1`. */
-const ACL_RULES: readonly Row[] = [
+const ACL_RULES: readonly VersionRow[] = [
   { redis: '8.8', valkey: '', words: '#' },
   { redis: '', valkey: '9.1', words: 'alldbs resetdbs db' },
   { redis: '', valkey: '9.2', words: 'role resetroles' },
@@ -152,9 +152,9 @@ const ACL_RULES: readonly Row[] = [
 /** The word under which the tables list an ACL rule, also at the edge of a selector. */
 export const aclRuleNameOf = (rule: string): string => rule.toLowerCase().replace(/^\(|\)$|=.*/g, '');
 
-type Table = ReadonlyMap<string, Row>;
+type VersionTable = ReadonlyMap<string, VersionRow>;
 
-function tableOf(rows: readonly Row[]): Table {
+function tableOf(rows: readonly VersionRow[]): VersionTable {
   return new Map(rows.flatMap((row) => row.words.split(/\s+/).map((word) => [word, row] as const)));
 }
 

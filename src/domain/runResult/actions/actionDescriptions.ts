@@ -27,18 +27,18 @@ export interface ActionDescription<V extends Action> {
   instruction(action: V): string;
   readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
   /** Replaces the texts of the meaning if the action affected pods. A graceful end takes time there, as does a start. */
-  readonly onPods?: Wording & Pick<ActionMeaning, 'life'>;
+  readonly onPods?: ActionWording & Pick<ActionMeaning, 'life'>;
 }
 
-type Wording = Pick<ActionMeaning, 'description' | 'predicate' | 'partText' | 'aside'>;
+type ActionWording = Pick<ActionMeaning, 'description' | 'predicate' | 'partText' | 'aside'>;
 
-const ofNode = (predicate: Predicate, aside = ''): Wording => ({
+const ofNode = (predicate: Predicate, aside = ''): ActionWording => ({
   description: predicateText(predicate, 1) + aside,
   predicate,
   aside,
 });
 
-const ofPart = (partText: string, aside = ''): Wording => ({
+const ofPart = (partText: string, aside = ''): ActionWording => ({
   description: `its ${partText}${aside}`,
   predicate: undefined,
   partText,

@@ -19,9 +19,9 @@ const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
 const distinct = (names: readonly string[]) => [...new Set(names)];
 const wordText = (word: string) => ROLE_TEXTS.get(word) ?? word;
 
-type Describe = (target: readonly string[], deployment: Deployment) => string;
+type DescribePodAction = (target: readonly string[], deployment: Deployment) => string;
 
-function ofPods(outcome: string): Describe {
+function ofPods(outcome: string): DescribePodAction {
   return (target, deployment) => {
     const pods = distinct(target.map((word) => podOfNode(deployment, word)?.pod.name ?? word));
     const isNamed = target.every((word) => podOfNode(deployment, word) !== undefined);
@@ -32,7 +32,7 @@ function ofPods(outcome: string): Describe {
 }
 
 /** Host groups have made-up names, so a Kubernetes node is named by its first pod. */
-function ofHosts(outcome: string): Describe {
+function ofHosts(outcome: string): DescribePodAction {
   return (target, deployment) => {
     const words = target.flatMap(
       (word) => deployment.sites?.get(word) ?? deployment.boxes.get(word)?.[0] ?? word,
@@ -46,7 +46,7 @@ function ofHosts(outcome: string): Describe {
   };
 }
 
-const DESCRIPTIONS: Readonly<Record<Exclude<KubeletActionName, 'start'>, Describe>> = {
+const DESCRIPTIONS: Readonly<Record<Exclude<KubeletActionName, 'start'>, DescribePodAction>> = {
   kill: ofPods('killed'),
   stop: ofPods('terminated'),
   'delete-pod': ofPods('deleted'),

@@ -18,7 +18,7 @@ import {
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import { countOf, lastTimeOf } from './nodeLogs.ts';
-import type { Match, SymptomSignature } from './signature.ts';
+import type { SignatureMatch, SymptomSignature } from './signature.ts';
 
 const MAX_STEPS = 12;
 /** The steps that the first screen may show, so that the fix fits too. */
@@ -33,7 +33,11 @@ interface Evaluated extends SignatureMatches {
 }
 
 /** Evaluates each match of a symptom. Matches with the same result make one finding. */
-function evaluated(signature: SymptomSignature, matches: readonly Match[], allFacts: Facts): Evaluated[] {
+function evaluated(
+  signature: SymptomSignature,
+  matches: readonly SignatureMatch[],
+  allFacts: Facts,
+): Evaluated[] {
   const all = matches.map((match) => {
     const { lines, address, name } = match;
     const times = lines.slice(-MAX_TIMES).flatMap(({ t, lastT }) => [t, lastT]);
@@ -70,11 +74,11 @@ export function causeFindings(found: readonly SignatureMatches[], allFacts: Fact
     }));
 }
 
-function isOpen(matches: readonly Match[]): boolean {
+function isOpen(matches: readonly SignatureMatch[]): boolean {
   return matches.every(({ unknown }) => unknown !== undefined);
 }
 
-function hasEnded(matches: readonly Match[]): boolean {
+function hasEnded(matches: readonly SignatureMatch[]): boolean {
   return matches.every(({ endedBy }) => endedBy !== undefined);
 }
 
@@ -88,7 +92,7 @@ function loggedDenials(lines: readonly ImportedLine[]): Fact[] {
 
 function findingOf({ signature, matches, notes: ofSymptom }: Evaluated, allFacts: Facts): DraftFinding {
   const lines = matches.flatMap((match) => match.lines);
-  const [first] = matches as [Match];
+  const [first] = matches as [SignatureMatch];
   const observer = first.lines[0]!.node;
   const names = namesOf({ name: first.name, address: first.address, observer });
   const notes =

@@ -22,7 +22,7 @@ import {
   linesMatching,
   type NodeLog,
 } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 const USUAL_DOWN_AFTER_SEC = new Set([
   1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20, 30, 40, 45, 50, 60, 90, 120, 180,
@@ -46,7 +46,7 @@ function isDownAfter(added: SentinelEvent, sdown: SentinelEvent): boolean {
   );
 }
 
-function matchOf(first: SentinelEvent, ...others: readonly SentinelEvent[]): Match {
+function matchOf(first: SentinelEvent, ...others: readonly SentinelEvent[]): SignatureMatch {
   return { lines: [first, ...others].map(({ line }) => line), address: addressOf(first), name: first.master };
 }
 
@@ -72,7 +72,7 @@ function neverAnswered(log: NodeLog, type: InstancePayload['type'], additions: r
 }
 
 /** `withSavedNodes` selects the cases in which a replica and a peer go down at the same moment. */
-function findSilentMaster(log: NodeLog, withSavedNodes: boolean): Match[] {
+function findSilentMaster(log: NodeLog, withSavedNodes: boolean): SignatureMatch[] {
   return neverAnswered(log, 'master', eventsOf(log, '+monitor'))
     .filter(
       ({ addition }) =>
@@ -90,7 +90,7 @@ function findSilentMaster(log: NodeLog, withSavedNodes: boolean): Match[] {
 }
 
 /** Sentinel opens new connections after a failover, so a login that had stopped working shows only then. */
-function findSilentAfterSwitch(log: NodeLog): Match[] {
+function findSilentAfterSwitch(log: NodeLog): SignatureMatch[] {
   const switches = new Map(eventsOf(log, '+switch-master').map((event) => [event.master, event]));
   return lastingSdownsOf(log, 'master').flatMap((sdown) => {
     const change = switches.get(sdown.master);
@@ -107,7 +107,7 @@ function findSilentAfterSwitch(log: NodeLog): Match[] {
 const SAME_FAILURE_MS = 1200;
 
 /** Servers rarely fail together while all Sentinels stay up. A changed password has that effect. */
-function findSilentServers(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findSilentServers(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   const others = [
     ...findSilentMaster(log, false),
     ...findSilentAfterSwitch(log),
@@ -128,7 +128,7 @@ const findSilent = (type: 'slave' | 'sentinel') => (log: NodeLog) =>
   neverAnswered(log, type, discoveriesOf(log, type)).map(({ addition, sdown }) => matchOf(addition, sdown));
 
 /** A silent replica does not explain why Sentinel rejected one that is up. */
-function findSilentReplicas(log: NodeLog): Match[] {
+function findSilentReplicas(log: NodeLog): SignatureMatch[] {
   const down = new Set(lastingSdownsOf(log, 'slave').map(({ key }) => key));
   const rejecting = new Set(eventsOf(log, '-failover-abort-no-good-slave').map(({ master }) => master));
   const isMinor = discoveriesOf(log, 'slave').some(
@@ -138,7 +138,7 @@ function findSilentReplicas(log: NodeLog): Match[] {
 }
 
 /** SENTINEL RESET makes Sentinel forget its replicas until the master lists them again. */
-function findForgottenReplicas(log: NodeLog): Match[] {
+function findForgottenReplicas(log: NodeLog): SignatureMatch[] {
   const sdowns = new Map(lastingSdownsOf(log, 'master').map((event) => [event.master, event]));
   return lastEventsOf(log, '+reset-master', 'master').flatMap((reset) => {
     const sdown = sdowns.get(reset.master);
@@ -157,7 +157,7 @@ function findForgottenReplicas(log: NodeLog): Match[] {
 const OWN_ID = /^Sentinel (?:ID|runid) is [0-9a-f]{40}/;
 
 /** Two logs with one ID that cover the same time, and are not copies of each other. */
-function findSharedId(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findSharedId(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   const own = linesMatching(log, OWN_ID).at(-1);
   if (own === undefined) return [];
   const twin = all.find((other) => {
@@ -180,7 +180,7 @@ function findConflicts(
   event: string,
   minCount: number,
   keyOf: (event: SentinelEvent) => string,
-): Match[] {
+): SignatureMatch[] {
   return [...groupBy(eventsOf(log, event), keyOf).values()].flatMap((events) => {
     const lines = events.map(({ line }) => line);
     const count = countOf(lines);
@@ -191,7 +191,7 @@ function findConflicts(
 }
 
 /** A master at a loopback address whose Sentinels run on several hosts, and which one of them marks as down. */
-function findLoopbackMaster(log: NodeLog): Match[] {
+function findLoopbackMaster(log: NodeLog): SignatureMatch[] {
   const remotePeers = eventsOf(log, '+sentinel').filter(
     ({ host, masterHost }) => isLoopback(masterHost) && !isLoopback(host),
   );
@@ -211,7 +211,7 @@ const REPLACEMENT_MS = 60_000;
 const SAME_START_MS = 15_000;
 
 /** Instances that stay down while one with a new identity appears. */
-function findReplaced(log: NodeLog, type: 'slave' | 'sentinel'): Match[] {
+function findReplaced(log: NodeLog, type: 'slave' | 'sentinel'): SignatureMatch[] {
   const discoveries = discoveriesOf(log, type);
   const foundAt = new Map(discoveries.toReversed().map(({ key, line }) => [key, line.t]));
   const newest = new Map(

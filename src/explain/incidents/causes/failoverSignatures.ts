@@ -15,7 +15,7 @@ import {
   lastTimeOf,
   type NodeLog,
 } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 /** The aborts of each master that no later failover made up for, with the last of them. */
 function lastingAbortsOf(log: NodeLog, all: readonly NodeLog[], event: string) {
@@ -37,7 +37,7 @@ function downAt(log: NodeLog, type: 'slave' | 'sentinel', { master, line }: Sent
 }
 
 /** An election that was lost although no vote went to another candidate. A split vote is chance. */
-function findLostElections(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findLostElections(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   return lastingAbortsOf(log, all, '-failover-abort-not-elected').flatMap(({ name, last, tryT, lines }) => {
     if (tryT === undefined) return [];
     const votes = log.lines
@@ -77,7 +77,7 @@ function replicaFactsAt(log: NodeLog, master: string, abortT: number): FactKind[
 const MIN_REPEATS = 3;
 
 /** Instances for which an event repeats with no failover in between. */
-function findRepeats(log: NodeLog, event: string, type: 'master' | 'slave'): Match[] {
+function findRepeats(log: NodeLog, event: string, type: 'master' | 'slave'): SignatureMatch[] {
   const switches = new Map(eventsOf(log, '+switch-master').map(({ master, line }) => [master, line.lastT]));
   const sinceSwitch = eventsOf(log, event, type).filter(
     ({ master, line }) => line.t > (switches.get(master) ?? Number.NEGATIVE_INFINITY),

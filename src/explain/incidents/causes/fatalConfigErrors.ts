@@ -1,6 +1,6 @@
 /** Reads the block that a process writes when it rejects its configuration. */
 import type { NodeLog } from './nodeLogs.ts';
-import type { Match } from './signature.ts';
+import type { SignatureMatch } from './signature.ts';
 
 export const FATAL_CONFIG = /\*\*\* FATAL CONFIG FILE ERROR/;
 
@@ -54,7 +54,7 @@ const REASONS: readonly (readonly [pattern: RegExp, meaning: string, fix: string
 ];
 
 /** The reason of each fatal configuration error, with the line of the file that it names. */
-export function fatalErrorsOf({ lines }: NodeLog): Match[] {
+export function fatalErrorsOf({ lines }: NodeLog): SignatureMatch[] {
   return lines.flatMap((heading, index) => {
     if (!FATAL_CONFIG.test(heading.text)) return [];
     const block = lines.slice(index + 1, index + 1 + FATAL_BLOCK_LINES).filter(({ isStamped }) => !isStamped);

@@ -218,7 +218,7 @@ function rebootFacts(log: NodeLog): Fact[] {
   });
 }
 
-type Mention = Omit<MemberEntry, 'node'> & { readonly line: ImportedLine };
+type MemberMention = Omit<MemberEntry, 'node'> & { readonly line: ImportedLine };
 
 /** An entry lasts to the end of the log, or until Sentinel forgets the members of that master. */
 function memberEntriesOf(log: NodeLog): MemberEntry[] {
@@ -227,7 +227,7 @@ function memberEntriesOf(log: NodeLog): MemberEntry[] {
   const events = [...log.events.values()]
     .flat()
     .filter(({ master, event }) => master !== '' && event !== '-monitor');
-  const all = events.flatMap(({ event, payload, type, master, host, port, line }): Mention[] => {
+  const all = events.flatMap(({ event, payload, type, master, host, port, line }): MemberMention[] => {
     const { to, toPort } = parseSwitch(payload);
     if (event === '+switch-master')
       return [{ line, name: master, role: 'master', address: `${to}:${toPort}` } as const];
@@ -237,7 +237,7 @@ function memberEntriesOf(log: NodeLog): MemberEntry[] {
     const wasConverted = event === '+convert-to-slave' || event === '+fix-slave-config' || undefined;
     return [{ line, name: master, role, address: `${host}:${port}`, quorum, wasConverted } as const];
   });
-  const keyOf = (each: Mention) => `${each.name} ${each.role} ${each.address} ${each.wasConverted}`;
+  const keyOf = (each: MemberMention) => `${each.name} ${each.role} ${each.address} ${each.wasConverted}`;
   return [
     ...groupBy(
       all.sort((a, b) => a.line.t - b.line.t),

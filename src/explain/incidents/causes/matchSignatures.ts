@@ -10,7 +10,7 @@ import { RESYNC_SIGNATURES } from './resyncSignatures.ts';
 import { ROLE_SIGNATURES } from './roleSignatures.ts';
 import { SCRIPT_SIGNATURES } from './scriptSignatures.ts';
 import { LOST_STATE_SIGNATURE } from './sentinelIds.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 import { TILT_SIGNATURES } from './tiltSignatures.ts';
 
 /** Causes come before their typical effects, because findings of equal rank keep this order. */
@@ -31,7 +31,7 @@ export const LOG_SIGNATURES: readonly Signature[] = [
 export interface SignatureMatches {
   readonly signature: Signature;
   /** Not empty. */
-  readonly matches: readonly Match[];
+  readonly matches: readonly SignatureMatch[];
 }
 
 /** A report quotes a few matches. The limit keeps their evaluation cheap. */

@@ -2,12 +2,12 @@
 import { outsideControl } from '../../../domain/causes/sentinelCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { countOf, eventsOf, linesMatching, type NodeLog } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 /** An operator also does each of these once when it sets a cluster up. */
 const MIN_REPEATS = 3;
 
-function findResets(log: NodeLog): Match[] {
+function findResets(log: NodeLog): SignatureMatch[] {
   const lines = ['+reset-master', '-monitor']
     .flatMap((event) => eventsOf(log, event))
     .map(({ line }) => line)
@@ -38,7 +38,7 @@ export function handoversOf(log: NodeLog, all: readonly NodeLog[]): ImportedLine
   });
 }
 
-function findRoleChanges(log: NodeLog): Match[] {
+function findRoleChanges(log: NodeLog): SignatureMatch[] {
   const lines = linesMatching(log, BY_OTHER_CLIENT);
   return lines.length === 0
     ? []

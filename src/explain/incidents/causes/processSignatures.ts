@@ -21,7 +21,7 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { STARTING } from '../history/history.ts';
 import { FATAL_CONFIG, fatalErrorsOf } from './fatalConfigErrors.ts';
 import { countOf, hasGap, linesMatching, masterBefore, type NodeLog, showsFailover } from './nodeLogs.ts';
-import { anyLine, type Match, type Signature } from './signature.ts';
+import { anyLine, type Signature, type SignatureMatch } from './signature.ts';
 
 const CRASHED =
   /crashed by signal|^=== ASSERTION FAILED|^Guru Meditation|^Sentinel CRASH because|^==> \S+ '.*' is not true/;
@@ -29,7 +29,7 @@ const BUG_REPORT = /^=== \w+ BUG REPORT START/;
 const NO_MEMORY = /^Out Of Memory allocating|aborting for OUT OF MEMORY/;
 
 /** Redis also writes a bug report when it aborts for lack of memory or because of a damaged file. */
-function findCrash(log: NodeLog): Match[] {
+function findCrash(log: NodeLog): SignatureMatch[] {
   if (
     log.lines.some(({ text }) => NO_MEMORY.test(text)) &&
     !log.lines.some(({ text }) => /by signal: 11/.test(text))
@@ -48,7 +48,7 @@ const NO_FOLDER = new RegExp(
   `^(?:Failed opening .*(?:RDB|rdb)|Can't open (?:the append-only|or create append-only|the log file)|Opening the temp file|Can't chdir|Fatal error: can't open the|Error moving temp).*${NOT_WRITABLE.source}|^Failed opening .* for saving: (?:No such file|Not a directory|Is a directory)`,
 );
 
-const hasOwnCause = ({ lines }: Match) =>
+const hasOwnCause = ({ lines }: SignatureMatch) =>
   [UNRESOLVED, NO_STATE_FILE, NO_FOLDER].some((pattern) => pattern.test(lines.at(-1)!.text));
 
 const ATTACKED =
@@ -88,7 +88,7 @@ export function silentRestartsOf(log: NodeLog): ImportedLine[] {
 }
 
 /** One stop that a failover made up for is routine. */
-function unlessRoutine(lines: readonly ImportedLine[], all: readonly NodeLog[]): Match[] {
+function unlessRoutine(lines: readonly ImportedLine[], all: readonly NodeLog[]): SignatureMatch[] {
   return lines.length === 0 || (countOf(lines) === 1 && showsFailover(all)) ? [] : [{ lines }];
 }
 

@@ -15,7 +15,7 @@ import { splitAddress } from '../diagnosis/notes.ts';
 import { PROMOTED, SYNCED, spansOf } from '../history/history.ts';
 import { loopbackNoteOf } from './masterAddresses.ts';
 import { countOf, lastTimeOf, linesMatching, type NodeLog, RETRY_MS, showsFailover } from './nodeLogs.ts';
-import { anyLine, type Match, replicaLine, type Signature } from './signature.ts';
+import { anyLine, replicaLine, type Signature, type SignatureMatch } from './signature.ts';
 
 /** The lines in which a replica quotes an error reply of its master. */
 const refusal = (error: string) =>
@@ -30,7 +30,7 @@ const MIN_REPEATS = 2;
  * The repeated failures of a replica's attempts to reach the master that it follows at the end of its log.
  * With `mayBeCutOff`, one failure is enough if the log ends before it could repeat.
  */
-function lastingFailure(log: NodeLog, pattern: RegExp, mayBeCutOff = false): Match[] {
+function lastingFailure(log: NodeLog, pattern: RegExp, mayBeCutOff = false): SignatureMatch[] {
   const masters = spansOf(log.history, 'master');
   const address = masters.at(-1)?.value;
   const changeT = masters.findLast(({ value }) => value !== address)?.toT ?? -Infinity;
@@ -41,7 +41,7 @@ function lastingFailure(log: NodeLog, pattern: RegExp, mayBeCutOff = false): Mat
   return countOf(lasting) < (isCutOff ? 1 : MIN_REPEATS) ? [] : [{ lines: lasting, address }];
 }
 
-function withLoopbackNote(match: Match): Match {
+function withLoopbackNote(match: SignatureMatch): SignatureMatch {
   const { host, port } = splitAddress(match.address ?? '');
   const follows = loopbackNoteOf(host, port);
   return follows === null ? match : { ...match, follows };
@@ -52,7 +52,7 @@ const MASTER_LOADING =
 const NO_MASTER_LINK = /-NOMASTERLINK|Can't SYNC while not connected with my master/;
 
 /** A replica that lost a working link sees the same errors in every failover. */
-function neverLinked(log: NodeLog, pattern: RegExp): Match[] {
+function neverLinked(log: NodeLog, pattern: RegExp): SignatureMatch[] {
   const hadLink = log.lines.some(
     ({ text }) =>
       SYNCED.test(text) || /^Connection with (?:master|primary) lost|^\w+ timeout: no data/.test(text),
@@ -62,7 +62,7 @@ function neverLinked(log: NodeLog, pattern: RegExp): Match[] {
 
 const SENTINEL_PORT = '26379';
 const unknownSync = replicaLine(refusal('ERR unknown command .P?SYNC'));
-const isSentinelPort = ({ address = '' }: Match) => splitAddress(address).port === SENTINEL_PORT;
+const isSentinelPort = ({ address = '' }: SignatureMatch) => splitAddress(address).port === SENTINEL_PORT;
 
 const TLS_ERROR =
   '^(?:Error accepting a client connection|Error condition on socket for SYNC|Failed to read response).*SSL routines.*';
@@ -70,7 +70,7 @@ const TLS_ERROR =
 const PLAIN_TEXT = new RegExp(`${TLS_ERROR}(?:wrong version number|unknown protocol|packet length too long)`);
 
 /** Since Redis 7, the line names the other side of the connection. */
-function findPlainText(log: NodeLog): Match[] {
+function findPlainText(log: NodeLog): SignatureMatch[] {
   const lines = linesMatching(log, PLAIN_TEXT);
   if (lines.length === 0) return [];
   if (!lines.every(({ text }) => /\(addr=(?:127\.|\[?::1\]?:)/.test(text))) return [{ lines }];

@@ -5,18 +5,18 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { holdsAt, LOADED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
 import { SERVED } from '../history/resyncs.ts';
 import { addressOf, eventsOf, hasGap, logAt, type NodeLog } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 /** Replicas retry every second, so those of a restarted master ask for its data at once. */
 const RECONNECT_MS = 60_000;
 
 /** A start as master, after which the first replica that asks has a history that this server refuses. */
-function findRestarts(log: NodeLog, all: readonly NodeLog[], isEmpty: boolean): Match[] {
+function findRestarts(log: NodeLog, all: readonly NodeLog[], isEmpty: boolean): SignatureMatch[] {
   const { history, lines, served, node } = log;
   // A folded line may stand for a load at any later start.
   if (lines.some(({ text, count }) => count > 1 && LOADED.test(text))) return [];
   const starts = spansOf(history, 'process').filter(({ line }) => STARTING.test(line.text));
-  return starts.flatMap((run): Match[] => {
+  return starts.flatMap((run): SignatureMatch[] => {
     const start = run.line;
     // Since Redis 7, a master takes its replication ID from the snapshot, so its replicas are ahead instead.
     const refused = served.find(
@@ -52,7 +52,7 @@ function findRestarts(log: NodeLog, all: readonly NodeLog[], isEmpty: boolean): 
 }
 
 /** A replica that reconnects to the same master, and finds a new history that is shorter than its own. */
-function findRewinds({ received }: NodeLog, isEmpty: boolean): Match[] {
+function findRewinds({ received }: NodeLog, isEmpty: boolean): SignatureMatch[] {
   return received
     .filter(
       ({ isReconnection, aheadBytes, loaded }) =>

@@ -8,7 +8,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { STARTING } from '../history/history.ts';
 import { BUFFER_FULL } from '../history/resyncs.ts';
 import { countOf, lastTimeOf, linesMatching, masterBefore, type NodeLog } from './nodeLogs.ts';
-import { anyLine, type Match, replicaLine, type Signature } from './signature.ts';
+import { anyLine, replicaLine, type Signature, type SignatureMatch } from './signature.ts';
 
 /** Full resyncs further apart than this are separate incidents. */
 const LOOP_PERIOD_MS = 3_600_000;
@@ -21,7 +21,7 @@ function isLoop(lines: readonly ImportedLine[], minRepeats: number): boolean {
 }
 
 /** Full resyncs with one replication ID, so that the master stayed the same, and with no restart in between. */
-function findResyncLoop(log: NodeLog): Match[] {
+function findResyncLoop(log: NodeLog): SignatureMatch[] {
   const lastStart = log.lines.findLastIndex(
     ({ text }) => STARTING.test(text) || /^(?:REPLICAOF|SLAVE OF) /.test(text),
   );
@@ -39,7 +39,7 @@ function findResyncLoop(log: NodeLog): Match[] {
 }
 
 /** Each replica may need one full resync after a failover or a restart. */
-function findBacklogMisses(log: NodeLog): Match[] {
+function findBacklogMisses(log: NodeLog): SignatureMatch[] {
   // A replica that the master drops misses the backlog as an effect.
   if (log.lines.some(({ text }) => BUFFER_FULL.test(text))) return [];
   const misses = log.served.filter(({ cause }) => cause === 'outside-backlog');

@@ -13,7 +13,7 @@ import {
   type NodeLog,
   recoveryAfter,
 } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 /** Reporters replace different hosts with one placeholder, such as `x.x.x.x` or `<host>`. */
 const PLACEHOLDER = /(?:^|\.)x+(?:\.|$)|xxx|[*<{_]|redacted|^(?:ip|host)$/i;
@@ -21,7 +21,7 @@ const PLACEHOLDER = /(?:^|\.)x+(?:\.|$)|xxx|[*<{_]|redacted|^(?:ip|host)$/i;
 const MASKED_PORT = '0';
 
 /** A Sentinel that has the master's own address among its replicas, and reconfigures it. */
-function findOwnReplica(log: NodeLog): Match[] {
+function findOwnReplica(log: NodeLog): SignatureMatch[] {
   const events = ['+convert-to-slave', '+fix-slave-config']
     .flatMap((event) => eventsOf(log, event, 'slave'))
     .filter(
@@ -52,7 +52,7 @@ function findOwnReplica(log: NodeLog): Match[] {
 }
 
 /** Another Sentinel demotes the selected replica between its selection and the abort. */
-function findUndonePromotion(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findUndonePromotion(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   const abort = eventsOf(log, '-failover-abort-slave-timeout').at(-1);
   if (abort === undefined || !abort.line.isStamped) return [];
   const selected = eventsOf(log, '+selected-slave').findLast(
@@ -68,7 +68,7 @@ function findUndonePromotion(log: NodeLog, all: readonly NodeLog[]): Match[] {
     : [{ lines: [selected.line, demotion.line, abort.line], address: addressOf(selected) }];
 }
 
-function findEmptyMaster(log: NodeLog): Match[] {
+function findEmptyMaster(log: NodeLog): SignatureMatch[] {
   const lines = linesMatching(log, /^Connecting to (?:MASTER|PRIMARY) :\d+$/);
   if (lines.length === 0) return [];
   return [
@@ -81,7 +81,7 @@ function findEmptyMaster(log: NodeLog): Match[] {
   ];
 }
 
-function findWildcardMaster(log: NodeLog): Match[] {
+function findWildcardMaster(log: NodeLog): SignatureMatch[] {
   return lastingSdownsOf(log, 'master')
     .filter(({ host }) => host === '0.0.0.0')
     .map(({ line, master }) => ({
@@ -91,7 +91,7 @@ function findWildcardMaster(log: NodeLog): Match[] {
     }));
 }
 
-function findLinkLocalMaster(log: NodeLog): Match[] {
+function findLinkLocalMaster(log: NodeLog): SignatureMatch[] {
   return lastingSdownsOf(log, 'master').flatMap(({ line, master, host, port }) => {
     const notes = linkLocalNotesOf(host, port);
     return notes === null ? [] : [{ lines: [line], name: master, ...notes }];

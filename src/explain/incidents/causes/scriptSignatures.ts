@@ -1,12 +1,12 @@
 /** The signatures of Lua scripts that block a server, and of Sentinel's scripts that fail. */
 import { busyScript, scriptFailed } from '../../../domain/causes/processCauses.ts';
 import { linesMatching, type NodeLog } from './nodeLogs.ts';
-import { anyLine, type Match, type Signature } from './signature.ts';
+import { anyLine, type Signature, type SignatureMatch } from './signature.ts';
 
 /** Sentinel's child process exits with this code if it cannot execute the script. */
 const EXEC_FAILED = / 0 2$/;
 
-function findFailedScripts(log: NodeLog): Match[] {
+function findFailedScripts(log: NodeLog): SignatureMatch[] {
   const lines = linesMatching(log, /^-script-(?:error|timeout) /);
   if (lines.length === 0) return [];
   const follows =

@@ -13,13 +13,13 @@ import {
   type NodeLog,
   quorumOf,
 } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 /** Before Redis 3.2 the line has `runid`, which changed at every start. */
 const SAVED_ID = /^Sentinel ID is [0-9a-f]{40}/;
 
 /** A start with another ID than the start before. It is minor if Sentinel finds its group again. */
-function findOwnNewId(log: NodeLog): Match[] {
+function findOwnNewId(log: NodeLog): SignatureMatch[] {
   const starts = linesMatching(log, SAVED_ID);
   const [earlier, last] = starts.slice(-2);
   if (earlier === undefined || last === undefined || earlier.text === last.text) return [];
@@ -35,12 +35,12 @@ function findOwnNewId(log: NodeLog): Match[] {
 }
 
 /** A peer whose address permanently gets a new ID. Sentinels that share an address take turns instead. */
-function findPeerWithNewId(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findPeerWithNewId(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   const byAddress = groupBy(
     eventsOf(log, '+sentinel', 'sentinel'),
     (each) => `${each.master} ${addressOf(each)}`,
   );
-  return [...byAddress.values()].flatMap((events): Match[] => {
+  return [...byAddress.values()].flatMap((events): SignatureMatch[] => {
     const [earlier, last] = events.slice(-2);
     if (earlier === undefined || last === undefined || !/^[0-9a-f]{40}$/.test(last.name)) return [];
     const isOnce = new Set(events.map(({ name }) => name)).size === events.length;

@@ -4,11 +4,11 @@ import type { Cause } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import type { SymptomId } from '../../../domain/causes/symptoms.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
-import type { Advice } from '../diagnosis/advice.ts';
+import type { DiagnosisAdvice } from '../diagnosis/advice.ts';
 import { linesMatching, masterBefore, type NodeLog, recoveryAfter } from './nodeLogs.ts';
 
 /** One occurrence of a signature. */
-export interface Match {
+export interface SignatureMatch {
   /** The lines that show it. The first one names the node that noticed it. */
   readonly lines: readonly ImportedLine[];
   /** The address of the other node that it concerns. */
@@ -20,7 +20,7 @@ export interface Match {
   /** What follows from these lines in particular, as a sentence without a full stop. */
   readonly follows?: string;
   /** A fix for these lines in particular. It replaces the meaning and the fix of the cause. */
-  readonly fix?: Advice;
+  readonly fix?: DiagnosisAdvice;
   /** What the lines leave open, and what would settle it. */
   readonly unknown?: string;
   /** Set if the log shows a problem that this occurrence cannot explain. */
@@ -35,7 +35,7 @@ interface SignatureBase {
   /** True if it rarely explains an outage, so that other findings come first. */
   readonly isMinor?: true;
   /** Finds the matches in one node's log. `all` are the logs of all nodes. */
-  readonly find: (log: NodeLog, all: readonly NodeLog[]) => readonly Match[];
+  readonly find: (log: NodeLog, all: readonly NodeLog[]) => readonly SignatureMatch[];
 }
 
 export interface CertainSignature extends SignatureBase {

@@ -6,7 +6,7 @@ import { parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { eventsOf, linesMatching, type NodeLog } from './nodeLogs.ts';
-import type { Match, Signature } from './signature.ts';
+import type { Signature, SignatureMatch } from './signature.ts';
 
 const LOOKUP_FAILED = /^Failed to resolve hostname '(.*)'/;
 const hostOf = ({ text }: ImportedLine) => LOOKUP_FAILED.exec(text)![1]!;
@@ -32,7 +32,7 @@ function blockingLookupsOf({ lines }: NodeLog): ImportedLine[] {
 }
 
 /** The name of a master that a failover replaced is expected to vanish with its container. */
-function findFailedLookups(log: NodeLog, all: readonly NodeLog[]): Match[] {
+function findFailedLookups(log: NodeLog, all: readonly NodeLog[]): SignatureMatch[] {
   if (
     blockingLookupsOf(log).length > 0 ||
     all.some(({ lines }) => lines.some(({ text }) => /^Can't resolve /.test(text)))
@@ -55,7 +55,7 @@ function hostnameIn(log: NodeLog): string | undefined {
   return [...log.events.values()].flat().find(({ host }) => host !== '' && !isNumeric(host))?.host;
 }
 
-function findTilt(log: NodeLog): Match[] {
+function findTilt(log: NodeLog): SignatureMatch[] {
   const lines = linesMatching(log, /^[+-]tilt/);
   return lines.length === 0 || blockingLookupsOf(log).length > 0 ? [] : [{ lines, address: hostnameIn(log) }];
 }

@@ -6,23 +6,29 @@ import type { ManualRepair } from '../../../domain/causes/manualRepairs.ts';
 import { withoutFullStop } from '../../../util/text/format.ts';
 import type { Fact } from './fact.ts';
 
-export type Advice = string | { readonly text: string; readonly changesRole: true };
+export type DiagnosisAdvice = string | { readonly text: string; readonly changesRole: true };
 
-export const adviceText = (advice: Advice): string => (typeof advice === 'string' ? advice : advice.text);
+export const adviceText = (advice: DiagnosisAdvice): string =>
+  typeof advice === 'string' ? advice : advice.text;
 
-export const changesRole = (advice: Advice): boolean => typeof advice !== 'string' && advice.changesRole;
+export const changesRole = (advice: DiagnosisAdvice): boolean =>
+  typeof advice !== 'string' && advice.changesRole;
 
-export function reworded(advice: Advice, reword: (text: string) => string): Advice {
+export function reworded(advice: DiagnosisAdvice, reword: (text: string) => string): DiagnosisAdvice {
   return typeof advice === 'string' ? reword(advice) : { ...advice, text: reword(advice.text) };
 }
 
 /** Fills in the names, and drops the full stop. */
-export function adviceWith(repair: ManualRepair | undefined, text: string, names?: CauseNames): Advice {
+export function adviceWith(
+  repair: ManualRepair | undefined,
+  text: string,
+  names?: CauseNames,
+): DiagnosisAdvice {
   const filled = withoutFullStop(withNames(text, names));
   return repair?.changesRole ? { text: filled, changesRole: true } : filled;
 }
 
-export function adviceFor(cause: Cause, names?: CauseNames, isConfirmed = true): Advice {
+export function adviceFor(cause: Cause, names?: CauseNames, isConfirmed = true): DiagnosisAdvice {
   if (isConfirmed || cause.cautiousFix === undefined) return adviceWith(cause.repair, cause.fix, names);
   return adviceWith(cause.cautiousRepair, cause.cautiousFix, names);
 }

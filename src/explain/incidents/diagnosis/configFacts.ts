@@ -1,18 +1,18 @@
 /** The facts in pasted config files: what `check` finds in them, and the settings that bear on a cause. */
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
-import type { ConfigExcerpt, Directive } from '../../../domain/liveState/liveState.ts';
+import type { ConfigDirective, ConfigExcerpt } from '../../../domain/liveState/liveState.ts';
 import { checkExcerpts } from '../../../lint/excerpts.ts';
 import type { Fact, Facts, MemberEntry } from './fact.ts';
 import { sentence } from './notes.ts';
 
-interface Setting extends Directive {
+interface ExcerptDirective extends ConfigDirective {
   readonly excerpt: ConfigExcerpt;
 }
 
-const lastWord = ({ words }: Setting) => words.at(-1)!;
+const lastWord = ({ words }: ExcerptDirective) => words.at(-1)!;
 
-function settingsOf(excerpts: readonly ConfigExcerpt[], ...names: readonly string[]): Setting[] {
+function settingsOf(excerpts: readonly ConfigExcerpt[], ...names: readonly string[]): ExcerptDirective[] {
   return excerpts.flatMap((excerpt) =>
     excerpt.directives.flatMap((each) => (names.includes(each.words[0]!) ? [{ ...each, excerpt }] : [])),
   );
@@ -39,7 +39,7 @@ export function configFacts(excerpts: readonly ConfigExcerpt[]): Facts {
   const sentinels = excerpts.filter(({ isSentinel }) => isSentinel);
   const servers = excerpts.filter(({ isSentinel }) => !isSentinel);
   const monitors = settingsOf(sentinels, 'sentinel monitor');
-  const fact = (kind: FactKind, [at]: readonly Setting[], holds = true): Fact[] => {
+  const fact = (kind: FactKind, [at]: readonly ExcerptDirective[], holds = true): Fact[] => {
     if (!at || !holds) return [];
     const { file, isSentinel } = at.excerpt;
     const text = `shows that ${FACTS[kind].text}`;

@@ -4,7 +4,7 @@ import {
   type Fields,
   hasFlag,
   type LiveState,
-  type MonitoredMaster,
+  type MasterReport,
   numberIn,
 } from '../../../domain/liveState/liveState.ts';
 import { formatMs, formatNumber } from '../../../util/text/format.ts';
@@ -59,7 +59,7 @@ export function wasNeverHeard(entry: Fields): boolean {
 /** Whether another Sentinel has the entry's address now. Sentinel then sets the old entry's port to 0. */
 export function isReplaced(
   entry: Fields,
-  { sentinels }: MonitoredMaster,
+  { sentinels }: MasterReport,
   { takenAt, nodes }: LiveState,
 ): boolean {
   const address = addressIn(entry);
@@ -78,7 +78,7 @@ export function isReplaced(
 /** Why Sentinel would not promote a replica. */
 export function obstacleOf(
   entry: Fields,
-  { master }: MonitoredMaster,
+  { master }: MasterReport,
 ): 'unreachable' | 'priority' | 'outdated' | null {
   if (isUnreachable(entry)) return 'unreachable';
   if (entry['slave-priority'] === '0') return 'priority';
@@ -91,7 +91,7 @@ export function obstacleOf(
 }
 
 /** Whether a list has all entries that the master's entry counts in `countKey`. */
-export function isComplete({ master, isCutOff }: MonitoredMaster, list: readonly Fields[], countKey: string) {
+export function isComplete({ master, isCutOff }: MasterReport, list: readonly Fields[], countKey: string) {
   const count = numberIn(master, countKey);
   return count === null ? !isCutOff : count === list.length;
 }

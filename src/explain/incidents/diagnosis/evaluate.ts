@@ -8,7 +8,7 @@ import { SYMPTOMS, type SymptomId, type SymptomType } from '../../../domain/caus
 import type { Fact, Facts, RuleFinding, Symptom } from './fact.ts';
 import { factsAbout, isAnswered } from './relevance.ts';
 
-export interface Evaluation {
+export interface CauseEvaluation {
   /** The symptom that was evaluated, or the one from which it results. */
   readonly id: SymptomId;
   /** The causes that fit best, the most likely first. */
@@ -39,7 +39,7 @@ function explains({ symptoms = [], sideEffects = [] }: Cause, id: SymptomId): bo
   return symptoms.includes(id) || sideEffects.includes(id);
 }
 
-export function evaluate(symptom: Symptom, allFacts: Facts): Evaluation {
+export function evaluate(symptom: Symptom, allFacts: Facts): CauseEvaluation {
   const facts = factsAbout(symptom, allFacts);
   const sources = sourcesOf(symptom.id);
   const link = facts.find(({ kind }) => kind in sources);
@@ -48,7 +48,7 @@ export function evaluate(symptom: Symptom, allFacts: Facts): Evaluation {
   return { ...source, facts: [link, ...source.facts] };
 }
 
-function weigh(symptom: Symptom, facts: readonly Fact[], allFacts: Facts): Evaluation {
+function weigh(symptom: Symptom, facts: readonly Fact[], allFacts: Facts): CauseEvaluation {
   const { id, facts: own = [] } = symptom;
   const kinds = [...own, ...facts.map(({ kind }) => kind)];
   const rulesOf = (cause: Cause) => (allFacts.ruleFindings ?? []).filter((each) => each.cause === cause);
@@ -60,7 +60,11 @@ function weigh(symptom: Symptom, facts: readonly Fact[], allFacts: Facts): Evalu
       [id, ...Object.values(sourcesOf(id))].some((each) => explains(cause, each)) &&
       !kinds.some((kind) => excludes(kind, cause) && !FACTS[kind].isPartial && !isOverruled(kind, cause)),
   );
-  const result = (certainty: Evaluation['certainty'], causes: readonly Cause[], used: readonly Fact[]) => ({
+  const result = (
+    certainty: CauseEvaluation['certainty'],
+    causes: readonly Cause[],
+    used: readonly Fact[],
+  ) => ({
     id,
     certainty,
     causes,

@@ -17,7 +17,7 @@ import { factStep, namesOf, sentence, splitAddress } from './notes.ts';
 import type { DraftFinding } from './requests.ts';
 import { USUAL_SENTINELS, viewFacts } from './viewFacts.ts';
 
-interface Violation {
+interface InvariantViolation {
   readonly cause: Cause;
   readonly kind: FactKind;
   readonly memberEntries: readonly MemberEntry[];
@@ -43,7 +43,7 @@ const overlap = ({ period: a }: MemberEntry, { period: b }: MemberEntry) =>
   a === undefined || b === undefined || (a[0] <= b[1] && b[0] <= a[1]);
 
 /** A group whose first master was a replica of another without being told to, and that has no server of its own. */
-function monitoredReplicas(servers: readonly MemberEntry[]): Violation[] {
+function monitoredReplicas(servers: readonly MemberEntry[]): InvariantViolation[] {
   const masters = firstOfEach(
     servers.filter(({ role }) => role === 'master'),
     ({ name }) => name,
@@ -68,10 +68,10 @@ function monitoredReplicas(servers: readonly MemberEntry[]): Violation[] {
 }
 
 /** An address belongs to one master name. */
-function sharedAddresses(all: readonly MemberEntry[]): Violation[] {
+function sharedAddresses(all: readonly MemberEntry[]): InvariantViolation[] {
   const servers = all.filter((each) => isIdentifying(each, all));
   const violations = [...groupBy(servers, ({ address }) => address)].flatMap(
-    ([address, group]): Violation[] => {
+    ([address, group]): InvariantViolation[] => {
       const seen = firstOfEach(
         group,
         ({ node, name, role, wasConverted }) => `${node} ${name} ${role} ${wasConverted}`,
@@ -127,7 +127,7 @@ const installationOf = ({ address }: MemberEntry) =>
   /^[\w-]+-\d+\.([\w-]+\.[\w-]+)\.svc\b/.exec(address)?.[1];
 
 /** The servers of a group come from one installation. */
-function mixedInstallations(all: readonly MemberEntry[]): Violation[] {
+function mixedInstallations(all: readonly MemberEntry[]): InvariantViolation[] {
   const pods = all.filter((each) => installationOf(each) !== undefined);
   return [...groupBy(pods, ({ node, name }) => `${node} ${name}`).values()].flatMap((members) => {
     const memberEntries = firstOfEach(members, (each) => installationOf(each)!.split('.')[1]!);
@@ -137,7 +137,7 @@ function mixedInstallations(all: readonly MemberEntry[]): Violation[] {
   });
 }
 
-function factsOf({ cause, kind, memberEntries }: Violation): Fact[] {
+function factsOf({ cause, kind, memberEntries }: InvariantViolation): Fact[] {
   return memberEntries.map(({ node, name, role, address, wasConverted, t, source }) => ({
     node,
     // A second name explains no outage of the real master.
@@ -152,7 +152,7 @@ function factsOf({ cause, kind, memberEntries }: Violation): Fact[] {
   }));
 }
 
-function findingOf(violation: Violation): DraftFinding {
+function findingOf(violation: InvariantViolation): DraftFinding {
   const { cause, memberEntries, follows, isCertain } = violation;
   const names = formatList(distinct(memberEntries.map(({ name }) => name)));
   return {

@@ -6,8 +6,8 @@ import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, withoutFullStop } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explanation.ts';
-import { type Advice, adviceFor, adviceOnDenials, reworded } from './advice.ts';
-import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
+import { adviceFor, adviceOnDenials, type DiagnosisAdvice, reworded } from './advice.ts';
+import { type CauseEvaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
 import type { OpenPoint } from './requests.ts';
 
@@ -23,7 +23,7 @@ export interface SymptomNotes {
   readonly facts: readonly Fact[];
   readonly steps: readonly Step[];
   readonly follows: readonly string[];
-  readonly fixes: readonly Advice[];
+  readonly fixes: readonly DiagnosisAdvice[];
   readonly unknown: readonly OpenPoint[];
 }
 
@@ -64,7 +64,7 @@ export function shorten(line: string): string {
   return `${text.slice(0, half)}…${text.slice(-half)}`;
 }
 
-function stepsOf({ facts, ruleFindings }: Evaluation): Step[] {
+function stepsOf({ facts, ruleFindings }: CauseEvaluation): Step[] {
   const firstOfEachKind = [
     ...groupBy(
       facts.filter(({ kind }) => !kind.startsWith('replies-without')),
@@ -78,7 +78,7 @@ function stepsOf({ facts, ruleFindings }: Evaluation): Step[] {
   ];
 }
 
-function conditionOf(cause: Cause, { question, causes }: Evaluation): string {
+function conditionOf(cause: Cause, { question, causes }: CauseEvaluation): string {
   const kind = question === null ? null : typicalAnswer(question, cause);
   if (kind === null) return `if ${cause.title}:`;
   const isShared = causes.some((other) => other !== cause && other.typicalFacts?.includes(kind));

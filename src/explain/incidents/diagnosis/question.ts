@@ -6,11 +6,11 @@ import type { Facts } from './fact.ts';
 import type { OpenPoint } from './requests.ts';
 
 /** `asked` is the diagnosis whose question the report asks, if any. */
-export type Report = Explanation & { readonly asked: Diagnosis | undefined };
+export type DiagnosedExplanation = Explanation & { readonly asked: Diagnosis | undefined };
 
 /** What a file adds as the answer to the question of a report. Null if it cannot be that answer. */
 export function answerTo(
-  { question: note, asked: diagnosis }: Report,
+  { question: note, asked: diagnosis }: DiagnosedExplanation,
   { file, kind }: BareAnswer,
 ): Facts | null {
   if (!note) return null;

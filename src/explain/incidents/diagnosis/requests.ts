@@ -3,10 +3,10 @@
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
 import type { ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
 import type { Diagnosis, Finding } from '../../explanation.ts';
-import type { Advice } from './advice.ts';
+import type { DiagnosisAdvice } from './advice.ts';
 import type { Facts } from './fact.ts';
 
-interface Request {
+interface EvidenceRequest {
   readonly open: string;
   readonly request: string;
   /** A kind of log, or a command. */
@@ -21,9 +21,9 @@ interface QuestionNote {
   readonly diagnosis: Diagnosis;
 }
 
-export type OpenPoint = string | Request | QuestionNote;
+export type OpenPoint = string | EvidenceRequest | QuestionNote;
 export type DraftFinding = Omit<Finding<OpenPoint>, 'toChange'> & {
-  readonly toChange: readonly Advice[];
+  readonly toChange: readonly DiagnosisAdvice[];
   /** What a period means for lost writes. */
   readonly lossNote?: string;
   /** The servers of a period with two masters. */
@@ -35,11 +35,16 @@ export function asReported({ lossNote, masters: _, ...draft }: DraftFinding): Dr
   return lossNote === undefined ? draft : { ...draft, follows: [...(draft.follows ?? []), lossNote] };
 }
 
-export function ask(open: string, request: string, needs: Request['needs'], count = 1): Request {
+export function ask(
+  open: string,
+  request: string,
+  needs: EvidenceRequest['needs'],
+  count = 1,
+): EvidenceRequest {
   return { open, request, needs, count };
 }
 
-export const isRequest = (point: OpenPoint): point is Request =>
+export const isRequest = (point: OpenPoint): point is EvidenceRequest =>
   typeof point !== 'string' && 'needs' in point;
 
 export function pointText(point: OpenPoint): string {
@@ -52,7 +57,7 @@ export const diagnosisAskedBy = (point: OpenPoint): Diagnosis | undefined =>
 
 /** `nodes` includes those that logs only mention. */
 export function isSupplied(
-  { needs, count }: Request,
+  { needs, count }: EvidenceRequest,
   states: readonly LiveState[],
   nodes: readonly ImportedNodeInfo[],
   { answers }: Facts,

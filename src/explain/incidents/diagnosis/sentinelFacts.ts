@@ -5,7 +5,7 @@ import {
   addressIn,
   type Fields,
   type LiveState,
-  type MonitoredMaster,
+  type MasterReport,
   type NodeState,
   numberIn,
 } from '../../../domain/liveState/liveState.ts';
@@ -34,7 +34,7 @@ export function factsIf(subject: Omit<Fact, 'kind' | 'text'>, conditionals: read
   return conditionals.flatMap(([holds, kind, text]) => (holds ? [{ ...subject, kind, text }] : []));
 }
 
-function ofEntry(entry: Fields, { master, replicas }: MonitoredMaster): Conditional[] {
+function ofEntry(entry: Fields, { master, replicas }: MasterReport): Conditional[] {
   const text = `lists ${linkText(entry)}`;
   const hasTwin =
     /^[\da-f]{40}$/.test(entry.runid ?? '') &&
@@ -51,7 +51,7 @@ function ofEntry(entry: Fields, { master, replicas }: MonitoredMaster): Conditio
   ];
 }
 
-function ofReplicas(view: MonitoredMaster): Conditional[] {
+function ofReplicas(view: MasterReport): Conditional[] {
   const replicas = view.replicas ?? [];
   const count = numberIn(view.master, 'num-slaves') ?? view.replicas?.length ?? null;
   const all = (holds: (entry: Fields) => boolean) =>
@@ -81,7 +81,7 @@ function ofReplicas(view: MonitoredMaster): Conditional[] {
   ];
 }
 
-function ofPeers(view: MonitoredMaster, state: LiveState): Conditional[] {
+function ofPeers(view: MasterReport, state: LiveState): Conditional[] {
   const peers = view.sentinels ?? [];
   const isWhole = view.sentinels !== null && isComplete(view, peers, 'num-other-sentinels');
   const down = peers.filter(isDown);
@@ -120,7 +120,7 @@ function ofPeers(view: MonitoredMaster, state: LiveState): Conditional[] {
   ];
 }
 
-function ofQuorum({ master, quorumCheck }: MonitoredMaster): Conditional[] {
+function ofQuorum({ master, quorumCheck }: MasterReport): Conditional[] {
   const [others, quorum] = [numberIn(master, 'num-other-sentinels'), numberIn(master, 'quorum')];
   const isKnown = others !== null && quorum !== null;
   const counts = `knows ${pluralize(others ?? 0, 'other Sentinel')}, and the quorum is ${quorum}`;
@@ -150,7 +150,7 @@ function stateOf(entry: Fields | null): MemberEntry['state'] {
     : 'up';
 }
 
-export function sentinelFacts(node: NodeState, view: MonitoredMaster, state: LiveState): Facts {
+export function sentinelFacts(node: NodeState, view: MasterReport, state: LiveState): Facts {
   const { name, master, replicas, sentinels, quorumCheck } = view;
   const from = (reply: string) => ({ node: node.name, name, source: node.sources?.[reply] });
   const entries = (reply: string, list: readonly Fields[] | null) =>

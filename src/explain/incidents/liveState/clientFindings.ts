@@ -14,7 +14,7 @@ import { type ClientError, type LiveState, parseEndpoint } from '../../../domain
 import { APPLICATION } from '../diagnosis/fact.ts';
 import { shorten } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
-import { meaningOfError } from './errorFindings.ts';
+import { type FindingMeaning, meaningOfError } from './errorFindings.ts';
 import { certainCause, type StateFinding } from './stateFinding.ts';
 
 /** The lines of one stack trace, with its causes. */
@@ -36,16 +36,17 @@ function detailOf(error: ClientError): number {
     : 1;
 }
 
-type Meaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'> & Partial<Pick<StateFinding, 'severity'>>;
-
-const certain = (cause: Cause): Meaning => ({ title: `Cause: ${cause.title}`, ...certainCause(cause) });
+const certain = (cause: Cause): FindingMeaning => ({
+  title: `Cause: ${cause.title}`,
+  ...certainCause(cause),
+});
 
 /** `lookup` is the failure to get the master's address that the same stack trace has, if any. */
 function meaningOf(
   error: ClientError,
   lookup: ClientError | undefined,
   mode: LiveState['clientMode'],
-): Meaning | null {
+): FindingMeaning | null {
   const { kind, reply, address } = error;
   const isFromSentinel = lookup !== undefined || address?.endsWith(':26379') === true;
 

@@ -8,7 +8,8 @@ import { LOGIN_ADVICE, refusedLogin } from '../../../domain/liveState/snapshot.t
 import { ask } from '../diagnosis/requests.ts';
 import { certainCause, type StateFinding, shownBy } from './stateFinding.ts';
 
-type Meaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'> & Partial<Pick<StateFinding, 'severity'>>;
+export type FindingMeaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'> &
+  Partial<Pick<StateFinding, 'severity'>>;
 
 const OTHER_LOGINS = ask(
   'whether Sentinels and replicas can log in',
@@ -20,7 +21,7 @@ const fixOf = (denial: Denial): string => fixClauseOf({ fix: denialAdvice(denial
 
 const LOGIN_FIX = `${fixOf({ requester: 'client', login: 'unknown' })}. A Sentinel can have another login than the servers`;
 
-const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
+const MEANINGS: readonly (readonly [RegExp, FindingMeaning])[] = [
   [
     /^DENIED/,
     {
@@ -182,7 +183,7 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
   ],
 ];
 
-export function meaningOfError(text: string): Meaning | undefined {
+export function meaningOfError(text: string): FindingMeaning | undefined {
   if (!text.startsWith('NOPERM')) return MEANINGS.find(([pattern]) => pattern.test(text))?.[1];
   const denial = denialInError(text);
   const requester = denial.rules?.[0]?.startsWith('+sentinel') ? 'sentinel-client' : 'client';

@@ -25,7 +25,13 @@ import {
 } from '../diagnosis/entries.ts';
 import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
-import { certainCause, namesFor, type StateFinding, shownBy, type View } from './stateFinding.ts';
+import {
+  certainCause,
+  namesFor,
+  type SentinelMasterView,
+  type StateFinding,
+  shownBy,
+} from './stateFinding.ts';
 
 /** Whether Sentinel has learnt nothing from a master that is down, which explains why its lists are empty. */
 export function wasNeverReached(master: Fields | null): boolean {
@@ -36,7 +42,7 @@ export function wasNeverReached(master: Fields | null): boolean {
   );
 }
 
-export function masterFindings(view: View): StateFinding[] {
+export function masterFindings(view: SentinelMasterView): StateFinding[] {
   const { master } = view;
   return [
     ...(master === null ? [] : [...downFindings(view, master), ...roleFindings(view, master)]),
@@ -44,7 +50,7 @@ export function masterFindings(view: View): StateFinding[] {
   ];
 }
 
-function errorFinding({ node, label, name }: View, master: Fields): StateFinding {
+function errorFinding({ node, label, name }: SentinelMasterView, master: Fields): StateFinding {
   const address = addressIn(master);
   const names = namesFor(address, name);
   const base = {
@@ -86,7 +92,7 @@ function errorFinding({ node, label, name }: View, master: Fields): StateFinding
   };
 }
 
-function downFindings(view: View, master: Fields): StateFinding[] {
+function downFindings(view: SentinelMasterView, master: Fields): StateFinding[] {
   const { node, name, argument } = view;
   if (answersWithErrors(master)) return [errorFinding(view, master)];
   if (!hasFlag(master, 's_down', 'o_down', 'disconnected') || master['role-reported'] === 'slave') return [];
@@ -204,7 +210,7 @@ function downFindings(view: View, master: Fields): StateFinding[] {
   ];
 }
 
-function roleFindings({ node, label, name }: View, master: Fields): StateFinding[] {
+function roleFindings({ node, label, name }: SentinelMasterView, master: Fields): StateFinding[] {
   if (master['role-reported'] !== 'slave') return [];
   const sinceMs = numberIn(master, 'role-reported-time');
   const isChanging = hasFlag(master, 'failover_in_progress') || (sinceMs !== null && sinceMs < RECENT_MS);
@@ -233,7 +239,7 @@ function roleFindings({ node, label, name }: View, master: Fields): StateFinding
 }
 
 /** Without the lists of replicas and Sentinels, it is open whether all nodes share a host. */
-function loopbackMasterFindings({ node, label, name }: View, master: Fields): StateFinding[] {
+function loopbackMasterFindings({ node, label, name }: SentinelMasterView, master: Fields): StateFinding[] {
   // Debian and Ubuntu give this address to the name of the host.
   const isOwnName = master.ip === '127.0.1.1';
   const wasAskedRemotely = node.addresses.some((address) => !leadsBack(parseEndpoint(address)?.host ?? ''));
@@ -254,7 +260,7 @@ function loopbackMasterFindings({ node, label, name }: View, master: Fields): St
 }
 
 /** A loopback address is right if all nodes share a host, so only a mix of addresses shows a problem. */
-function loopbackFindings(view: View): StateFinding[] {
+function loopbackFindings(view: SentinelMasterView): StateFinding[] {
   const { node, label, name, master, replicas, sentinels } = view;
   const entries = [...(master === null ? [] : [master]), ...(replicas ?? []), ...(sentinels ?? [])].filter(
     ({ ip }) => ip,

@@ -15,13 +15,13 @@ import {
 import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
-import { certainCause, type StateFinding, shownBy, type View } from './stateFinding.ts';
+import { certainCause, type SentinelMasterView, type StateFinding, shownBy } from './stateFinding.ts';
 
 export const majorityOf = (voters: number) => Math.floor(voters / 2) + 1;
 
 const isAlive = (entry: Fields) => answersWithErrors(entry) || sendsHello(entry);
 
-export function peerFindings(view: View, state: LiveState): StateFinding[] {
+export function peerFindings(view: SentinelMasterView, state: LiveState): StateFinding[] {
   const down = (view.sentinels ?? []).filter(isDown);
   const findings = [
     ...unreachableFindings(view, down.filter(isAlive)),
@@ -38,7 +38,7 @@ export function peerFindings(view: View, state: LiveState): StateFinding[] {
 }
 
 /** The count of votes. `isShort` is null if the list or the quorum is missing and could change the answer. */
-function votesOf({ master, sentinels, isCutOff, argument }: View) {
+function votesOf({ master, sentinels, isCutOff, argument }: SentinelMasterView) {
   const listed = sentinels?.length ?? 0;
   const others = numberIn(master, 'num-other-sentinels');
   if (others === null ? isCutOff : others !== listed)
@@ -70,7 +70,7 @@ function votesOf({ master, sentinels, isCutOff, argument }: View) {
   };
 }
 
-function unreachableFindings(view: View, entries: readonly Fields[]): StateFinding[] {
+function unreachableFindings(view: SentinelMasterView, entries: readonly Fields[]): StateFinding[] {
   const [first] = entries;
   if (first === undefined) return [];
   const votes = votesOf(view);
@@ -93,7 +93,11 @@ function unreachableFindings(view: View, entries: readonly Fields[]): StateFindi
   ];
 }
 
-function silentFindings(view: View, entries: readonly Fields[], state: LiveState): StateFinding[] {
+function silentFindings(
+  view: SentinelMasterView,
+  entries: readonly Fields[],
+  state: LiveState,
+): StateFinding[] {
   if (entries.length === 0) return [];
   const votes = votesOf(view);
   const isCertain = entries.every((entry) => isReplaced(entry, view, state));
@@ -122,7 +126,7 @@ function silentFindings(view: View, entries: readonly Fields[], state: LiveState
   ];
 }
 
-function loneFindings({ node, label, name, master, sentinels }: View): StateFinding[] {
+function loneFindings({ node, label, name, master, sentinels }: SentinelMasterView): StateFinding[] {
   const others = numberIn(master, 'num-other-sentinels') ?? (sentinels?.length === 0 ? 0 : null);
   const quorum = numberIn(master, 'quorum');
   if (others === null || wasNeverReached(master) || (others > 0 && others + 1 >= (quorum ?? 0))) return [];
@@ -148,7 +152,7 @@ function loneFindings({ node, label, name, master, sentinels }: View): StateFind
   ];
 }
 
-function quorumCheckFindings({ node, label, name, quorumCheck }: View): StateFinding[] {
+function quorumCheckFindings({ node, label, name, quorumCheck }: SentinelMasterView): StateFinding[] {
   if (!quorumCheck?.startsWith('NOQUORUM')) return [];
   const lacking = [
     ...(/specified quorum/.test(quorumCheck) ? ['quorum'] : []),

@@ -5,9 +5,9 @@ import { shorten } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import type { StateFinding } from './stateFinding.ts';
 
-type Meaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'>;
+type RemarkMeaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'>;
 
-const MEANINGS: Readonly<Record<Remark['kind'], Meaning>> = {
+const MEANINGS: Readonly<Record<Remark['kind'], RemarkMeaning>> = {
   'operator-finds-no-master': {
     title: 'An operator does not find exactly one master',
     follows: [

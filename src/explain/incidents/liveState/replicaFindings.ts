@@ -20,7 +20,7 @@ import { sentence, shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { linkDownNotes, MAX_PLAUSIBLE_AGE_MS } from './serverFindings.ts';
-import { certainCause, type StateFinding, shownBy, type View } from './stateFinding.ts';
+import { certainCause, type SentinelMasterView, type StateFinding, shownBy } from './stateFinding.ts';
 
 /** Until its first INFO, and while it is unreachable, the entry has defaults or old values. */
 const isCurrent = (entry: Fields) =>
@@ -32,7 +32,7 @@ function linkDownText(entry: Fields): string {
 }
 
 /** `answered` are the addresses of servers whose own replies are known, which are newer than Sentinel's. */
-export function replicaFindings(view: View, answered: ReadonlySet<string>): StateFinding[] {
+export function replicaFindings(view: SentinelMasterView, answered: ReadonlySet<string>): StateFinding[] {
   const replicas = view.replicas ?? [];
   const secondHand = replicas.filter((entry) => isCurrent(entry) && !answered.has(addressIn(entry) ?? ''));
   return [
@@ -43,7 +43,14 @@ export function replicaFindings(view: View, answered: ReadonlySet<string>): Stat
   ];
 }
 
-function emptyFindings({ node, label, name, master, replicas, argument }: View): StateFinding[] {
+function emptyFindings({
+  node,
+  label,
+  name,
+  master,
+  replicas,
+  argument,
+}: SentinelMasterView): StateFinding[] {
   const count = numberIn(master, 'num-slaves');
   if (wasNeverReached(master) || (count ?? replicas?.length) !== 0) return [];
   return [
@@ -67,7 +74,7 @@ function emptyFindings({ node, label, name, master, replicas, argument }: View):
   ];
 }
 
-function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[] {
+function fitnessFindings(view: SentinelMasterView, replicas: readonly Fields[]): StateFinding[] {
   const { node, label, name, argument } = view;
   const ineligible = replicas.filter((entry) => obstacleOf(entry, view) !== null);
   const unreachable = replicas.filter(isUnreachable);
@@ -127,7 +134,10 @@ function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[
 }
 
 /** One run ID under two addresses is one process. */
-function aliasFindings({ node, label, master }: View, replicas: readonly Fields[]): StateFinding[] {
+function aliasFindings(
+  { node, label, master }: SentinelMasterView,
+  replicas: readonly Fields[],
+): StateFinding[] {
   const entries = [...(master === null ? [] : [master]), ...replicas].filter(
     (entry) => /^[\da-f]{40}$/.test(entry.runid ?? '') && !isUnreachable(entry),
   );
@@ -151,7 +161,10 @@ function aliasFindings({ node, label, master }: View, replicas: readonly Fields[
 }
 
 /** What a replica told Sentinel in its last INFO. */
-function reportedFindings({ node, label, master, argument }: View, entry: Fields): StateFinding[] {
+function reportedFindings(
+  { node, label, master, argument }: SentinelMasterView,
+  entry: Fields,
+): StateFinding[] {
   const replica = entryLabel(entry);
   if (entry['role-reported'] === 'master') {
     // A promoted replica is a master by design, and the master under another address is reported as such.

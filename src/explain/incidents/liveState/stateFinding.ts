@@ -3,13 +3,13 @@
 import type { Cause, CauseNames } from '../../../domain/causes/cause.ts';
 import {
   type LiveState,
-  type MonitoredMaster,
+  type MasterReport,
   type NodeState,
   parseEndpoint,
 } from '../../../domain/liveState/liveState.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import type { Diagnosis } from '../../explanation.ts';
-import { type Advice, adviceFor } from '../diagnosis/advice.ts';
+import { adviceFor, type DiagnosisAdvice } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/fact.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { OpenPoint } from '../diagnosis/requests.ts';
@@ -26,7 +26,7 @@ export interface StateFinding {
   readonly follows?: readonly string[];
   /** Each names what would settle it. */
   readonly unknown?: readonly OpenPoint[];
-  readonly fixes?: readonly Advice[];
+  readonly fixes?: readonly DiagnosisAdvice[];
   /** The ids of known causes. Several are candidates. */
   readonly causes?: readonly string[];
   /** Set if several causes produce it. Their evaluation adds to the notes, and sets `causes` and `diagnosis`. */
@@ -36,14 +36,14 @@ export interface StateFinding {
 }
 
 /** One Sentinel's view of one master. */
-export interface View extends MonitoredMaster {
+export interface SentinelMasterView extends MasterReport {
   readonly node: NodeState;
   /** The master's name for a sentence, and for a command. */
   readonly label: string;
   readonly argument: string;
 }
 
-export function viewsOf(nodes: readonly NodeState[]): View[] {
+export function viewsOf(nodes: readonly NodeState[]): SentinelMasterView[] {
   return nodes.flatMap((node) =>
     node.masters.map((each) => ({
       ...each,

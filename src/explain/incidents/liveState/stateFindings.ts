@@ -1,7 +1,7 @@
 /** The analysis of what nodes say about themselves. Pasted replies and snapshots share it. */
 
 import { masterMarkedDown } from '../../../domain/causes/clientCauses.ts';
-import type { AclDenial, SlowCommand } from '../../../domain/liveState/liveState.ts';
+import type { AclDenial, SlowLogEntry } from '../../../domain/liveState/liveState.ts';
 import {
   addressIn,
   type Fields,
@@ -29,7 +29,7 @@ import { remarkFindings } from './remarkFindings.ts';
 import { replicaFindings } from './replicaFindings.ts';
 import { serverFindings } from './serverFindings.ts';
 import { settingFindings } from './settingFindings.ts';
-import { type StateFinding, shownBy, type View, viewsOf } from './stateFinding.ts';
+import { type SentinelMasterView, type StateFinding, shownBy, viewsOf } from './stateFinding.ts';
 import { addressesOf, latestOf, topologyFindings } from './topologyFindings.ts';
 
 const SEVERITIES = ['error', 'warning', 'note'];
@@ -112,7 +112,7 @@ function merged(all: StateFinding[], allFacts: Facts): StateFinding[] {
     .map((finding) => evaluated(finding, allFacts));
 }
 
-function viewText({ label, master, replicas, sentinels, quorumCheck, isCutOff }: View): string {
+function viewText({ label, master, replicas, sentinels, quorumCheck, isCutOff }: SentinelMasterView): string {
   const others = numberIn(master, 'num-other-sentinels');
   const replicaCount = numberIn(master, 'num-slaves');
   const listText = (entries: readonly Fields[], count: number | null) => {
@@ -141,7 +141,7 @@ function viewText({ label, master, replicas, sentinels, quorumCheck, isCutOff }:
   return `has for ${label}: ${facts.join('; ')}`;
 }
 
-function slowlogText(commands: readonly SlowCommand[]): string {
+function slowlogText(commands: readonly SlowLogEntry[]): string {
   const [slowest] = commands.toSorted((a, b) => b.durationUs - a.durationUs);
   if (slowest === undefined) return 'has an empty slow log';
   return `has ${slowest.command.toUpperCase()} with ${formatMs(slowest.durationUs / 1000)} as the slowest command in its slow log`;

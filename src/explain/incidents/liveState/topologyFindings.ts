@@ -23,9 +23,9 @@ import { ask } from '../diagnosis/requests.ts';
 import {
   certainCause,
   ifSimultaneous,
+  type SentinelMasterView,
   type StateFinding,
   shownBy,
-  type View,
   viewsOf,
 } from './stateFinding.ts';
 
@@ -71,7 +71,7 @@ export function topologyFindings(state: LiveState): StateFinding[] {
   ];
 }
 
-function disagreementFindings(views: readonly View[], state: LiveState): StateFinding[] {
+function disagreementFindings(views: readonly SentinelMasterView[], state: LiveState): StateFinding[] {
   const placed = views.filter(({ master }) => addressIn(master) !== null);
   if (new Set(placed.map(({ master }) => addressIn(master))).size < 2) return [];
   const { name } = placed[0]!;
@@ -119,7 +119,7 @@ function disagreementFindings(views: readonly View[], state: LiveState): StateFi
   ];
 }
 
-function countFindings(views: readonly View[], state: LiveState): StateFinding[] {
+function countFindings(views: readonly SentinelMasterView[], state: LiveState): StateFinding[] {
   const counted = views.filter(({ master }) => numberIn(master, 'num-other-sentinels') !== null);
   if (new Set(counted.map(({ master }) => master!['num-other-sentinels'])).size < 2) return [];
   const { name } = counted[0]!;

@@ -12,7 +12,7 @@ import { formatMs, pluralize } from '../../../util/text/format.ts';
 import { type Importance, type Step, step } from '../../explanation.ts';
 import { isKnownCoordinated, type LogView, writerOf } from './logView.ts';
 
-type Wording = readonly [what: string, importance: Importance, rule?: string];
+type EventWording = readonly [what: string, importance: Importance, rule?: string];
 
 /** Sentinel logs a replica without a host if it could not resolve the host when it added the replica. */
 const UNRESOLVED_HOST = '(unresolved)';
@@ -25,7 +25,7 @@ export const hostOf = ({ message }: RunEvent) => parseInstance(message).host || 
 const ofMaster = ({ message }: RunEvent): Importance =>
   parseInstance(message).type === 'master' ? 'high' : 'medium';
 
-const WORDINGS: Readonly<Record<string, (event: RunEvent, view: LogView) => Wording>> = {
+const WORDINGS: Readonly<Record<string, (event: RunEvent, view: LogView) => EventWording>> = {
   '+monitor': (each) => [`starts monitoring ${hostOf(each)}`, 'medium'],
   '-monitor': (each) => [`stops monitoring ${hostOf(each)}`, 'high'],
   '+reset-master': () => ['forgets the replicas and Sentinels (SENTINEL RESET)', 'high', 'S-SWITCH-6'],

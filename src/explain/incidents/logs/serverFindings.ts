@@ -20,7 +20,7 @@ const isConnecting = ({ event }: RunEvent) =>
 const endsConnecting = ({ event }: RunEvent) =>
   /^(?:partial-resync|full-resync-done|role-changed|exited)$/.test(event);
 
-type Texts = Pick<DraftFinding, 'title' | 'until' | 'follows' | 'unknown'> &
+type FindingTexts = Pick<DraftFinding, 'title' | 'until' | 'follows' | 'unknown'> &
   Partial<Pick<DraftFinding, 'kind' | 'steps'>> & {
     /** Earlier events are only background, and would seem to contradict the title. */
     readonly fromT?: number;
@@ -39,7 +39,7 @@ function unsynced(
   node: string,
   events: readonly RunEvent[],
   lines: readonly ImportedLine[],
-): Texts | null {
+): FindingTexts | null {
   const tries = events.slice(events.findLastIndex(endsConnecting) + 1).filter(isConnecting);
   const master = tries.at(-1)?.message;
   const same = tries.filter(({ message }) => message === master);
@@ -58,7 +58,7 @@ function unsynced(
   };
 }
 
-function promoted(node: string, lines: readonly ImportedLine[]): Texts | null {
+function promoted(node: string, lines: readonly ImportedLine[]): FindingTexts | null {
   const line = lines.findLast(({ text }) => BY_SENTINEL.test(text));
   if (line === undefined) return null;
   return {
@@ -89,7 +89,7 @@ export function serverFindings(view: LogView, sentinelFindings: readonly DraftFi
       return [];
     // A crash is no event, and has a finding of its own.
     if (texts === null && lines.some(({ t, text }) => t >= last.t && CRASH.test(text))) return [];
-    const summary: Texts = {
+    const summary: FindingTexts = {
       title: `In its log, ${name} ${eventStep(view, last)!.what}`,
       until: last.t,
       steps: isConnecting(last) ? lastErrorSteps(name, lines, last.t - RETRY_MS) : [],

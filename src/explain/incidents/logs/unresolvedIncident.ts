@@ -12,14 +12,18 @@ import { hostOf } from './eventSteps.ts';
 import { incidentSteps, writersOf } from './incidentContext.ts';
 import { covers, type LogView, redisCliFor, writerOf } from './logView.ts';
 
-interface Reading extends Pick<DraftFinding, 'kind' | 'title' | 'obstacle'> {
+interface IncidentReading extends Pick<DraftFinding, 'kind' | 'title' | 'obstacle'> {
   readonly follows: readonly string[];
   readonly unknown: readonly OpenPoint[];
   /** Set if the logs show no quorum: what is unknown about that. */
   readonly noQuorum?: string | undefined;
 }
 
-type Reader = (view: LogView, incident: LogIncident, events: readonly RunEvent[]) => Reading | null;
+type IncidentInterpreter = (
+  view: LogView,
+  incident: LogIncident,
+  events: readonly RunEvent[],
+) => IncidentReading | null;
 
 const winnerQuestion = (winner: string) => `what ${winner} did as the leader. To settle it, add its log`;
 
@@ -27,7 +31,7 @@ function abortReading(
   view: LogView,
   incident: LogIncident,
   abort: RunEvent,
-): Omit<Reading, 'kind' | 'title'> & { obstacle: string } {
+): Omit<IncidentReading, 'kind' | 'title'> & { obstacle: string } {
   const name = writerOf(view, abort.node);
   const { master } = incident;
   const election = electionOf(view, eventsOfIncident(incident), abort.node, abort.t);
@@ -76,7 +80,7 @@ function showsFailover({ run }: LogView, master: string): boolean {
   );
 }
 
-const attempted: Reader = (view, incident, events) => {
+const attempted: IncidentInterpreter = (view, incident, events) => {
   const { master, episodes } = incident;
   const last = events.findLast(isOwnAttempt);
   if (last === undefined) return null;
@@ -109,13 +113,13 @@ const attempted: Reader = (view, incident, events) => {
   };
 };
 
-interface Progress {
+interface IncidentProgress {
   readonly follows: readonly string[];
   readonly unknown: readonly string[];
 }
 
 /** How far an attempt got before its log ends, and what would settle the next step. */
-function attemptProgress(view: LogView, { node, master, events: all }: Episode): Progress {
+function attemptProgress(view: LogView, { node, master, events: all }: Episode): IncidentProgress {
   const start = all.findLastIndex(({ event }) => event === '+try-failover');
   const events = all.slice(Math.max(0, start));
   const name = writerOf(view, node);
@@ -141,7 +145,7 @@ function attemptProgress(view: LogView, { node, master, events: all }: Episode):
   };
 }
 
-function unfinishedReading(view: LogView, master: string, episode: Episode): Reading {
+function unfinishedReading(view: LogView, master: string, episode: Episode): IncidentReading {
   const { node, end } = episode;
   const name = writerOf(view, node);
   const { follows, unknown } = attemptProgress(view, episode);
@@ -164,7 +168,7 @@ function laterQuestion(master: string): OpenPoint {
   );
 }
 
-const recovered: Reader = (view, incident, events) => {
+const recovered: IncidentInterpreter = (view, incident, events) => {
   const { master, host, episodes } = incident;
   const lastEpisodes = new Map(episodes.map((episode) => [episode.node, episode]));
   if (![...lastEpisodes.values()].every(({ end }) => end === 'recovered')) return null;
@@ -211,7 +215,7 @@ function noQuorumNotes(view: LogView, { episodes }: LogIncident, events: readonl
       ];
 }
 
-const stillDown: Reader = (view, incident, events) => {
+const stillDown: IncidentInterpreter = (view, incident, events) => {
   const { master, host } = incident;
   const marks = events.filter(({ event }) => /^[+-][so]down$/.test(event));
   if (marks.length === 0) return null;

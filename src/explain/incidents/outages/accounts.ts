@@ -14,7 +14,7 @@ import { MIN_PERIOD_MS } from '../periods/periods.ts';
 import { failedAttemptSteps } from './attemptSteps.ts';
 import { failoverDelayOf } from './failoverDelay.ts';
 import { failoverLossOf } from './failoverLoss.ts';
-import { lastSyncOf, type Promotion, type Server } from './lastSync.ts';
+import { type LoggedServer, lastSyncOf, type Promotion } from './lastSync.ts';
 import { withLateSwitch } from './lateSwitch.ts';
 import { type Resync, resyncReason, resyncStep, resyncsOf } from './resyncSteps.ts';
 import { settingSteps } from './settingSteps.ts';
@@ -165,7 +165,7 @@ export class OutageAccounts {
     });
   }
 
-  #serverOf(name: string): Server {
+  #serverOf(name: string): LoggedServer {
     const addresses = this.#view.logs.nodes.find((node) => node.name === name)?.addresses ?? [];
     return { name, addresses, log: this.#logs.find(({ node, isSentinel }) => node === name && !isSentinel) };
   }

@@ -5,15 +5,15 @@ import { addressOf, hasGap, type NodeLog } from '../causes/nodeLogs.ts';
 import { holdsAt, type LoggedSpan, STARTING, spansOf } from '../history/history.ts';
 import { MIN_PERIOD_MS } from '../periods/periods.ts';
 
-export interface Server {
+export interface LoggedServer {
   readonly name: string;
   readonly addresses: readonly string[];
   readonly log: NodeLog | undefined;
 }
 
 export interface Promotion {
-  readonly from: Server;
-  readonly to: Server;
+  readonly from: LoggedServer;
+  readonly to: LoggedServer;
   /** When `from` was itself promoted. Minus infinity if the logs do not show that. */
   readonly masterSinceT: number;
   /** When the last Sentinel marked `from` as down. Absent for a forced failover, and in an excerpt that begins later. */
@@ -71,7 +71,7 @@ function loggedSyncEnd({ from, to, masterSinceT, promotedT }: Promotion): number
 
 /** When every Sentinel that marked the old master as down had marked the replica too, with a mark that lasts to `untilT`. */
 function markedSince(logs: readonly NodeLog[], { from, to, promotedT }: Promotion, untilT: number): number {
-  const marksOf = ({ history }: NodeLog, { addresses }: Server): LoggedSpan[] =>
+  const marksOf = ({ history }: NodeLog, { addresses }: LoggedServer): LoggedSpan[] =>
     spansOf(history, 'mark', 'down').filter(({ event }) => addresses.includes(addressOf(event!)));
   const times = logs
     .filter((log) => marksOf(log, from).some((mark) => holdsAt(mark, promotedT)))

@@ -8,7 +8,7 @@ import type { RunEvent, RunFailover } from '../../../domain/runResult/runDocumen
 import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatMs, formatNumber } from '../../../util/text/format.ts';
-import type { Evidence } from '../../evidence.ts';
+import type { RunEvidence } from '../../evidence.ts';
 import { failoverFinding } from '../../failoverFinding.ts';
 import type { NodeLog } from '../causes/nodeLogs.ts';
 import type { Facts } from '../diagnosis/fact.ts';
@@ -59,7 +59,7 @@ function completeFailover(view: LogView, incident: LogIncident): RunFailover | u
 
 function failoverFindingOf(
   view: LogView,
-  evidence: Evidence,
+  evidence: RunEvidence,
   incident: LogIncident,
   untilT: number,
 ): DraftFinding {
@@ -189,7 +189,7 @@ function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident
 export function logFindings(
   view: LogView,
   logs: readonly NodeLog[],
-  evidence: Evidence,
+  evidence: RunEvidence,
   allFacts: Facts,
   known: readonly DraftFinding[],
 ): DraftFinding[] {

@@ -17,6 +17,7 @@ import {
   isNumber,
   isTrue,
   isYes,
+  type JinjaValue,
   joinTexts,
   keyIn,
   known,
@@ -31,17 +32,16 @@ import {
   toText,
   Undefined,
   unsupported,
-  type Value,
   withRegex,
 } from './values.ts';
 
-type Builtin = (value: Value, ...args: Value[]) => Value;
+type JinjaBuiltin = (value: JinjaValue, ...args: JinjaValue[]) => JinjaValue;
 
 /** A key has the names of one function, and then in brackets its parameters, if any is named or optional. `*` is any number. */
 function table(
   kind: string,
-  functions: Record<string, Builtin>,
-): (name: string, value: Value, args: Value[], named?: Dict) => Value {
+  functions: Record<string, JinjaBuiltin>,
+): (name: string, value: JinjaValue, args: JinjaValue[], named?: Dict) => JinjaValue {
   const byName = new Map(
     Object.entries(functions).flatMap(([key, run]) => {
       const [names, parameters = ''] = key.split(/[()]/);
@@ -63,7 +63,11 @@ function table(
   };
 }
 
-function calculate(left: Value, right: Value, operation: (a: number, b: number) => number): Value {
+function calculate(
+  left: JinjaValue,
+  right: JinjaValue,
+  operation: (a: number, b: number) => number,
+): JinjaValue {
   const result = operation(toNumber(left), toNumber(right));
   if (!(Math.abs(result) <= Number.MAX_SAFE_INTEGER)) unsupported('a calculation');
   return left instanceof Float || right instanceof Float || !Number.isInteger(result)
@@ -71,7 +75,7 @@ function calculate(left: Value, right: Value, operation: (a: number, b: number) 
     : result;
 }
 
-function multiply(left: Value, right: Value): Value {
+function multiply(left: JinjaValue, right: JinjaValue): JinjaValue {
   if (isNumber(left))
     return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
   const count = Math.max(0, toNumber(right));
@@ -80,7 +84,7 @@ function multiply(left: Value, right: Value): Value {
   return typeof left === 'string' ? left.repeat(count) : Array(count).fill(toList(left)).flat();
 }
 
-function format(text: Value, ...args: Value[]): string {
+function format(text: JinjaValue, ...args: JinjaValue[]): string {
   const result = toText(text).replace(/%(?:0(\d))?(.)/g, (_, width = 0, kind) => {
     if (kind === '%') return '%';
     if (kind === 's') return toText(args.shift());
@@ -91,7 +95,7 @@ function format(text: Value, ...args: Value[]): string {
   return args.length === 0 ? result : unsupported('a format');
 }
 
-const COMPARISONS: Record<string, Builtin> = {
+const COMPARISONS: Record<string, JinjaBuiltin> = {
   '== = eq equalto': areEqual,
   '!= ne': (left, right) => !areEqual(left, right),
   '< lt': (left, right) => compare(left, right) < 0,
@@ -121,7 +125,7 @@ export const applyOperator = table('sign', {
       : calculate(left, right, (a, b) => ((a % b) + b) % b),
 });
 
-function compareVersions(left: Value, right: Value, operator: Value = '=='): Value {
+function compareVersions(left: JinjaValue, right: JinjaValue, operator: JinjaValue = '=='): JinjaValue {
   if (![left, right].every((each) => /\d/.test(toText(each)))) unsupported('a version');
   return applyOperator(
     toText(operator),
@@ -155,48 +159,58 @@ export const applyTest = table('test', {
   changed: (result) => memberOf(result, 'changed'),
 });
 
-const lengthOf = (value: Value): number =>
+const lengthOf = (value: JinjaValue): number =>
   (typeof value === 'string' || value === BLANK ? toText(value) : toList(value)).length;
-const withoutCase = (item: Value): Value => (typeof item === 'string' ? item.toLowerCase() : item);
+const withoutCase = (item: JinjaValue): JinjaValue => (typeof item === 'string' ? item.toLowerCase() : item);
 
-function unique(items: Value[], keyOf = (item: Value): Value => item): Value[] {
+function unique(items: JinjaValue[], keyOf = (item: JinjaValue): JinjaValue => item): JinjaValue[] {
   const keys = items.map(keyOf);
   return items.filter((_, index) => !contains(keys.slice(0, index), keys[index]!));
 }
 
-const pairsOf = (value: Value): Value[] => [...toDict(value)];
+const pairsOf = (value: JinjaValue): JinjaValue[] => [...toDict(value)];
 
-export const flatten = (value: Value, levels: Value = Infinity): Value[] =>
+export const flatten = (value: JinjaValue, levels: JinjaValue = Infinity): JinjaValue[] =>
   toList(value).flatMap((item) =>
     Array.isArray(item) && toNumber(levels) > 0 ? flatten(item, toNumber(levels) - 1) : [item],
   );
 
-function attributeOf(item: Value, path: Value): Value {
+function attributeOf(item: JinjaValue, path: JinjaValue): JinjaValue {
   if (toText(path).includes(',')) unsupported('a list of attributes');
   const keys = path === null ? [] : toText(path).split('.');
   return attempt(() =>
-    keys.map((key): Value => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item),
+    keys.map((key): JinjaValue => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item),
   );
 }
 
-function select(keeps: boolean, items: Value, path: Value, [test = 'truthy', ...args]: Value[]): Value {
+function select(
+  keeps: boolean,
+  items: JinjaValue,
+  path: JinjaValue,
+  [test = 'truthy', ...args]: JinjaValue[],
+): JinjaValue {
   return toList(items).filter((item) => applyTest(toText(test), attributeOf(item, path), args) === keeps);
 }
 
-function sort(items: Value, reverse: Value = false, keepsCase: Value = false, path: Value = null): Value[] {
-  const keyOf = (item: Value): Value =>
+function sort(
+  items: JinjaValue,
+  reverse: JinjaValue = false,
+  keepsCase: JinjaValue = false,
+  path: JinjaValue = null,
+): JinjaValue[] {
+  const keyOf = (item: JinjaValue): JinjaValue =>
     keepsCase ? attributeOf(item, path) : withoutCase(attributeOf(item, path));
   return toList(items).toSorted((a, b) => compare(keyOf(a), keyOf(b)) * (isTrue(reverse) ? -1 : 1));
 }
 
-function parseNumber(value: Value, fallback: Value = 0): number {
+function parseNumber(value: JinjaValue, fallback: JinjaValue = 0): number {
   if (isNumber(value)) return toNumber(value);
   if (value === BLANK) return assume(toNumber(fallback));
   const text = toText(value).replace(/(?<=\d)_(?=\d)/g, '');
   return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?\s*$/i.test(text) ? Number(text) : toNumber(fallback);
 }
 
-function round(value: Value, precision: Value = 0, method: Value = 'common'): Value {
+function round(value: JinjaValue, precision: JinjaValue = 0, method: JinjaValue = 'common'): JinjaValue {
   const scale = 10 ** toNumber(precision);
   const scaled = toNumber(value) * scale;
   if (method === 'ceil' || method === 'floor') return new Float(Math[method](scaled) / scale);
@@ -206,7 +220,7 @@ function round(value: Value, precision: Value = 0, method: Value = 'common'): Va
   return value instanceof Float ? new Float(rounded / scale) : rounded / scale;
 }
 
-function combine(base: Value, added: Value, isRecursive: boolean): Mapping {
+function combine(base: JinjaValue, added: JinjaValue, isRecursive: boolean): Mapping {
   const result = new Map(toDict(base));
   for (const [written, value] of toDict(added)) {
     const key = keyIn(result, written);
@@ -219,7 +233,7 @@ function combine(base: Value, added: Value, isRecursive: boolean): Mapping {
   return result;
 }
 
-function split(text: Value, separator: Value = null, limit: Value = null): string[] {
+function split(text: JinjaValue, separator: JinjaValue = null, limit: JinjaValue = null): string[] {
   if (separator === null) return limit === null ? (toText(text).match(/\S+/g) ?? []) : unsupported('a split');
   if (separator === '') unsupported('a split');
   const parts = toText(text).split(toText(separator));
@@ -227,7 +241,7 @@ function split(text: Value, separator: Value = null, limit: Value = null): strin
   return rest.length === 0 ? parts : [...parts, rest.join(toText(separator))];
 }
 
-const TEXT_FUNCTIONS: Record<string, Builtin> = {
+const TEXT_FUNCTIONS: Record<string, JinjaBuiltin> = {
   lower: (text) => toText(text).toLowerCase(),
   upper: (text) => toText(text).toUpperCase(),
   'trim strip': (text) => toText(text).trim(),
@@ -304,7 +318,12 @@ const applyPlainFilter = table('filter', {
   },
 });
 
-export function applyFilter(name: string, value: Value, args: Value[], named: Dict = new Map()): Value {
+export function applyFilter(
+  name: string,
+  value: JinjaValue,
+  args: JinjaValue[],
+  named: Dict = new Map(),
+): JinjaValue {
   if (name.startsWith('is not ')) return !applyTest(name.slice('is not '.length), value, args, named);
   if (name.startsWith('is ')) return applyTest(name.slice('is '.length), value, args, named);
   if (name !== 'default' && name !== 'd') known(value);
@@ -347,14 +366,14 @@ export const applyMethod = table('method', {
   },
 });
 
-function range(args: Value[]): Value {
+function range(args: JinjaValue[]): JinjaValue {
   const [start = 0, end = 0, step = 1] = (args.length === 1 ? [0, ...args] : args).map(toNumber);
   const length = Math.ceil((end - start) / step);
   countLength(length);
   return Array.from({ length }, (_, index) => start + index * step);
 }
 
-const newDict = (args: Value[], named: Dict): Value => combine(args[0] ?? new Map(), named, false);
+const newDict = (args: JinjaValue[], named: Dict): JinjaValue => combine(args[0] ?? new Map(), named, false);
 
 export const GLOBALS: Dict = dictOf({
   true: true,

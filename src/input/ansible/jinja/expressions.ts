@@ -2,7 +2,7 @@
 import { assume } from './assumptions.ts';
 import { applyFilter, applyMethod, applyOperator, GLOBALS } from './builtins.ts';
 import { countLength, countSteps, nested } from './limits.ts';
-import type { Call, Node } from './syntax.ts';
+import type { JinjaCall, JinjaNode } from './syntax.ts';
 import {
   attempt,
   BLANK,
@@ -11,8 +11,8 @@ import {
   derived,
   Float,
   isTrue,
+  type JinjaValue,
   known,
-  type Lookup,
   memberOf,
   onlyText,
   toList,
@@ -21,17 +21,18 @@ import {
   Undefined,
   Unknown,
   unsupported,
-  type Value,
+  type VariableLookup,
 } from './values.ts';
 
-export const nameOf = (node: Node): string =>
+export const nameOf = (node: JinjaNode): string =>
   node.type === 'Identifier' ? node.value : unsupported('a name');
 
 /** Returns an unknown value instead of throwing it. */
-export const tryEvaluate = (node: Node, lookup: Lookup): Value => attempt(() => evaluate(node, lookup));
+export const tryEvaluate = (node: JinjaNode, lookup: VariableLookup): JinjaValue =>
+  attempt(() => evaluate(node, lookup));
 
 /** `a and b` is false if either is, even if the other is unknown. */
-export function decide(node: Node, lookup: Lookup): boolean | Unknown {
+export function decide(node: JinjaNode, lookup: VariableLookup): boolean | Unknown {
   if (node.type === 'Identifier') return attempt(() => isTrue(tryEvaluate(node, lookup), node.value));
   if (node.type !== 'BinaryExpression' || !['and', 'or'].includes(node.operator.value))
     return attempt(() => isTrue(evaluate(node, lookup)));
@@ -42,8 +43,8 @@ export function decide(node: Node, lookup: Lookup): boolean | Unknown {
   return right !== decisive && left instanceof Unknown ? left : right;
 }
 
-function argumentsOf(nodes: readonly Node[], lookup: Lookup): [Value[], Dict] {
-  const args: Value[] = [];
+function argumentsOf(nodes: readonly JinjaNode[], lookup: VariableLookup): [JinjaValue[], Dict] {
+  const args: JinjaValue[] = [];
   const named: Dict = new Map();
   for (const node of nodes) {
     if (node.type === 'KeywordArgumentExpression') named.set(node.key.value, tryEvaluate(node.value, lookup));
@@ -52,7 +53,7 @@ function argumentsOf(nodes: readonly Node[], lookup: Lookup): [Value[], Dict] {
   return [args, named];
 }
 
-function call({ callee, args }: Call, lookup: Lookup): Value {
+function call({ callee, args }: JinjaCall, lookup: VariableLookup): JinjaValue {
   if (callee.type === 'MemberExpression')
     return applyMethod(
       nameOf(callee.property),
@@ -64,7 +65,10 @@ function call({ callee, args }: Call, lookup: Lookup): Value {
   return nested(() => callable(...argumentsOf(args, lookup)));
 }
 
-function member({ object, property, computed }: Node & { type: 'MemberExpression' }, lookup: Lookup): Value {
+function member(
+  { object, property, computed }: JinjaNode & { type: 'MemberExpression' },
+  lookup: VariableLookup,
+): JinjaValue {
   const value = evaluate(object, lookup);
   if (property.type === 'Identifier' && !computed) return memberOf(value, property.value);
   if (property.type !== 'SliceExpression') {
@@ -83,13 +87,16 @@ function member({ object, property, computed }: Node & { type: 'MemberExpression
 }
 
 /** Jinja binds ~ before + and -, and the library after them. That agrees only for texts. */
-function concatenate(sign: string, left: Node, right: Node, lookup: Lookup): Value {
+function concatenate(sign: string, left: JinjaNode, right: JinjaNode, lookup: VariableLookup): JinjaValue {
   const [first, second] = [left, right].map((each) => tryEvaluate(each, lookup));
   const followsSum = sign !== '~' && left.type === 'BinaryExpression' && /^[-+]$/.test(left.operator.value);
   return (followsSum ? onlyText(first!) : toText(first)) + toText(second);
 }
 
-function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, lookup: Lookup): Value {
+function binary(
+  { operator, left, right }: JinjaNode & { type: 'BinaryExpression' },
+  lookup: VariableLookup,
+): JinjaValue {
   if (operator.value.startsWith('~')) return concatenate(operator.value, left, right, lookup);
   const first = evaluate(left, lookup);
   if (operator.value === 'and') return isTrue(first) ? evaluate(right, lookup) : first;
@@ -101,16 +108,16 @@ function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, 
     left.type === 'BinaryExpression' && [operator, left.operator].every(({ value }) => /[<=>]/.test(value));
   if (isChain && typeof second !== 'boolean')
     return first && applyOperator(operator.value, evaluate(left.right, lookup), [second]);
-  const operandOf = (value: Value): Value =>
+  const operandOf = (value: JinjaValue): JinjaValue =>
     value === BLANK && /^[+*%]$/.test(operator.value) ? assume('') : value;
   return applyOperator(operator.value, operandOf(first), [operandOf(second)]);
 }
 
-function compute(node: Node, lookup: Lookup): Value {
+function compute(node: JinjaNode, lookup: VariableLookup): JinjaValue {
   switch (node.type) {
     case 'StringLiteral':
     case 'IntegerLiteral':
-      return node.value as Value;
+      return node.value as JinjaValue;
     case 'FloatLiteral':
       return new Float(node.value);
     case 'ArrayLiteral':
@@ -150,7 +157,7 @@ function compute(node: Node, lookup: Lookup): Value {
   }
 }
 
-export function evaluate(node: Node, lookup: Lookup): Value {
+export function evaluate(node: JinjaNode, lookup: VariableLookup): JinjaValue {
   countSteps();
   const result = attempt(() => compute(node, lookup));
   const isStored = (node.type === 'CallExpression' ? node.callee : node).type === 'Identifier';

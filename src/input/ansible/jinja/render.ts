@@ -2,7 +2,7 @@
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { decide, evaluate, nameOf, tryEvaluate } from './expressions.ts';
 import { countLength, countSteps, LimitError, nested, setPosition } from './limits.ts';
-import { type Node, parseTemplate, type SyntaxOptions } from './syntax.ts';
+import { type JinjaNode, parseTemplate, type SyntaxOptions } from './syntax.ts';
 import {
   attempt,
   type Callable,
@@ -10,9 +10,9 @@ import {
   derived,
   dictOf,
   isTrue,
+  type JinjaValue,
   joinTexts,
   known,
-  type Lookup,
   memberOf,
   OMITTED,
   placeholderFor,
@@ -22,10 +22,10 @@ import {
   Undefined,
   Unknown,
   unknownContents,
-  type Value,
+  type VariableLookup,
 } from './values.ts';
 
-export interface Line {
+export interface RenderedLine {
   text: string;
   at: Position;
   /** Set if the real file may lack the line, or a part of it. */
@@ -39,42 +39,43 @@ export interface SourceFile {
   readonly text: string;
 }
 
-interface Output {
-  readonly lines: Line[];
+interface RenderBuffer {
+  readonly lines: RenderedLine[];
   /** If set, it collects what is printed, in place of `lines`. */
-  readonly values?: Value[];
+  readonly values?: JinjaValue[];
   length: number;
   at: Position;
 }
 
 interface Frame {
-  readonly output: Output;
+  readonly output: RenderBuffer;
   /** Unset for a template in a YAML value. */
   readonly start?: Position;
   readonly open?: (name: string) => SourceFile;
   /** Innermost first. */
   readonly locals: readonly Dict[];
-  readonly variables: Lookup;
+  readonly variables: VariableLookup;
   readonly dependsOn?: Unknown | undefined;
 }
 
 const OUTPUT_LENGTH_MAX = 1_000_000;
 
-function newOutput(at: Position = { file: '', line: 1, column: 1 }): Output {
+function newOutput(at: Position = { file: '', line: 1, column: 1 }): RenderBuffer {
   return { lines: [{ text: '', at }], length: 0, at };
 }
 
-export const textOfLines = (lines: readonly Line[]): string => lines.map(({ text }) => text).join('\n');
+export const textOfLines = (lines: readonly RenderedLine[]): string =>
+  lines.map(({ text }) => text).join('\n');
 const withLocals = (frame: Frame): Frame => ({ ...frame, locals: [new Map(), ...frame.locals] });
 
-function lookupIn({ locals, variables }: Frame): Lookup {
+function lookupIn({ locals, variables }: Frame): VariableLookup {
   return (name) => {
     const owner = locals.find((each) => each.has(name));
     return owner === undefined ? variables(name) : owner.get(name);
   };
 }
 
-function write(value: Value, { output, dependsOn }: Frame, isSource = false): void {
+function write(value: JinjaValue, { output, dependsOn }: Frame, isSource = false): void {
   if (output.values !== undefined) {
     output.values.push(dependsOn === undefined ? value : derived(dependsOn));
     return;
@@ -98,14 +99,14 @@ function write(value: Value, { output, dependsOn }: Frame, isSource = false): vo
 }
 
 /** As in Ansible, a value that is the only output keeps its type, and no output is `None`. */
-function capture(body: readonly Node[], frame: Frame): Value {
-  const values: Value[] = [];
+function capture(body: readonly JinjaNode[], frame: Frame): JinjaValue {
+  const values: JinjaValue[] = [];
   run(body, { ...frame, output: { ...newOutput(), values }, dependsOn: undefined });
   if (values.length <= 1) return known(values[0] ?? null);
   return known(derived(attempt(() => joinTexts(values.filter((each) => each !== OMITTED).map(toText), ''))));
 }
 
-function assign(target: Node, value: Value, frame: Frame): void {
+function assign(target: JinjaNode, value: JinjaValue, frame: Frame): void {
   if (target.type === 'TupleLiteral') {
     for (const [index, each] of target.value.entries())
       assign(
@@ -121,7 +122,7 @@ function assign(target: Node, value: Value, frame: Frame): void {
 const CHANGING_METHOD = /^(?:append|update|extend|insert|pop|popitem|remove|setdefault|sort|reverse|clear)$/;
 
 /** The expressions of the lists and mappings that an expression may change. */
-function changedBy(node: Node): Node[] {
+function changedBy(node: JinjaNode): JinjaNode[] {
   const inner = Object.values(node)
     .flat()
     .flatMap((each) => (each?.type === undefined ? [] : changedBy(each)));
@@ -130,7 +131,7 @@ function changedBy(node: Node): Node[] {
 }
 
 /** A list or mapping becomes unknown after a change that is uncertain or not evaluated. */
-function evaluateWithEffect(node: Node, frame: Frame, compute = tryEvaluate): Value {
+function evaluateWithEffect(node: JinjaNode, frame: Frame, compute = tryEvaluate): JinjaValue {
   const value = compute(node, lookupIn(frame));
   const unknown = value instanceof Unknown ? value : frame.dependsOn;
   if (unknown === undefined) return value;
@@ -140,8 +141,8 @@ function evaluateWithEffect(node: Node, frame: Frame, compute = tryEvaluate): Va
   return value;
 }
 
-function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For' }, frame: Frame): void {
-  const frameFor = (item: Value): Frame => {
+function runLoop({ loopvar, iterable, body, defaultBlock }: JinjaNode & { type: 'For' }, frame: Frame): void {
+  const frameFor = (item: JinjaValue): Frame => {
     const inner = withLocals(frame);
     assign(loopvar, item, inner);
     return inner;
@@ -179,7 +180,7 @@ function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For'
   }
 }
 
-function macroOf({ args: parameters, body }: Node & { type: 'Macro' }, frame: Frame): Callable {
+function macroOf({ args: parameters, body }: JinjaNode & { type: 'Macro' }, frame: Frame): Callable {
   return (args, named) => {
     const inner = withLocals(frame);
     for (const [index, parameter] of parameters.entries()) {
@@ -194,7 +195,7 @@ function macroOf({ args: parameters, body }: Node & { type: 'Macro' }, frame: Fr
   };
 }
 
-function print(node: Node, frame: Frame): void {
+function print(node: JinjaNode, frame: Frame): void {
   const value = attempt(() => {
     const isInclude =
       node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.value === 'include';
@@ -207,7 +208,7 @@ function print(node: Node, frame: Frame): void {
   if (value !== null) write(value, frame);
 }
 
-function run(body: readonly Node[], frame: Frame): void {
+function run(body: readonly JinjaNode[], frame: Frame): void {
   for (const node of body) {
     countSteps();
     if (node.type === 'StringLiteral' && typeof node.value !== 'string') {
@@ -236,10 +237,10 @@ function run(body: readonly Node[], frame: Frame): void {
 export function renderLines(
   source: string,
   at: Position,
-  variables: Lookup,
+  variables: VariableLookup,
   open: (name: string) => SourceFile,
   options: SyntaxOptions = {},
-): Line[] {
+): RenderedLine[] {
   const [header = ''] = /^#jinja2:.*\n/.exec(source) ?? [];
   const start = { ...at, line: at.line + Number(header !== '') };
   const output = newOutput(start);
@@ -255,11 +256,11 @@ export function renderLines(
   return result instanceof Unknown ? [{ text: placeholderFor(result), at: output.at }] : output.lines;
 }
 
-const isEmptyText = (node: Node): boolean =>
+const isEmptyText = (node: JinjaNode): boolean =>
   node.type === 'StringLiteral' && typeof node.value !== 'string' && node.value.text === '';
 
 /** Renders a YAML value. Jinja drops a final newline, which Ansible gives back to a text. */
-export function renderValue(source: string, variables: Lookup): Value {
+export function renderValue(source: string, variables: VariableLookup): JinjaValue {
   if (!/\{[{%#]/.test(source)) return source;
   const body = parseTemplate(source.replace(/\n$/, ''), { keepsBackslashes: true });
   const value = capture(body, { output: newOutput(), locals: [new Map()], variables });
@@ -267,7 +268,7 @@ export function renderValue(source: string, variables: Lookup): Value {
 }
 
 /** Evaluates the text of a `when`. */
-export function decideCondition(condition: string, variables: Lookup): boolean | Unknown {
+export function decideCondition(condition: string, variables: VariableLookup): boolean | Unknown {
   return attempt(() => {
     const body = parseTemplate(`{{ ${toText(renderValue(condition, variables))} }}`, {});
     return decide(body.find((node) => !isEmptyText(node))!, variables);

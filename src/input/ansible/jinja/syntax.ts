@@ -14,34 +14,34 @@ interface SourceText {
   readonly line: number;
 }
 
-interface Token {
+interface JinjaToken {
   readonly type: string;
   readonly value: string | SourceText;
 }
 
 type Name = { type: 'Identifier'; value: string };
-export type Call = { type: 'CallExpression'; callee: Node; args: Node[] };
+export type JinjaCall = { type: 'CallExpression'; callee: JinjaNode; args: JinjaNode[] };
 
 /** The nodes of the library's syntax tree that are evaluated. It does not export their types. */
-export type Node =
+export type JinjaNode =
   | Name
-  | Call
+  | JinjaCall
   | { type: 'StringLiteral'; value: string | SourceText }
   | { type: 'IntegerLiteral' | 'FloatLiteral'; value: number }
-  | { type: 'ArrayLiteral' | 'TupleLiteral'; value: Node[] }
-  | { type: 'ObjectLiteral'; value: Map<Node, Node> }
-  | { type: 'MemberExpression'; object: Node; property: Node; computed: boolean }
-  | { type: 'SliceExpression'; start?: Node; stop?: Node; step?: Node }
-  | { type: 'KeywordArgumentExpression'; key: Name; value: Node }
-  | { type: 'BinaryExpression'; operator: { value: string }; left: Node; right: Node }
-  | { type: 'UnaryExpression'; operator: { value: string }; argument: Node }
-  | { type: 'FilterExpression'; operand: Node; filter: Node }
-  | { type: 'SelectExpression'; lhs: Node; test: Node }
-  | { type: 'Ternary'; condition: Node; trueExpr: Node; falseExpr: Node }
-  | { type: 'If'; test: Node; body: Node[]; alternate: Node[] }
-  | { type: 'For'; loopvar: Node; iterable: Node; body: Node[]; defaultBlock: Node[] }
-  | { type: 'Set'; assignee: Node; value: Node | null; body: Node[] }
-  | { type: 'Macro'; name: Name; args: Node[]; body: Node[] };
+  | { type: 'ArrayLiteral' | 'TupleLiteral'; value: JinjaNode[] }
+  | { type: 'ObjectLiteral'; value: Map<JinjaNode, JinjaNode> }
+  | { type: 'MemberExpression'; object: JinjaNode; property: JinjaNode; computed: boolean }
+  | { type: 'SliceExpression'; start?: JinjaNode; stop?: JinjaNode; step?: JinjaNode }
+  | { type: 'KeywordArgumentExpression'; key: Name; value: JinjaNode }
+  | { type: 'BinaryExpression'; operator: { value: string }; left: JinjaNode; right: JinjaNode }
+  | { type: 'UnaryExpression'; operator: { value: string }; argument: JinjaNode }
+  | { type: 'FilterExpression'; operand: JinjaNode; filter: JinjaNode }
+  | { type: 'SelectExpression'; lhs: JinjaNode; test: JinjaNode }
+  | { type: 'Ternary'; condition: JinjaNode; trueExpr: JinjaNode; falseExpr: JinjaNode }
+  | { type: 'If'; test: JinjaNode; body: JinjaNode[]; alternate: JinjaNode[] }
+  | { type: 'For'; loopvar: JinjaNode; iterable: JinjaNode; body: JinjaNode[]; defaultBlock: JinjaNode[] }
+  | { type: 'Set'; assignee: JinjaNode; value: JinjaNode | null; body: JinjaNode[] }
+  | { type: 'Macro'; name: Name; args: JinjaNode[]; body: JinjaNode[] };
 
 export interface SyntaxOptions {
   readonly trimsBlocks?: boolean;
@@ -68,7 +68,7 @@ const TAGS = new RegExp(
 );
 
 /** The library's tests take no arguments, so `x is not in y` becomes a call of the filter "is not in". */
-function withTestsAsFilters(tokens: Token[]): Token[] {
+function withTestsAsFilters(tokens: JinjaToken[]): JinjaToken[] {
   const isWord = (index: number, word: string): boolean =>
     tokens[index]?.type === 'Identifier' && tokens[index].value === word;
   for (let index = 0; index < tokens.length; index++) {
@@ -90,7 +90,7 @@ function withTestsAsFilters(tokens: Token[]): Token[] {
 }
 
 /** The tree has no brackets, so a ~ that follows a + or - within the same ones becomes `~+`. */
-function withSumsMarked(tokens: Token[]): Token[] {
+function withSumsMarked(tokens: JinjaToken[]): JinjaToken[] {
   const hasSum = [false];
   return tokens.map((token) => {
     if (token.type.startsWith('Open')) hasSum.push(false);
@@ -109,7 +109,7 @@ const NUMBERS = new RegExp(String.raw`${STRING}|\b(\d+[_a-z]\w*)`, 'gis');
 const decimalOf = (number: string): string =>
   /^[\d_]+$/.test(number) ? number.replaceAll('_', '') : unsupported('a number');
 
-function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] {
+function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): JinjaToken[] {
   const isOutput = tag.startsWith('{{');
   const escapes = isOutput && keepsBackslashes ? /\\/g : /\\./g;
   const code = tag
@@ -124,7 +124,7 @@ function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] 
   return withSumsMarked(withTestsAsFilters(loadLibrary().tokenize(source)));
 }
 
-function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
+function* tokensOf(source: string, options: SyntaxOptions): Generator<JinjaToken> {
   let end = 0;
   let line = 0;
   let previous = '';
@@ -157,17 +157,17 @@ function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
 }
 
 /** Each host renders the same templates. */
-const parseOnce = memoizeText((json): Node[] => {
+const parseOnce = memoizeText((json): JinjaNode[] => {
   const [source, options] = JSON.parse(json) as [string, SyntaxOptions];
   const { parse } = loadLibrary();
   try {
-    return parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[];
+    return parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as JinjaNode[];
   } catch {
     return unsupported('Jinja syntax');
   }
 });
 
-export function parseTemplate(source: string, options: SyntaxOptions): Node[] {
+export function parseTemplate(source: string, options: SyntaxOptions): JinjaNode[] {
   countLength(source.length);
   return parseOnce(JSON.stringify([source, options]));
 }

@@ -31,7 +31,7 @@ export const storedValue = (subject: string, source: string): Unknown =>
   new Unknown(subject, undefined, createHash('sha256').update(source).digest('hex'));
 
 /** What a template makes of a stored value is another value. */
-export function derived(value: Value): Value {
+export function derived(value: JinjaValue): JinjaValue {
   if (!(value instanceof Unknown) || [undefined, RECURSIVE_SOURCE].includes(value.sourceId)) return value;
   return new Unknown(value.subject, value.variable);
 }
@@ -61,35 +61,35 @@ export class Float {
   }
 }
 
-export type Lookup = (name: string) => Value | undefined;
+export type VariableLookup = (name: string) => JinjaValue | undefined;
 
 /** A mapping whose values are computed on access, such as the variables of a host. */
 export class LazyDict {
-  readonly get: Lookup;
+  readonly get: VariableLookup;
 
-  constructor(get: Lookup) {
+  constructor(get: VariableLookup) {
     this.get = get;
   }
 }
 
-export type Dict = Map<string, Value>;
+export type Dict = Map<string, JinjaValue>;
 /** In a value, a key may also be a number or a boolean. */
-export type Mapping = Map<Value, Value>;
-export type Callable = (args: Value[], named: Dict) => Value;
-export type Value =
+export type Mapping = Map<JinjaValue, JinjaValue>;
+export type Callable = (args: JinjaValue[], named: Dict) => JinjaValue;
+export type JinjaValue =
   | null
   | boolean
   | number
   | string
   | Float
-  | Value[]
+  | JinjaValue[]
   | Mapping
   | LazyDict
   | Callable
   | Marker
   | Unknown;
 
-export const dictOf = (fields: Record<string, Value>): Dict => new Map(Object.entries(fields));
+export const dictOf = (fields: Record<string, JinjaValue>): Dict => new Map(Object.entries(fields));
 
 /** Marks an unknown part of a text, with characters of the private use area. */
 export const placeholderFor = ({ subject, variable = '', sourceId = '' }: Unknown): string =>
@@ -113,7 +113,7 @@ export function attempt<Result>(work: () => Result): Result | Unknown {
 /** The lists and mappings after a change that is uncertain or not evaluated. */
 export const unknownContents = new WeakMap<object, Unknown>();
 
-export function known(value: Value | undefined): Value {
+export function known(value: JinjaValue | undefined): JinjaValue {
   if (value === undefined) throw new Undefined('an item that is not defined');
   if (value instanceof Unknown) throw value;
   if (unknownContents.has(value as object)) throw unknownContents.get(value as object);
@@ -125,7 +125,7 @@ export function unsupported(subject: string): never {
 }
 
 /** `variable` is the one that has the value. */
-export function isTrue(value: Value | undefined, variable?: string): boolean {
+export function isTrue(value: JinjaValue | undefined, variable?: string): boolean {
   if (typeof value === 'string' && /^false$/i.test(value))
     throw new Unknown('the text False, which older versions of Ansible may make a boolean', variable);
   if (value === BLANK) return false;
@@ -135,24 +135,25 @@ export function isTrue(value: Value | undefined, variable?: string): boolean {
 }
 
 /** Ansible's reading of a boolean option. */
-export const isYes = (value: Value | undefined): boolean => /^(?:yes|on|true|1)$/i.test(toText(value ?? ''));
+export const isYes = (value: JinjaValue | undefined): boolean =>
+  /^(?:yes|on|true|1)$/i.test(toText(value ?? ''));
 
-export const isNumber = (value: Value | undefined): boolean =>
+export const isNumber = (value: JinjaValue | undefined): boolean =>
   typeof value === 'number' || typeof value === 'boolean' || value instanceof Float;
 
-export function toNumber(value: Value | undefined): number {
+export function toNumber(value: JinjaValue | undefined): number {
   if (!isNumber(known(value))) unsupported('a calculation');
   return value instanceof Float ? value.value : Number(value);
 }
 
-export function toList(value: Value | undefined): Value[] {
+export function toList(value: JinjaValue | undefined): JinjaValue[] {
   const items = value instanceof Map ? [...value.keys()] : known(value);
   if (!Array.isArray(items)) unsupported('a list');
   countSteps(items.length);
   return items;
 }
 
-export function toDict(value: Value | undefined): Mapping {
+export function toDict(value: JinjaValue | undefined): Mapping {
   const dict = known(value);
   return dict instanceof Map ? dict : unsupported('a mapping');
 }
@@ -163,13 +164,13 @@ export function joinTexts(texts: readonly string[], separator: string): string {
 }
 
 /** Python would escape some characters, and Ansible drop an omitted item. */
-function quoted(value: Value): string {
+function quoted(value: JinjaValue): string {
   if (value instanceof Marker) return assume(value.text);
   if (typeof value !== 'string') return toText(value);
   return /['\\\n\t]/.test(value) ? assume(`'${value}'`) : `'${value}'`;
 }
 
-export function toText(given: Value | undefined): string {
+export function toText(given: JinjaValue | undefined): string {
   if (given instanceof Marker) return given.text;
   const value = known(given);
   countSteps();
@@ -183,9 +184,10 @@ export function toText(given: Value | undefined): string {
 }
 
 /** For a place where Ansible takes nothing but a text. */
-export const onlyText = (value: Value): string => (typeof value === 'string' ? value : assume(toText(value)));
+export const onlyText = (value: JinjaValue): string =>
+  typeof value === 'string' ? value : assume(toText(value));
 
-export function areEqual(left: Value | undefined, right: Value | undefined): boolean {
+export function areEqual(left: JinjaValue | undefined, right: JinjaValue | undefined): boolean {
   countSteps();
   if (isNumber(left) && isNumber(right)) return toNumber(left) === toNumber(right);
   if (Array.isArray(left) && Array.isArray(right))
@@ -203,14 +205,14 @@ export function areEqual(left: Value | undefined, right: Value | undefined): boo
   return known(left) === known(right);
 }
 
-export function compare(left: Value, right: Value): number {
+export function compare(left: JinjaValue, right: JinjaValue): number {
   if (typeof left === 'string' && typeof right === 'string')
     return Number(left > right) - Number(left < right);
   return toNumber(left) - toNumber(right);
 }
 
 /** The value of a text without quotes. Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
-export function fromPlainText(text: string): Value {
+export function fromPlainText(text: string): JinjaValue {
   if (/^(?:[Yy]es|YES|[Oo]n|ON|[Tt]rue|TRUE)$/.test(text)) return true;
   if (/^(?:[Nn]o|NO|[Oo]ff|OFF|[Ff]alse|FALSE)$/.test(text)) return false;
   if (/^(?:~|[Nn]ull|NULL)$/.test(text)) return null;
@@ -224,20 +226,20 @@ export function fromPlainText(text: string): Value {
 }
 
 /** `key`, or the one of the mapping that equals it. In Python, 1, 1.0 and True are one key. */
-export function keyIn(mapping: Mapping, key: Value): Value {
+export function keyIn(mapping: Mapping, key: JinjaValue): JinjaValue {
   if (!isNumber(known(key)) || mapping.has(key)) return key;
   return [...mapping.keys()].find((each) => isNumber(each) && toNumber(each) === toNumber(key)) ?? key;
 }
 
 /** Ansible finds no item with a key of another type, such as `x.off` for `off: 1`. It is assumed to be meant. */
-function itemOf(mapping: Mapping, key: Value): Value | undefined {
+function itemOf(mapping: Mapping, key: JinjaValue): JinjaValue | undefined {
   const item = mapping.get(keyIn(mapping, key));
   if (item !== undefined) return item;
   const meant = keyIn(mapping, typeof key === 'string' ? fromPlainText(key) : toText(key));
   return mapping.has(meant) ? assume(mapping.get(meant)) : undefined;
 }
 
-export function contains(container: Value | undefined, item: Value): boolean {
+export function contains(container: JinjaValue | undefined, item: JinjaValue): boolean {
   if (typeof container === 'string') return container.includes(onlyText(item));
   if (container instanceof Map) return itemOf(container, item) !== undefined;
   if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
@@ -246,8 +248,8 @@ export function contains(container: Value | undefined, item: Value): boolean {
   return items.some((each) => areEqual(each, item));
 }
 
-export function memberOf(object: Value, key: Value): Value {
-  let member: Value | undefined;
+export function memberOf(object: JinjaValue, key: JinjaValue): JinjaValue {
+  let member: JinjaValue | undefined;
   known(object);
   if (object instanceof Map) member = itemOf(object, key);
   else if (object instanceof LazyDict) member = object.get(toText(key));
@@ -259,7 +261,7 @@ export function memberOf(object: Value, key: Value): Value {
 
 /** Calls `use` with a regular expression in Python's syntax. */
 export function withRegex<Result>(
-  pattern: Value | undefined,
+  pattern: JinjaValue | undefined,
   flags: string,
   use: (regex: RegExp) => Result,
 ): Result {
@@ -299,7 +301,7 @@ export function replaceMatches(text: string, regex: RegExp, replacement: string)
   return result + text.slice(end);
 }
 
-export function isDefined(value: Value | undefined): boolean {
+export function isDefined(value: JinjaValue | undefined): boolean {
   if (value === undefined || value === BLANK || value instanceof Undefined) return false;
   known(value);
   return true;

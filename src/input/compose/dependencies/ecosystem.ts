@@ -35,14 +35,14 @@ export function jsonAt(text: string, ...path: readonly string[]): unknown {
   }
 }
 
-type Table = Readonly<Record<string, unknown>>;
+type ManifestTable = Readonly<Record<string, unknown>>;
 
 /** Empty if the value is neither a table nor a list. */
-export const tableOf = (value: unknown): Table =>
-  typeof value === 'object' && value !== null ? (value as Table) : {};
+export const tableOf = (value: unknown): ManifestTable =>
+  typeof value === 'object' && value !== null ? (value as ManifestTable) : {};
 
 /** Empty if the text is not TOML. */
-export function parseToml(text: string): Table {
+export function parseToml(text: string): ManifestTable {
   try {
     return parse(text);
   } catch {

@@ -2,7 +2,7 @@
 import { compareVersions, matchesVersion } from '../../../../models/client/libraries/versions.ts';
 
 /** The versions from `min` up to but excluding `limit`. Null for no bound. */
-interface Interval {
+interface VersionInterval {
   readonly min: string | null;
   readonly limit: string | null;
 }
@@ -13,7 +13,7 @@ function after(version: string, length = version.split('.').length): string {
   return [...parts.slice(0, -1), parts.at(-1)! + 1].join('.');
 }
 
-function intervalOf(operator: string, version: string, isWildcard: boolean): Interval {
+function intervalOf(operator: string, version: string, isWildcard: boolean): VersionInterval {
   const parts = version.split('.');
   // Without a wildcard, pip's `==7` means 7.0 and not every 7.x.
   const exact = operator.startsWith('==') && !isWildcard && parts.length === 1 ? `${version}.0` : version;
@@ -50,11 +50,12 @@ function withOperators(range: string): string {
 const COMPARISON = /(?:^|[\s,])(===?|[<>!~]=|~>|[<>=^~]?)\s*v?(\d+(?:\.\d+)*)(\.[*x+])?/g;
 
 /** Null if the text names no version, as a URL or `latest` does. */
-function parseInterval(range: string): Interval | null {
+function parseInterval(range: string): VersionInterval | null {
   const intervals = [...withOperators(range.trim()).matchAll(COMPARISON)].map(
     ([, operator, version, wildcard]) => intervalOf(operator!, version!, wildcard !== undefined),
   );
-  const sorted = (key: keyof Interval) => intervals.flatMap((each) => each[key] ?? []).sort(compareVersions);
+  const sorted = (key: keyof VersionInterval) =>
+    intervals.flatMap((each) => each[key] ?? []).sort(compareVersions);
   const interval = { min: sorted('min').at(-1) ?? null, limit: sorted('limit')[0] ?? null };
   return interval.min === null && interval.limit === null ? null : interval;
 }
@@ -62,7 +63,7 @@ function parseInterval(range: string): Interval | null {
 const intervalsOf = (range: string) => range.split('||').flatMap((each) => parseInterval(each) ?? []);
 
 /** True if some release of a series, such as 7.4, lies in the interval. */
-function overlaps(series: string, { min, limit }: Interval): boolean {
+function overlaps(series: string, { min, limit }: VersionInterval): boolean {
   return (
     (min === null || compareVersions(after(series), min) > 0) &&
     (limit === null || compareVersions(series, limit) < 0)

@@ -1,9 +1,9 @@
 /** Reads `command` and `entrypoint`, splitting strings into arguments as Compose does. */
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
-import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
 import type { CommandArgs } from '../composeProject.ts';
 import type { ServiceContext } from './serviceContext.ts';
-import { isNull, textOf, type YamlScalar } from './yamlNodes.ts';
+import { isNull, textOf } from './yamlNodes.ts';
 
 interface SplitState {
   readonly words: string[];

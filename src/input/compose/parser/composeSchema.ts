@@ -8,10 +8,10 @@ import { child, type YamlEntry, type YamlMapping, type YamlNode } from '../../..
 import { listRedisComposeFiles } from './findFiles.ts';
 import { isNull } from './yamlNodes.ts';
 
-type Kind = 'text' | 'list' | 'mapping' | 'nothing';
+type SchemaKind = 'text' | 'list' | 'mapping' | 'nothing';
 
 /** Maps each allowed key to its allowed value kinds. */
-type Schema = ReadonlyMap<string, readonly Kind[]>;
+type Schema = ReadonlyMap<string, readonly SchemaKind[]>;
 
 /**
  * Builds a schema from entries such as `'text list': 'dns tmpfs'`, which give value kinds and the keys that
@@ -23,7 +23,7 @@ function schema(kinds: Readonly<Record<string, string>>): Schema {
       keys
         .trim()
         .split(/\s+/)
-        .map((key) => [key, allowed.split(' ') as Kind[]] as const),
+        .map((key) => [key, allowed.split(' ') as SchemaKind[]] as const),
     ),
   );
 }
@@ -120,14 +120,19 @@ const ITEMS: ReadonlyMap<string, Schema | null> = new Map([
   ['volumes', VOLUME_ITEM],
 ]);
 
-function kindOf(node: YamlNode): Kind {
+function kindOf(node: YamlNode): SchemaKind {
   if (isNull(node)) return 'nothing';
   return node.kind === 'scalar' ? 'text' : node.kind;
 }
 
-const nameOfKind = (kind: Kind) => (kind === 'text' ? 'string' : kind);
+const nameOfKind = (kind: SchemaKind) => (kind === 'text' ? 'string' : kind);
 
-function checkValue(key: string, { value }: YamlEntry, allowed: readonly Kind[], problems: Problems): void {
+function checkValue(
+  key: string,
+  { value }: YamlEntry,
+  allowed: readonly SchemaKind[],
+  problems: Problems,
+): void {
   const kind = kindOf(value);
   if (allowed.includes(kind)) return;
   const expected = `a ${allowed

@@ -38,7 +38,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   $: '$$',
 };
 
-interface ParserState {
+interface DotEnvParserState {
   readonly file: string;
   readonly text: string;
   at: number;
@@ -47,18 +47,18 @@ interface ParserState {
   readonly problems: Problems;
 }
 
-function take(parser: ParserState, pattern: RegExp): RegExpExecArray | null {
+function take(parser: DotEnvParserState, pattern: RegExp): RegExpExecArray | null {
   pattern.lastIndex = parser.at;
   const match = pattern.exec(parser.text);
   if (match !== null) parser.at += match[0].length;
   return match;
 }
 
-function positionOf({ file, text }: ParserState, offset: number): Position {
+function positionOf({ file, text }: DotEnvParserState, offset: number): Position {
   return positionAt(file, text, offset);
 }
 
-function withVariables(parser: ParserState, start: number, text: string): string {
+function withVariables(parser: DotEnvParserState, start: number, text: string): string {
   const { known, result, problems } = parser;
   const replaced = replaceVariables(text, { get: (name) => known.get(name) ?? result.get(name) });
   if ('text' in replaced) return replaced.text;
@@ -68,13 +68,13 @@ function withVariables(parser: ParserState, start: number, text: string): string
   return '';
 }
 
-function restOfLine({ text }: ParserState, start: number): string {
+function restOfLine({ text }: DotEnvParserState, start: number): string {
   const end = text.indexOf('\n', start);
   return text.slice(start, end === -1 ? text.length : end).replace(/\r$/, '');
 }
 
 /** Skips white space and comments. */
-function skipBlank(parser: ParserState): void {
+function skipBlank(parser: DotEnvParserState): void {
   for (take(parser, BLANK); parser.text[parser.at] === '#'; take(parser, BLANK)) {
     const start = parser.at;
     if (!/\r[ \t]*[^\s#]/.test(take(parser, COMMENT)![0])) continue;
@@ -90,7 +90,7 @@ function skipBlank(parser: ParserState): void {
 /** Values that Compose reads differently from how they look. Dashes and quotes inside a text are ordinary. */
 const MISREAD_VALUE = /^[\u2018-\u201f]|\r(?!\n)|[\0\xa0\u200b\u2060\uFEFF\udc80-\udcff]|^\p{Z}(?<! )/u;
 
-function warnOfMisreading(parser: ParserState, start: number, name: string, value: string): void {
+function warnOfMisreading(parser: DotEnvParserState, start: number, name: string, value: string): void {
   const odd = MISREAD_VALUE.exec(value)?.[0];
   const isNameOdd = /[^\S\t]/.test(name);
   if (odd === undefined && !isNameOdd) return;
@@ -104,7 +104,7 @@ function trimEnd(text: string): string {
   return text.slice(0, end);
 }
 
-function readValue(parser: ParserState, isRaw: boolean): string | null {
+function readValue(parser: DotEnvParserState, isRaw: boolean): string | null {
   const start = parser.at;
   const quote = parser.text[start];
   if (isRaw || (quote !== '"' && quote !== "'")) {
@@ -123,7 +123,7 @@ function readValue(parser: ParserState, isRaw: boolean): string | null {
 }
 
 /** Reads one statement. Returns false on a syntax error, which ends parsing. */
-function readStatement(parser: ParserState, isRaw: boolean): boolean {
+function readStatement(parser: DotEnvParserState, isRaw: boolean): boolean {
   const start = parser.at;
   const match = take(parser, NAME);
   if (match === null) {
@@ -173,7 +173,14 @@ export function parseDotEnv(
   rememberPasswordsIn(text);
   rememberTokensIn(text);
   const result = new Map<string, string>();
-  const parser: ParserState = { file, text: text.replace(/^\uFEFF/, ''), at: 0, known, result, problems };
+  const parser: DotEnvParserState = {
+    file,
+    text: text.replace(/^\uFEFF/, ''),
+    at: 0,
+    known,
+    result,
+    problems,
+  };
   for (skipBlank(parser); parser.at < parser.text.length; skipBlank(parser)) {
     if (!readStatement(parser, isRaw)) break;
   }

@@ -17,7 +17,7 @@ interface ExtendsContext {
 }
 
 /** The file in which a service is looked up, and the `extends` chain that led there. */
-interface Lookup {
+interface ExtendsChain {
   readonly file: string;
   readonly root: YamlMapping;
   readonly path: readonly string[];
@@ -26,7 +26,7 @@ interface Lookup {
 const CHAIN_LENGTH_MAX = 100;
 
 /** Loads the file that an `extends` names, defaulting to the current file. Null if it is unreadable. */
-function fileOf(extend: YamlNode, lookup: Lookup, context: ExtendsContext): Lookup | null {
+function fileOf(extend: YamlNode, lookup: ExtendsChain, context: ExtendsContext): ExtendsChain | null {
   const node = child(extend, 'file');
   const file = textOf(node);
   if (file === '') return lookup;
@@ -44,9 +44,9 @@ function fileOf(extend: YamlNode, lookup: Lookup, context: ExtendsContext): Look
  */
 function baseOf(
   extend: YamlNode,
-  lookup: Lookup,
+  lookup: ExtendsChain,
   context: ExtendsContext,
-): { readonly base: YamlMapping; readonly found: Lookup } | null {
+): { readonly base: YamlMapping; readonly found: ExtendsChain } | null {
   const from = fileOf(extend, lookup, context);
   if (from === null) return null;
   const { problems } = context.state;
@@ -74,7 +74,7 @@ function baseOf(
   return null;
 }
 
-function extendService(service: YamlMapping, lookup: Lookup, context: ExtendsContext): YamlMapping {
+function extendService(service: YamlMapping, lookup: ExtendsChain, context: ExtendsContext): YamlMapping {
   const extend = child(service, 'extends');
   const known = context.resolved.get(service);
   if (extend === undefined || known !== undefined) return known ?? service;

@@ -15,7 +15,7 @@ export const OVERRIDE_NAMES = [
   'docker-compose.override.yaml',
 ];
 
-export interface ProjectFiles {
+export interface ComposeFiles {
   readonly files: readonly string[];
   /** The variables from `.env`. */
   readonly variables: Variables;
@@ -142,7 +142,7 @@ function withMoreFiles(defaults: readonly string[], more: readonly string[]): re
  * Finds the project's compose files and variables. `given` is a list of compose files, which may begin with a
  * folder; empty means the current directory.
  */
-export function findProjectFiles(given: readonly string[], problems: Problems): ProjectFiles {
+export function findProjectFiles(given: readonly string[], problems: Problems): ComposeFiles {
   const [first = '.', ...more] = given;
   const isFolder = pathKind(first) === 'folder';
   const folder = isFolder ? first : dirname(first);

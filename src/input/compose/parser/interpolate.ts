@@ -1,10 +1,10 @@
 /** Substitutes variables throughout a YAML tree. */
 import { addError, addNote, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
-import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
 import { knownPasswords } from '../../../util/text/knownPasswords.ts';
 import { setVariableHint } from './dotEnv.ts';
 import { replaceVariables, type Variables } from './variableSubstitution.ts';
-import { list, mapEntries, type YamlScalar } from './yamlNodes.ts';
+import { list, mapEntries } from './yamlNodes.ts';
 
 export const MISSING_VARIABLE_PREFIX = 'value-of-';
 

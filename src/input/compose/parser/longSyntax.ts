@@ -1,10 +1,10 @@
 /** Normalizes a compose file: converts short syntax to long syntax and resolves relative paths. */
 import type { Problems } from '../../../util/parsing/problems.ts';
-import type { YamlEntry, YamlMapping, YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
 import { reportNonScalarItem } from './composeSchema.ts';
 import { isRemote, resolveComposePath } from './paths.ts';
 import { expandPort, expandVolume } from './shortSyntax.ts';
-import { isNull, list, mapEntries, mapping, scalar, textOf, unsetIn, type YamlScalar } from './yamlNodes.ts';
+import { isNull, list, mapEntries, mapping, scalar, textOf, unsetIn } from './yamlNodes.ts';
 
 export interface NormalizeContext {
   /** The base folder for relative paths. */

@@ -10,25 +10,25 @@ import { isNull, textOf, unsetIn } from './yamlNodes.ts';
 
 /** The reason why a value is rejected. `at` optionally points to a position inside the value. */
 type Rejection = DiagnosticDetails & { readonly why: string; readonly at?: YamlNode['at'] };
-type Check = (node: YamlNode) => Rejection | null;
+type RejectionCheck = (node: YamlNode) => Rejection | null;
 
-const isText: Check = (node) =>
+const isText: RejectionCheck = (node) =>
   node.kind !== 'scalar' || typeof node.value === 'string' || node.value === null
     ? null
     : { why: `${node.text} must be quoted to be a string`, hint: `write "${node.text}"` };
 
-const isSingle: Check = (node) =>
+const isSingle: RejectionCheck = (node) =>
   node.kind === 'scalar'
     ? null
     : { why: `the value of a variable cannot be a ${node.kind}`, hint: 'quote the value' };
 
-const isList: Check = (node) =>
+const isList: RejectionCheck = (node) =>
   node.kind === 'list' ? null : { why: 'this value must be a list', hint: 'start each item with a dash' };
 
 /**
  * Builds a check for scalar values. Values with unset variables pass, because their real content is unknown.
  */
-function matches(isValid: (text: string) => boolean, what: string, expected: string): Check {
+function matches(isValid: (text: string) => boolean, what: string, expected: string): RejectionCheck {
   return (node) =>
     node.kind !== 'scalar' || node.value === null || unsetIn(node).length > 0 || isValid(node.text)
       ? null
@@ -54,12 +54,12 @@ const isCondition = matches((text) => CONDITIONS.includes(text), 'condition', CO
  * Checks that a `depends_on` entry has a `condition`. Null entries pass: they come from the short list
  * syntax, which has no conditions.
  */
-const hasCondition: Check = (node) =>
+const hasCondition: RejectionCheck = (node) =>
   isNull(node) || child(node, 'condition') !== undefined
     ? null
     : { why: 'the condition is missing', hint: 'add condition: service_started under the service name' };
 
-const hasBareNames: Check = (node) => {
+const hasBareNames: RejectionCheck = (node) => {
   const [name, entry] = entriesOf(node).find(([each]) => each.endsWith(' ')) ?? [];
   return entry === undefined
     ? null
@@ -70,7 +70,7 @@ const hasBareNames: Check = (node) => {
       };
 };
 
-function hasKeys(keys: string): Check {
+function hasKeys(keys: string): RejectionCheck {
   const known = keys.split(' ');
   return (node) => {
     const [key, entry] =
@@ -81,7 +81,7 @@ function hasKeys(keys: string): Check {
   };
 }
 
-const hasOneCount: Check = (node) => {
+const hasOneCount: RejectionCheck = (node) => {
   const [scale, replicas] = [child(node, 'scale'), child(child(node, 'deploy'), 'replicas')];
   return scale === undefined || replicas === undefined || textOf(scale) === textOf(replicas)
     ? null
@@ -89,7 +89,7 @@ const hasOneCount: Check = (node) => {
 };
 
 /** Checks by path in the long syntax. `*` matches any key or list item, and `a|b` matches either key. */
-const CHECKS: readonly (readonly [path: string, check: Check])[] = [
+const CHECKS: readonly (readonly [path: string, check: RejectionCheck])[] = [
   ['name|version', isText],
   ['networks.*.ipam', hasKeys('config driver options')],
   ['networks.*.ipam.config', isList],

@@ -1,8 +1,8 @@
 /** Expands the short syntax of volumes and ports into long-syntax mappings. */
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
-import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
 import { isHostPath } from './paths.ts';
-import { mapping, scalar, type YamlScalar } from './yamlNodes.ts';
+import { mapping, scalar } from './yamlNodes.ts';
 
 /** Splits a volume such as `C:\conf:/conf:ro` at its colons, except the one after a drive letter. */
 function volumeParts(text: string): readonly string[] {

@@ -1,9 +1,13 @@
 /** Constructors and accessors for YAML nodes that preserve source positions. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { itemsOf, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-
-export type YamlScalar = Extract<YamlNode, { kind: 'scalar' }>;
-type YamlList = Extract<YamlNode, { kind: 'list' }>;
+import {
+  itemsOf,
+  type YamlEntry,
+  type YamlList,
+  type YamlMapping,
+  type YamlNode,
+  type YamlScalar,
+} from '../../../util/parsing/yamlTree.ts';
 
 export function scalar(text: string, at: Position): YamlScalar {
   return { kind: 'scalar', at, value: text, text, textColumn: at.column };

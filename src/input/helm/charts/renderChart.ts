@@ -13,7 +13,7 @@ import { helmTemplate, templatePathOf } from './helmTemplate.ts';
 import { withFixedValues } from './randomValues.ts';
 import { templateLinesOf } from './templateLines.ts';
 
-interface Rendering {
+interface RenderedChart {
   readonly text: string;
   /** What has replaced the random values. */
   readonly standIns: readonly string[];
@@ -22,10 +22,13 @@ interface Rendering {
   readonly isRepeatable: boolean;
 }
 
-const renderings = createReadCache<Rendering>();
+const renderings = createReadCache<RenderedChart>();
 
 /** A second rendering shows what is random. `mayBeRandom` gets the first. */
-export function renderingOf(release: ChartRelease, mayBeRandom = (_: string): boolean => true): Rendering {
+export function renderingOf(
+  release: ChartRelease,
+  mayBeRandom = (_: string): boolean => true,
+): RenderedChart {
   return renderings(release, () => {
     // Read what Helm reads, so that the cache, `--watch` and `--baseline` see an edit.
     for (const file of [...filesOf(release.chart), ...release.valuesFiles]) bytesOf(file);

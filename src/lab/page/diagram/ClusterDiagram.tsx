@@ -19,7 +19,7 @@ import { textWidth } from '../textWidth.ts';
 import { isPresentationMode } from '../theme.ts';
 import { LABEL_FONT_SIZE, layOutArrows } from './arrowLayout.ts';
 import { DomainFrames } from './DomainFrames.tsx';
-import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
+import { type DiagramLayout, layoutOf, type Point } from './diagramLayout.ts';
 import { MessageLegend, Messages } from './Messages.tsx';
 import { MessageAnimator } from './messageAnimation.ts';
 import { NodeCard } from './NodeCard.tsx';
@@ -134,7 +134,7 @@ function RingNote(): JSX.Element {
 }
 
 /** Draws a line from each master to every replica that currently receives its replication stream or snapshot. */
-function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+function ReplicationLinks({ layout }: { readonly layout: DiagramLayout }): JSX.Element {
   const areas = sideAreasOf(partitionNow.value, layout);
   const links = Object.entries(shownView.value!.trace.servers).map(([name, track]) => {
     const { master, status, link, isMasterReachable, isResyncing } = trackEntryAt(track, now.value).snapshot;
@@ -154,7 +154,7 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
 }
 
 /** Draws a line from each client to its server. While it has none, the line to its last one is dashed. */
-function ClientLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+function ClientLinks({ layout }: { readonly layout: DiagramLayout }): JSX.Element {
   const areas = sideAreasOf(partitionNow.value, layout);
   const links = Object.entries(shownView.value!.trace.clients).map(([name, track]) => {
     const {

@@ -1,21 +1,21 @@
 /** The frames of sites, hosts and pods in the cluster diagram. */
 import type { JSX } from 'preact';
-import { domainLabel, domainStateAt, type FailureDomain } from '../../failureDomains.ts';
+import { domainLabel, domainStateAt, type SelectableDomain } from '../../failureDomains.ts';
 import { openDomainMenu } from '../nodeMenu.tsx';
 import { svgButtonProps } from '../Popover.tsx';
 import { now } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { shownView } from '../store.ts';
 import { firstFitting } from '../textWidth.ts';
-import type { Layout } from './diagramLayout.ts';
+import type { DiagramLayout } from './diagramLayout.ts';
 
 const FONT_SIZE = 13;
 
-export function DomainFrames({ layout }: { readonly layout: Layout }): JSX.Element {
+export function DomainFrames({ layout }: { readonly layout: DiagramLayout }): JSX.Element {
   const padding = layout.isCompact ? 6 : 10;
-  const stateOf = (domain: FailureDomain) => domainStateAt(shownView.value!.trace, domain, now.value);
+  const stateOf = (domain: SelectableDomain) => domainStateAt(shownView.value!.trace, domain, now.value);
   // The hosts of a partitioned site still reach each other, so only the outermost frame shows a partition.
-  const isInsidePartition = ({ nodes }: FailureDomain, index: number) =>
+  const isInsidePartition = ({ nodes }: SelectableDomain, index: number) =>
     layout.frames
       .slice(0, index)
       .some(({ domain }) => domain.nodes.includes(nodes[0]!) && stateOf(domain) === 'partitioned');

@@ -13,7 +13,7 @@ import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
 import { type Arrow, boxAround, LABEL_FONT_SIZE, LABEL_HEIGHT, overlap } from './arrowLayout.ts';
-import type { Box, Layout } from './diagramLayout.ts';
+import type { Box, DiagramLayout } from './diagramLayout.ts';
 import type { Dot } from './messageAnimation.ts';
 import { PartitionLegend } from './Partitions.tsx';
 
@@ -36,7 +36,7 @@ const colourOf = ({ master, isLostWrite }: Dot) =>
   isLostWrite && !isQuizOpen.value ? 'lost' : colourClassOf(master);
 
 /** A label stays in the gap between two rows. If another is in its way, the message remains a dot. */
-function placeLabels(dots: readonly Dot[], { rows, gap, width }: Layout): Map<Dot, Box> {
+function placeLabels(dots: readonly Dot[], { rows, gap, width }: DiagramLayout): Map<Dot, Box> {
   const labels = new Map<Dot, Box>();
   const reach = LABEL_HEIGHT / 2 + 2;
   for (const dot of dots.filter(({ text }) => text !== '')) {
@@ -80,7 +80,11 @@ interface DotsProps {
   readonly dots: ReadonlySignal<readonly Dot[]>;
 }
 
-export function Messages({ dots, arrows, layout }: DotsProps & { readonly layout: Layout }): JSX.Element {
+export function Messages({
+  dots,
+  arrows,
+  layout,
+}: DotsProps & { readonly layout: DiagramLayout }): JSX.Element {
   const isDimmed = arrows.length > 0;
   const labels = placeLabels(isDimmed ? [] : dots.value, layout);
   const boxes = [...labels.values(), ...arrows.flatMap((arrow) => arrow.labels.map(({ box }) => box))];

@@ -21,12 +21,12 @@ import { sandboxScript } from '../sandboxScript.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen, shownView } from '../store.ts';
 import { firstFitting, textWidth } from '../textWidth.ts';
-import type { Layout, NodePosition } from './diagramLayout.ts';
+import type { DiagramLayout, NodePosition } from './diagramLayout.ts';
 import { partitionNow } from './Partitions.tsx';
 
 interface NodeProps {
   readonly place: NodePosition;
-  readonly layout: Layout;
+  readonly layout: DiagramLayout;
 }
 
 interface Label {

@@ -6,7 +6,7 @@ import { trackEntryAt } from '../../nodeViewModels.ts';
 import { isNodeShown } from '../lessonProgress.ts';
 import { now } from '../playback.ts';
 import { shownView } from '../store.ts';
-import type { Layout, NodePosition } from './diagramLayout.ts';
+import type { DiagramLayout, NodePosition } from './diagramLayout.ts';
 import { outlineOf, type SideArea, sideAreasOf } from './partitionAreas.ts';
 import { routeBetween, svgPathOf } from './routes.ts';
 
@@ -29,7 +29,7 @@ const shownPartition = computed(() => {
 const fillOf = ({ cells }: SideArea): string =>
   cells.map(([left, top, right, bottom]) => `M${left} ${top}H${right}V${bottom}H${left}z`).join('');
 
-export function Partitions({ layout }: { readonly layout: Layout }): JSX.Element {
+export function Partitions({ layout }: { readonly layout: DiagramLayout }): JSX.Element {
   const { cuts } = shownPartition.value;
   const areas = sideAreasOf(partitionNow.value, layout);
   const cardsOf = (names: readonly string[]): NodePosition[] =>

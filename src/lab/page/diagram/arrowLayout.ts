@@ -1,9 +1,9 @@
 /** Lays out the messages of a step as numbered arrows, with labels that cover no card and no other label. */
 import { clamp } from '../../../util/clamp.ts';
 import { RECENT_MS, type StepMessage } from '../../stepMessages.ts';
-import type { Box, Layout, Point } from './diagramLayout.ts';
+import type { Box, DiagramLayout, Point } from './diagramLayout.ts';
 import { isOnSideOf, messageRoute, type SideArea, stopOn } from './partitionAreas.ts';
-import { partOf, pointOn, type Route, routeFromOutside } from './routes.ts';
+import { type Polyline, partOf, pointOn, routeFromOutside } from './routes.ts';
 
 export const LABEL_HEIGHT = 20;
 export const LABEL_FONT_SIZE = 13;
@@ -15,7 +15,7 @@ export interface Arrow {
   readonly message: StepMessage;
   readonly round: number;
   /** As far as the message gets. */
-  readonly route: Route;
+  readonly route: Polyline;
   /** The request, and then its outcome if it has one. Arrows that differ only in their recipient share this list. */
   readonly labels: readonly { readonly text: string; readonly box: Box }[];
   /** The point of the route that the labels belong to. */
@@ -45,13 +45,13 @@ function outcomeOf({ state, label, ageMs }: StepMessage, to = ''): string {
     .join(', ');
 }
 
-function nearestPoint(route: Route, { x, y, width }: Box): Point {
+function nearestPoint(route: Polyline, { x, y, width }: Box): Point {
   const distance = (point: Point): number => Math.hypot(point[0] - x - width / 2, point[1] - y);
   return route.toSorted((a, b) => distance(a) - distance(b))[0]!;
 }
 
 /** A route that passes the row of the servers is labelled above it, away from the writes. */
-function labelledPartOf(route: Route, { rows }: Layout): Route {
+function labelledPartOf(route: Polyline, { rows }: DiagramLayout): Polyline {
   if (rows.length < 3) return route;
   const { top, bottom } = rows[1]!;
   const above = route.filter(([, y]) => y < top);
@@ -60,9 +60,9 @@ function labelledPartOf(route: Route, { rows }: Layout): Route {
 
 /** Positions along the route, on it and beside it, with the two labels in one line or in two. */
 function* candidatesFor(
-  route: Route,
+  route: Polyline,
   widths: readonly number[],
-  layout: Layout,
+  layout: DiagramLayout,
 ): Generator<{ anchor: Point; boxes: Box[]; bounds: Box; cost: number }> {
   for (const isStacked of [true, false]) {
     const width = isStacked ? Math.max(...widths) : widths[0]! + (widths[1] ?? 0);
@@ -91,7 +91,7 @@ function* candidatesFor(
 
 export function layOutArrows(
   rounds: readonly (readonly StepMessage[])[],
-  layout: Layout,
+  layout: DiagramLayout,
   areas: readonly SideArea[],
   widthOf: (text: string) => number,
 ): Arrow[] {

@@ -5,10 +5,10 @@
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { clamp } from '../../../util/clamp.ts';
 import { columnsOf } from '../../diagramColumns.ts';
-import type { FailureDomain } from '../../failureDomains.ts';
+import type { SelectableDomain } from '../../failureDomains.ts';
 
 export type Point = readonly [number, number];
-type NodeKind = 'sentinel' | 'server' | 'client';
+type DiagramRowKind = 'sentinel' | 'server' | 'client';
 
 export interface Box {
   readonly x: number;
@@ -19,17 +19,17 @@ export interface Box {
 
 export interface NodePosition extends Box {
   readonly name: string;
-  readonly kind: NodeKind;
+  readonly kind: DiagramRowKind;
   readonly row: number;
 }
 
-export interface Layout {
+export interface DiagramLayout {
   readonly width: number;
   readonly height: number;
   /** Whether the cards are too narrow for labels beside the symbols. Short labels then stand below them. */
   readonly isCompact: boolean;
   readonly places: ReadonlyMap<string, NodePosition>;
-  readonly frames: readonly (Box & { readonly domain: FailureDomain })[];
+  readonly frames: readonly (Box & { readonly domain: SelectableDomain })[];
   /** The vertical extent of each row's labels. */
   readonly rows: readonly { readonly top: number; readonly bottom: number }[];
   /** The height of the gap below a row of Sentinels or servers. */
@@ -58,8 +58,8 @@ const CARD_HEIGHTS = {
   compact: { sentinel: 70, server: 76, client: 40 },
 } as const;
 
-interface Row {
-  readonly kind: NodeKind;
+interface DiagramRow {
+  readonly kind: DiagramRowKind;
   /** Each node with its column, which may be a fraction in the last row. */
   readonly cells: { readonly name: string; readonly column: number }[];
 }
@@ -70,9 +70,9 @@ function rowsOf(
   remoteClients: readonly string[],
   columnCount: number,
   last: readonly string[],
-): Row[] {
+): DiagramRow[] {
   const rows = (['sentinel', 'server', 'client'] as const).map(
-    (kind): Row => ({
+    (kind): DiagramRow => ({
       kind,
       cells: columns.flatMap(({ [kind]: name }, column) => (name === undefined ? [] : { name, column })),
     }),
@@ -111,7 +111,7 @@ export function layoutOf(
   scenario: Scenario,
   [widthPx, heightPx]: Point,
   { maxScale, hasFrames, hasArrows, last = [], isShown }: LayoutOptions,
-): Layout {
+): DiagramLayout {
   const { columns, spans } = columnsOf(scenario, isShown, hasFrames, last);
   const remoteClients = scenario.clients
     .map(({ name }) => name)

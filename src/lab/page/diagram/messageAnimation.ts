@@ -13,9 +13,9 @@ import type { Trace } from '../../../explain/trace/recordTrace.ts';
 import { isBlockedAt, trackEntryAt } from '../../nodeViewModels.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
 import { LOST_AT } from './arrowLayout.ts';
-import type { Layout } from './diagramLayout.ts';
+import type { DiagramLayout } from './diagramLayout.ts';
 import { isOnSideOf, messageRoute, type SideArea, sideAreasOf, stopOn } from './partitionAreas.ts';
-import { pointOn, type Route, svgPathOf } from './routes.ts';
+import { type Polyline, pointOn, svgPathOf } from './routes.ts';
 
 export interface Dot {
   /** The message's row in the trace's table. */
@@ -37,12 +37,12 @@ export interface Dot {
 
 interface DrawnRoute {
   readonly areas: readonly SideArea[];
-  readonly points: Route;
+  readonly points: Polyline;
   readonly path: string;
 }
 
 /** Converts between run time in ms and screen time in seconds. */
-interface Clock {
+interface AnimationClock {
   toScreen(t: number): number;
   fromScreen(sec: number): number;
   /** The time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
@@ -50,7 +50,7 @@ interface Clock {
 }
 
 /** Where a message or its reply is, as a fraction of the message's route. */
-interface Position {
+interface MessagePosition {
   readonly fraction: number;
   readonly isReply?: boolean;
   readonly opacity?: number;
@@ -82,11 +82,11 @@ const BACKGROUND_MAX_RATE = 0.1;
 
 export class MessageAnimator {
   readonly #trace: Trace;
-  readonly #layout: Layout;
-  readonly #clock: Clock;
+  readonly #layout: DiagramLayout;
+  readonly #clock: AnimationClock;
   readonly #routes = new Map<string, DrawnRoute | null>();
 
-  constructor(trace: Trace, layout: Layout, clock: Clock) {
+  constructor(trace: Trace, layout: DiagramLayout, clock: AnimationClock) {
     this.#trace = trace;
     this.#layout = layout;
     this.#clock = clock;
@@ -163,7 +163,7 @@ export class MessageAnimator {
     return dots;
   }
 
-  #position(row: number, now: number, route: Route): Position | null {
+  #position(row: number, now: number, route: Polyline): MessagePosition | null {
     const trace = this.#trace;
     const { sentAt, arrivedAfter, answeredAfter, from, to, labels, names } = trace.messages;
     const { toScreen, previousStepTime } = this.#clock;

@@ -1,30 +1,33 @@
 /** The area that each side of a partition covers in the diagram, and where a message stops. */
 import type { PartitionSnapshot } from '../../../explain/trace/partitionSnapshot.ts';
 import { clamp } from '../../../util/clamp.ts';
-import type { Layout, NodePosition, Point } from './diagramLayout.ts';
-import { detoursOf, pointOn, type Route, routeBetween } from './routes.ts';
+import type { DiagramLayout, NodePosition, Point } from './diagramLayout.ts';
+import { detoursOf, type Polyline, pointOn, routeBetween } from './routes.ts';
 
-type Cell = readonly [left: number, top: number, right: number, bottom: number];
+type CellBounds = readonly [left: number, top: number, right: number, bottom: number];
 
 export interface SideArea {
   readonly names: readonly string[];
-  readonly cells: readonly Cell[];
+  readonly cells: readonly CellBounds[];
 }
 
 const middleOf = ({ x, width }: NodePosition): number => x + width / 2;
 
 /** Each card with half of the gaps around it. Strips in the gaps join the cards that are no neighbours. */
-function cellsOf(cards: readonly NodePosition[], { gutters, rows, gap, width, height }: Layout): Cell[] {
+function cellsOf(
+  cards: readonly NodePosition[],
+  { gutters, rows, gap, width, height }: DiagramLayout,
+): CellBounds[] {
   const pitch = gutters[1]! - gutters[0]!;
   const within = (value: number, max: number): number => Math.round(clamp(value + 0.001, 1, max - 1));
-  const cell = (x0: number, y0: number, x1: number, y1: number): Cell => [
+  const cell = (x0: number, y0: number, x1: number, y1: number): CellBounds => [
     within(Math.min(x0, x1), width),
     within(y0, height),
     within(Math.max(x0, x1), width),
     within(y1, height),
   ];
   const below = (row: number): number => rows[row]!.bottom + gap / 2;
-  const strip = (row: number, x0: number, x1: number): Cell =>
+  const strip = (row: number, x0: number, x1: number): CellBounds =>
     cell(x0, below(row) - gap / 6, x1, below(row) + gap / 6);
   const distance = ([a, b]: readonly NodePosition[]): number =>
     Math.abs(a!.x - b!.x) / pitch + Math.abs(a!.row - b!.row);
@@ -61,7 +64,7 @@ function cellsOf(cards: readonly NodePosition[], { gutters, rows, gap, width, he
 }
 
 /** Empty unless the partition separates nodes on display. */
-export function sideAreasOf({ sides, sharedClients }: PartitionSnapshot, layout: Layout): SideArea[] {
+export function sideAreasOf({ sides, sharedClients }: PartitionSnapshot, layout: DiagramLayout): SideArea[] {
   const shown = sides
     .map((side) => side.filter((name) => layout.places.has(name) && !sharedClients.includes(name)))
     .filter(({ length }) => length > 0);
@@ -78,11 +81,11 @@ export function sideAreasOf({ sides, sharedClients }: PartitionSnapshot, layout:
 export const covers = ({ cells }: SideArea, [x, y]: Point): boolean =>
   cells.some(([left, top, right, bottom]) => left <= x && x < right && top <= y && y < bottom);
 
-export function outlineOf(area: SideArea): Route[] {
+export function outlineOf(area: SideArea): Polyline[] {
   const [xs, ys] = [0, 1].map((axis) =>
     [...new Set(area.cells.flatMap((cell) => [cell[axis]!, cell[axis + 2]!]))].sort((a, b) => a - b),
   ) as [number[], number[]];
-  const edges: Route[] = [];
+  const edges: Polyline[] = [];
   for (const [column, x] of xs.entries())
     for (const [row, y] of ys.entries()) {
       const corner: Point = [x, y];
@@ -100,13 +103,13 @@ export const isOnSideOf = (name: string, point: Point, areas: readonly SideArea[
 export function messageRoute(
   a: NodePosition,
   b: NodePosition,
-  layout: Layout,
+  layout: DiagramLayout,
   areas: readonly SideArea[],
   offset = 0,
-): Route {
+): Polyline {
   const direct = routeBetween(a, b, layout, offset);
   if (!areas.some(({ names }) => names.includes(a.name) && names.includes(b.name))) return direct;
-  const trespassOf = (route: Route): number =>
+  const trespassOf = (route: Polyline): number =>
     route.filter((point) => !isOnSideOf(a.name, point, areas)).length;
   if (trespassOf(direct) === 0) return direct;
   return [...detoursOf(direct, a, b, layout), direct].sort(
@@ -115,7 +118,7 @@ export function messageRoute(
 }
 
 /** The fraction of a blocked route up to the first boundary. Without one, as on a single blocked link, it is half. */
-export function stopOn(route: Route, [, ...enclosed]: readonly SideArea[]): number {
+export function stopOn(route: Polyline, [, ...enclosed]: readonly SideArea[]): number {
   const sideAt = (percent: number): number =>
     enclosed.findIndex((area) => covers(area, pointOn(route, percent / 100)));
   const own = sideAt(0);

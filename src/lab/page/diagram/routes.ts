@@ -1,8 +1,8 @@
 /** The routes of messages, which stay in the gaps between the diagram's rows and columns. */
-import { ARC_DEPTH, type Layout, type NodePosition, type Point } from './diagramLayout.ts';
+import { ARC_DEPTH, type DiagramLayout, type NodePosition, type Point } from './diagramLayout.ts';
 
 /** A polyline. A message takes the same time for each of its segments. */
-export type Route = readonly Point[];
+export type Polyline = readonly Point[];
 
 const SEGMENTS = 24;
 /** Keeps a dot at the end of a route off the card. */
@@ -35,7 +35,12 @@ function detour([x0, y0]: Point, y: number, [x1, y1]: Point): Point[] {
 }
 
 /** Other ways between two cards than `route`: level with the middle of a gap, or near one of its edges. */
-export function detoursOf(route: Route, a: NodePosition, b: NodePosition, { rows, gap }: Layout): Route[] {
+export function detoursOf(
+  route: Polyline,
+  a: NodePosition,
+  b: NodePosition,
+  { rows, gap }: DiagramLayout,
+): Polyline[] {
   if (Math.abs(a.row - b.row) > 1) return [];
   const [from, to, row] = [route[0]!, route.at(-1)!, Math.min(a.row, b.row)];
   const { top, bottom } = rows[row]!;
@@ -48,7 +53,7 @@ export function detoursOf(route: Route, a: NodePosition, b: NodePosition, { rows
 }
 
 /** `offset` moves the route aside, for a second arrow between the same cards. */
-export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, offset = 0): Route {
+export function routeBetween(a: NodePosition, b: NodePosition, layout: DiagramLayout, offset = 0): Polyline {
   if (a.row > b.row) return routeBetween(b, a, layout, offset).toReversed();
   const { rows, gap, gutters } = layout;
   const above = (row: number, x: number): Point => [x, rows[row]!.top - CLEARANCE];
@@ -73,23 +78,23 @@ export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, o
   return [...descent(from, entry), ...descent(entry, exit), ...descent(exit, to)];
 }
 
-export function pointOn(route: Route, fraction: number): Point {
+export function pointOn(route: Polyline, fraction: number): Point {
   const position = fraction * (route.length - 1);
   const [[x0, y0], [x1, y1]] = [route[Math.floor(position)]!, route[Math.ceil(position)]!];
   return [x0 + (x1 - x0) * (position % 1), y0 + (y1 - y0) * (position % 1)];
 }
 
 /** From the gap below a card, for a sender that has no card. */
-export function routeFromOutside({ x, width, row }: NodePosition, { rows, gap }: Layout): Route {
+export function routeFromOutside({ x, width, row }: NodePosition, { rows, gap }: DiagramLayout): Polyline {
   const [left, { bottom }] = [x + width / 4, rows[row]!];
   return descent([left, bottom + gap / 2], [left, bottom + CLEARANCE]);
 }
 
 /** The beginning of a route, up to this fraction. */
-export const partOf = (route: Route, fraction: number): Route => [
+export const partOf = (route: Polyline, fraction: number): Polyline => [
   ...route.slice(0, Math.ceil(fraction * (route.length - 1))),
   pointOn(route, fraction),
 ];
 
-export const svgPathOf = (route: Route) =>
+export const svgPathOf = (route: Polyline) =>
   `M${route.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;

@@ -6,7 +6,7 @@ import { type ClusterLayout, layoutProblems } from '../../layout/clusterLayout.t
 import { layoutScenarioText } from '../../layout/layoutScenario.ts';
 import type { LayoutReport } from '../../layout/testLayout.ts';
 import { loadFileSupportFactory, startWorker } from '../loadScript.ts';
-import type { TestRequest, TestResponse } from './worker.ts';
+import type { EditorTestRequest, TestResponse } from './worker.ts';
 
 export interface PageServices {
   showRun(input: SimulatedInput): void;
@@ -31,7 +31,7 @@ export const problems = computed(() =>
 );
 
 let worker: Promise<Worker> | null = null;
-let request: TestRequest = { id: 0, text: null };
+let request: EditorTestRequest = { id: 0, text: null };
 
 function showError({ message }: { readonly message: string }): void {
   report.value = null;

@@ -4,7 +4,7 @@ import { LAYOUT_FILE } from '../../layout/layoutScenario.ts';
 import { type LayoutReport, testLayout } from '../../layout/testLayout.ts';
 import { mount } from '../../shims/fs.ts';
 
-export interface TestRequest {
+export interface EditorTestRequest {
   readonly id: number;
   /** The scenario file. Null only cancels. */
   readonly text: string | null;
@@ -19,7 +19,7 @@ const REPORT_INTERVAL_MS = 100;
 const respond = (response: TestResponse) => postMessage(response);
 let latestId = 0;
 
-async function handleRequest({ data: { id, text } }: MessageEvent<TestRequest>): Promise<void> {
+async function handleRequest({ data: { id, text } }: MessageEvent<EditorTestRequest>): Promise<void> {
   latestId = id;
   const isSuperseded = () => new Promise<boolean>((resolve) => setTimeout(() => resolve(id !== latestId)));
   if (text === null || (await isSuperseded())) return;

@@ -4,7 +4,7 @@ import { colourClassOf } from '../masterColours.ts';
 import { visibleRange } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { shortenToWidth, textWidth } from '../textWidth.ts';
-import { type Axis, FONT_SIZE, LABEL_GAP, type Row } from './axis.ts';
+import { FONT_SIZE, LABEL_GAP, type TimeAxis, type TimelineRow } from './axis.ts';
 import type { LaneSpan } from './timelineLanes.ts';
 
 const FILLS: Readonly<Partial<Record<LaneSpan['look'], string>>> = {
@@ -88,7 +88,7 @@ const FIGURE_LOOKS: readonly LaneSpan['look'][] = ['gap', 'grey gap', 'lost'];
 const isSolid = (look: LaneSpan['look']) => FILLS[look]?.startsWith('var') ?? false;
 
 /** Places the captions that fit their spans. Where two would overlap, the span drawn on top keeps its caption. */
-function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
+function captionsOf(spans: readonly LaneSpan[], axis: TimeAxis): Caption[] {
   const captions: Caption[] = [];
   for (const { from, to, look, master, brief, text: fullText } of spans.toReversed()) {
     const [left, right] = [axis.clipped(from), axis.clipped(to)];
@@ -110,11 +110,11 @@ function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
 }
 
 interface RowProps {
-  readonly row: Row;
-  readonly axis: Axis;
+  readonly row: TimelineRow;
+  readonly axis: TimeAxis;
 }
 
-function visibleSpans({ spans }: Row['lane']): LaneSpan[] {
+function visibleSpans({ spans }: TimelineRow['lane']): LaneSpan[] {
   const [from, to] = visibleRange.value;
   return spans.filter((span) => span.to > from && span.from < to);
 }

@@ -11,7 +11,7 @@ import { isStretched, now, seek, visibleRange, zoom } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { changedView, endAt, isQuizOpen, isRecorded, originalView, shownView, startAt } from '../store.ts';
 import { projectorScale, uiScale } from '../theme.ts';
-import { type Axis, axisOf, stackLanes } from './axis.ts';
+import { axisOf, stackLanes, type TimeAxis } from './axis.ts';
 import { ActionMarkers, Ticks } from './axisMarks.tsx';
 import { DowntimeParts } from './DowntimeParts.tsx';
 import { HatchPatterns, LaneCaptions, LaneRow } from './LaneRow.tsx';
@@ -128,7 +128,7 @@ function describeLanes(lanes: readonly Lane[]): string {
     .join('. ');
 }
 
-function Playhead({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
+function Playhead({ axis, height }: { readonly axis: TimeAxis; readonly height: number }): JSX.Element {
   return (
     <g class="head" transform={`translate(${axis.clipped(now.value)} 0)`}>
       <path d={`M0 22V${height - 20}`} />
@@ -137,7 +137,7 @@ function Playhead({ axis, height }: { readonly axis: Axis; readonly height: numb
   );
 }
 
-function Drawing({ lanes, axis }: { readonly lanes: readonly Lane[]; readonly axis: Axis }): JSX.Element {
+function Drawing({ lanes, axis }: { readonly lanes: readonly Lane[]; readonly axis: TimeAxis }): JSX.Element {
   const { rows, bottom, height } = stackLanes(lanes, axis);
   return (
     <>

@@ -13,7 +13,7 @@ const MAX_LABEL_SHARE = 0.34;
 /** With more Sentinels than this, lanes of normal height would leave no room for the cluster diagram. */
 const MAX_FULL_HEIGHT_SENTINELS = 5;
 
-export interface Axis {
+export interface TimeAxis {
   readonly left: number;
   readonly right: number;
   /** Whether lanes are drawn lower. */
@@ -30,7 +30,7 @@ export function axisOf(
   lanes: readonly Lane[],
   isStretched: boolean,
   isSmallScreen: boolean,
-): Axis {
+): TimeAxis {
   const isCompact =
     isSmallScreen || lanes.filter(({ kind }) => kind === 'opinion').length > MAX_FULL_HEIGHT_SENTINELS;
   const widest = Math.max(0, ...lanes.map(({ label }) => textWidth(label, FONT_SIZE, 400)));
@@ -67,7 +67,7 @@ const COMPACT_SIZES: LaneSizes = {
   causes: [16, 4],
 };
 
-export interface Row {
+export interface TimelineRow {
   readonly lane: Lane;
   readonly y: number;
   readonly height: number;
@@ -76,8 +76,8 @@ export interface Row {
 /** Stacks the lanes. `bottom` is the y coordinate below the last, and `height` includes the ticks. */
 export function stackLanes(
   lanes: readonly Lane[],
-  { isCompact }: Axis,
-): { rows: Row[]; bottom: number; height: number } {
+  { isCompact }: TimeAxis,
+): { rows: TimelineRow[]; bottom: number; height: number } {
   let bottom = TOP_MARGIN;
   const rows = lanes.map((lane) => {
     const [height, gap] = (isCompact ? COMPACT_SIZES : SIZES)[lane.kind];

@@ -6,7 +6,7 @@ import { isStretched, revealedSteps, visibleRange } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { shownRun, shownView } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
-import { type Axis, FONT_SIZE } from './axis.ts';
+import { FONT_SIZE, type TimeAxis } from './axis.ts';
 import { actionMarkersOf } from './timelineLanes.ts';
 
 const LABEL_MARGIN = 12;
@@ -28,7 +28,7 @@ export function ActionMarkers({
   axis,
   height,
 }: {
-  readonly axis: Axis;
+  readonly axis: TimeAxis;
   readonly height: number;
 }): JSX.Element {
   const [from, to] = visibleRange.value;
@@ -66,7 +66,7 @@ const TICK_STEPS_MS = [
   5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 120_000, 600_000,
 ];
 
-export function Ticks({ axis, y }: { readonly axis: Axis; readonly y: number }): JSX.Element {
+export function Ticks({ axis, y }: { readonly axis: TimeAxis; readonly y: number }): JSX.Element {
   const [from, to] = visibleRange.value;
   const maxTicks = Math.min(13, (axis.right - axis.left) / MIN_TICK_DISTANCE);
   const stepMs = TICK_STEPS_MS.find((step) => (to - from) / step <= maxTicks) ?? 3_600_000;

@@ -12,7 +12,7 @@ import type { ServerSnapshot } from '../../../explain/trace/nodeSnapshots.ts';
 import type { MonitorHistory, Trace } from '../../../explain/trace/recordTrace.ts';
 import { formatDowntime, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { describeDomainAction } from '../../failureDomains.ts';
-import type { RunView } from '../../runView.ts';
+import type { TracedAnalysis } from '../../runView.ts';
 
 export interface LaneSpan {
   readonly from: number;
@@ -164,7 +164,7 @@ function sentinelLanes({ sentinels, document }: Trace, master: string): Lane[] {
   }));
 }
 
-function podLanes({ pods }: RunView): Lane[] {
+function podLanes({ pods }: TracedAnalysis): Lane[] {
   return pods.map(({ pod, spans }) => ({
     label: `Pod ${pod}`,
     kind: 'pod',
@@ -217,7 +217,7 @@ function writeSpans(
   return spans;
 }
 
-function causeLanes({ outages, trace }: RunView): Lane[] {
+function causeLanes({ outages, trace }: TracedAnalysis): Lane[] {
   const client = outages[0]?.client;
   if (client === undefined) return [];
   const spans = outages
@@ -256,7 +256,12 @@ export function writesLanes(
   }));
 }
 
-export function lanesOf(runView: RunView, original: RunView | null, master: string, startAt: number): Lane[] {
+export function lanesOf(
+  runView: TracedAnalysis,
+  original: TracedAnalysis | null,
+  master: string,
+  startAt: number,
+): Lane[] {
   const { trace } = runView;
   const startOf = (client: string) =>
     Math.max(startAt, trace.clients[client]?.find(({ snapshot }) => snapshot.everyMs !== null)?.t ?? startAt);

@@ -1,13 +1,10 @@
 /** Tests whether a start script finds the new master when its container restarts after a failover. */
+
+import type { HostPort } from '../../../../models/network/address.ts';
 import { servicePortOf } from '../../../../models/tls.ts';
 import type { Container, StartResult } from '../container.ts';
 import { type RunningRedis, type RunningServer, runningServerOf } from './runningServer.ts';
 import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
-
-interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-}
 
 function masterOf(server: RunningRedis, scheduler: StartupScheduler): RunningServer | null {
   const { replicaof } = server.config;
@@ -24,7 +21,7 @@ function afterFailover(
   next: RunningRedis,
   scheduler: StartupScheduler,
 ): RunningServer {
-  const endpoint: Endpoint = { host: next.container.address, port: servicePortOf(next.config) };
+  const endpoint: HostPort = { host: next.container.address, port: servicePortOf(next.config) };
   if (server.kind === 'redis') {
     if (masterOf(server, scheduler) !== old) return server;
     return { ...server, config: { ...server.config, replicaof: server === next ? null : endpoint } };

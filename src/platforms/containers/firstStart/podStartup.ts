@@ -1,11 +1,11 @@
 /** What the containers of pods share while they start: volumes, DNS records and cluster IPs. */
 import { posix } from 'node:path';
 import type { Container, StartResult } from '../container.ts';
-import { type FileEntry, type Layer, mountOf } from '../containerFiles.ts';
+import { type FileEntry, type FileLayer, mountOf } from '../containerFiles.ts';
 import { endpointsOf, hostsIn, type PodPhase } from '../podNetwork.ts';
 
 /** The startup progress of a container. */
-interface Progress {
+interface ContainerProgress {
   readonly container: Container;
   readonly phase: 'created' | 'running' | 'settled';
   readonly failure: StartResult['failure'];
@@ -14,8 +14,8 @@ interface Progress {
 
 /** One writable volume as one container sees it. */
 interface VolumeView {
-  readonly written: Layer;
-  readonly store: Layer;
+  readonly written: FileLayer;
+  readonly store: FileLayer;
   /** Converts between paths in the container and in the volume. Null for a path outside the mount. */
   readonly toVolume: (path: string) => string | null;
   readonly toContainer: (path: string) => string | null;
@@ -27,15 +27,18 @@ function moved(path: string, from: string, to: string): string | null {
 }
 
 /** An init container that calls a program of an unknown image is assumed to succeed. */
-export function hasCompleted({ container, failure }: Pick<Progress, 'container' | 'failure'>): boolean {
+export function hasCompleted({
+  container,
+  failure,
+}: Pick<ContainerProgress, 'container' | 'failure'>): boolean {
   if (failure?.why !== 'ended') return failure?.why === 'other-program';
   const isUnknownImage = container.pod?.isInit === true && container.placement.version === null;
   return failure.status === 0 || (isUnknownImage && failure.unknown !== undefined);
 }
 
-export class PodStartup<State extends Progress> {
+export class PodStartup<State extends ContainerProgress> {
   /** The contents of each writable volume, by absolute path within it. */
-  readonly volumes = new Map<string, Layer>();
+  readonly volumes = new Map<string, FileLayer>();
   readonly #pods = new Map<string, State[]>();
   readonly #views: readonly VolumeView[];
   #lastPhases = '';
@@ -78,7 +81,7 @@ export class PodStartup<State extends Progress> {
   }
 
   #shareFiles(): void {
-    const changes: [store: Layer, path: string, entry: FileEntry | undefined][] = [];
+    const changes: [store: FileLayer, path: string, entry: FileEntry | undefined][] = [];
     for (const { written, store, toVolume, toContainer } of this.#views) {
       for (const [path, entry] of written) {
         const stored = toVolume(path);
@@ -89,7 +92,7 @@ export class PodStartup<State extends Progress> {
         if (path !== null && !written.has(path)) changes.push([store, stored, undefined]);
       }
     }
-    const apply = (layer: Layer, path: string, entry: FileEntry | undefined) =>
+    const apply = (layer: FileLayer, path: string, entry: FileEntry | undefined) =>
       entry === undefined ? layer.delete(path) : layer.set(path, entry);
     for (const [store, stored, entry] of changes) {
       apply(store, stored, entry);

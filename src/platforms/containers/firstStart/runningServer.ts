@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { expandIncludes, readConfLines } from '../../../domain/deployment/config/confFile.ts';
-import type { ServerConfig } from '../../../domain/deployment/config/configChanges.ts';
+import type { AnyConfig } from '../../../domain/deployment/config/configChanges.ts';
 import { applyRedisLines } from '../../../domain/deployment/config/redisConf.ts';
 import { rewrittenConf } from '../../../domain/deployment/config/rewrittenConf.ts';
 import { readSentinelLines } from '../../../domain/deployment/config/sentinelConf.ts';
@@ -21,7 +21,7 @@ interface RunningBase {
   readonly configPath: string | null;
   sinceS: number;
   /** Set once a command has changed `config`. */
-  sent?: { readonly before: ServerConfig; readonly senders: readonly string[]; isSaved: boolean };
+  sent?: { readonly before: AnyConfig; readonly senders: readonly string[]; isSaved: boolean };
 }
 
 export interface RunningRedis extends RunningBase {

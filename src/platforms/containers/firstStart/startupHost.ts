@@ -12,7 +12,7 @@ import type { ExecResult } from '../shell/execResult.ts';
 import { execResult } from '../shell/execResult.ts';
 import { type LoopRun, loopKindOf } from '../shell/interpreter/commandUse.ts';
 import { type Interpreter, onStatement } from '../shell/interpreter/interpreter.ts';
-import type { Query, QueryOutcome, ScriptHost, ShellProcess } from '../shell/scriptHost.ts';
+import type { QueryOutcome, ScriptHost, ScriptQuery, ShellProcess } from '../shell/scriptHost.ts';
 import { isDaemon } from '../startedConfig.ts';
 import type { RunningServer } from './runningServer.ts';
 import { answerStartupQuery } from './startupQueries.ts';
@@ -34,7 +34,7 @@ const FIRST_JOB_PID = 100;
 const MAX_LOG_LENGTH = 2000;
 const UNFINISHED_LOOP = 'it is followed only up to a loop that keeps running';
 
-interface Job {
+interface StartupJob {
   readonly process: ShellProcess;
   /** `blocked` if it runs a server or never ends, `late` if it ends after the start. */
   status: 'running' | 'blocked' | 'late' | number;
@@ -62,7 +62,7 @@ export class StartupHost implements ScriptHost {
   #loopRounds = 0;
   #idleRounds = 0;
   #queries = 0;
-  readonly #jobs: Job[] = [];
+  readonly #jobs: StartupJob[] = [];
   #main: 'running' | 'blocked' | 'ended' = 'running';
   #log = '';
   #servedUs = 0;
@@ -71,9 +71,9 @@ export class StartupHost implements ScriptHost {
    * The jobs, and `undefined` for the main script, that have slept past the start. They go on without time, commands
    * or signals, only to find what has to be reported.
    */
-  readonly #late = new Set<Job | undefined>();
+  readonly #late = new Set<StartupJob | undefined>();
   /** Those that stop at their next sleep, with the loop's note if it needs one. */
-  readonly #supervising = new Map<Job | undefined, string | null>();
+  readonly #supervising = new Map<StartupJob | undefined, string | null>();
 
   constructor(container: Container, state: StartingContainer, scheduler: StartupScheduler) {
     this.container = container;
@@ -109,7 +109,7 @@ export class StartupHost implements ScriptHost {
     this.skipped.set(reason, { reason, query });
   }
 
-  async #stopIfSupervising(job: Job | undefined): Promise<void> {
+  async #stopIfSupervising(job: StartupJob | undefined): Promise<void> {
     const note = this.#supervising.get(job);
     if (note) this.#skip(note, 'minor');
     if (note !== undefined) await this.#blockForever(job);
@@ -122,12 +122,12 @@ export class StartupHost implements ScriptHost {
     await this.#blockForever(job);
   }
 
-  #jobOf(process: ShellProcess | null): Job | undefined {
+  #jobOf(process: ShellProcess | null): StartupJob | undefined {
     if (process === null) return undefined;
     return this.#jobs.find((job) => job.process === process) ?? this.#jobOf(process.parent);
   }
 
-  #blockForever(job?: Job): Promise<never> {
+  #blockForever(job?: StartupJob): Promise<never> {
     if (job?.status === 'running') job.status = 'blocked';
     if (job !== undefined || this.#main !== 'running') this.#scheduler.yield();
     else {
@@ -137,7 +137,7 @@ export class StartupHost implements ScriptHost {
     return new Promise(() => {});
   }
 
-  #giveUp(job?: Job): Promise<never> {
+  #giveUp(job?: StartupJob): Promise<never> {
     this.gaveUp ||= job === undefined;
     if (this.servers.length > 0) this.#skip(UNFINISHED_LOOP, 'minor');
     return this.#blockForever(job);
@@ -230,7 +230,7 @@ export class StartupHost implements ScriptHost {
     return pod === undefined ? hostname : fullName;
   }
 
-  async query(process: ShellProcess, query: Query): Promise<QueryOutcome> {
+  async query(process: ShellProcess, query: ScriptQuery): Promise<QueryOutcome> {
     const { host, port, commands } = query;
     await this.#stopIfLate(process, `connects to ${host}:${port}`);
     if (commands.length > 0) this.questions.add([host, port, ...commands.flat()].join(' '));
@@ -281,7 +281,7 @@ export class StartupHost implements ScriptHost {
   }
 
   async startJob(process: ShellProcess, run: () => Promise<ExecResult>): Promise<number> {
-    const job: Job = { process, status: 'running', server: null, rounds: 0 };
+    const job: StartupJob = { process, status: 'running', server: null, rounds: 0 };
     const pid = FIRST_JOB_PID + this.#jobs.push(job) - 1;
     if (this.#late.has(this.#jobOf(process.parent))) this.#late.add(job);
     this.#scheduler.spawn(async () => {
@@ -299,7 +299,7 @@ export class StartupHost implements ScriptHost {
       pids.length > 0
         ? pids.flatMap((pid) => this.#jobs[Number(pid) - FIRST_JOB_PID] ?? [])
         : this.#jobs.filter((job) => job.process.parent === process);
-    const hasEnded = ({ status }: Job) => typeof status === 'number';
+    const hasEnded = ({ status }: StartupJob) => typeof status === 'number';
     const isOver = () => (args.includes('-n') ? jobs.some(hasEnded) : jobs.every(hasEnded));
     const isIdle = () =>
       this.gaveUp || this.#jobs.every(({ status, process: own }) => status !== 'running' || own === process);

@@ -7,7 +7,7 @@ import { applyConfigChanges } from '../../../domain/deployment/config/configChan
 import { outcomeOfCall } from '../../../domain/redis-cli/redisCli.ts';
 import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
 import type { Container, SkippedCall } from '../container.ts';
-import type { Query, QueryOutcome } from '../shell/scriptHost.ts';
+import type { QueryOutcome, ScriptQuery } from '../shell/scriptHost.ts';
 import { type RunningServer, rewriteConfigFile } from './runningServer.ts';
 import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
 import type { ServerView } from './startupWorld.ts';
@@ -27,7 +27,7 @@ const NOT_CARRIED =
   /^(?:failover|debug (?!sleep|object|jmap)\S+|client pause|function (?:load|restore)|script load|module load\w*|sentinel (?:failover|debug|simulate-failure))\b/i;
 
 /** The address of a new master is kept as it was typed: in a run, its name may lead to another address. */
-function withTypedHosts(config: SentinelConfig, { commands }: Query): SentinelConfig {
+function withTypedHosts(config: SentinelConfig, { commands }: ScriptQuery): SentinelConfig {
   const masters = config.masters.map((master) => {
     const typed = commands.findLast(([, verb = '', name]) => /^monitor$/i.test(verb) && name === master.name);
     return { ...master, host: typed?.[3] ?? master.host };
@@ -39,7 +39,7 @@ function keepChanges(
   server: RunningServer,
   before: ServerView,
   after: ServerView,
-  query: Query,
+  query: ScriptQuery,
   { container, state, skip }: ScriptClient,
 ): void {
   if (after.keys > before.keys)
@@ -58,7 +58,7 @@ function keepChanges(
   if (state.servers.includes(server)) rewriteConfigFile(server, container.files);
 }
 
-function exchange(server: RunningServer, query: Query, client: ScriptClient): QueryOutcome {
+function exchange(server: RunningServer, query: ScriptQuery, client: ScriptClient): QueryOutcome {
   const { container, scheduler, state, skip } = client;
   const world = scheduler.world();
   const before = world.viewOf(server);
@@ -86,7 +86,7 @@ function exchange(server: RunningServer, query: Query, client: ScriptClient): Qu
 }
 
 /** A host outside the simulation is assumed to be up, so that a script which waits for it goes on. */
-function answerOutside({ host, port, commands }: Query, { skip }: ScriptClient): QueryOutcome {
+function answerOutside({ host, port, commands }: ScriptQuery, { skip }: ScriptClient): QueryOutcome {
   const isPing = ([name = '']: readonly string[]) => /^ping$/i.test(name);
   const asks = commands.some((words) => !isPing(words) && !/^auth$/i.test(words[0]!));
   const subject = `${host}:${port}, which is not simulated`;
@@ -98,7 +98,7 @@ function answerOutside({ host, port, commands }: Query, { skip }: ScriptClient):
   return { replies: commands.map((words) => (isPing(words) ? PONG : notSimulated(host))), failure: null };
 }
 
-export function answerStartupQuery(query: Query, client: ScriptClient): QueryOutcome {
+export function answerStartupQuery(query: ScriptQuery, client: ScriptClient): QueryOutcome {
   const { container, scheduler, state } = client;
   const { host, port, commands } = query;
   state.hasUsedCli ||= commands.length > 0;

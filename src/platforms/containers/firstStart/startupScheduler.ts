@@ -46,14 +46,14 @@ const MAX_QUERIES = 150;
 /** A lower limit applies once all containers have started, because the replies no longer change. */
 const MAX_QUERIES_AFTER_STARTUP = 10;
 
-interface Task {
+interface ScheduledTask {
   readonly atS: number;
   /** Queries run after all other tasks of the same instant. */
   readonly isQuery: boolean;
   readonly resume: () => void;
 }
 
-function isBefore(a: Task, b: Task): boolean {
+function isBefore(a: ScheduledTask, b: ScheduledTask): boolean {
   return a.atS === b.atS ? !a.isQuery && b.isQuery : a.atS < b.atS;
 }
 
@@ -66,7 +66,7 @@ export class StartupScheduler implements StartupNetwork {
   readonly containers: readonly Container[];
   readonly states: readonly StartingContainer[];
   readonly pods: PodStartup<StartingContainer>;
-  #tasks: Task[] = [];
+  #tasks: ScheduledTask[] = [];
   /** Callbacks of exited containers that restart once another server has started. */
   #restartWaiters: ((hasChanged: boolean) => void)[] = [];
   #waiters: { readonly isOver: () => boolean; readonly resume: () => void }[] = [];

@@ -17,7 +17,7 @@ import {
 } from '../../../../models/sentinel/index.ts';
 import { savedConfig } from '../../../../models/sentinel/persistence.ts';
 import { tlsOf } from '../../../../models/tls.ts';
-import type { ServerConfig } from '../../../domain/deployment/config/configChanges.ts';
+import type { AnyConfig } from '../../../domain/deployment/config/configChanges.ts';
 import { resolvesHostnamesOnce, traitsOf } from '../../../domain/deployment/versions/versions.ts';
 import { commandAsBytes } from '../../../domain/resp/byteStrings.ts';
 import { DEFAULT_CONDITIONS } from '../../../domain/scenario/defaults.ts';
@@ -26,7 +26,7 @@ import { World } from '../../../engine/world.ts';
 import type { Program, WorldPlan } from '../../../engine/worldPlan.ts';
 import { createWorldState } from '../../../engine/worldState.ts';
 import type { Container } from '../container.ts';
-import type { Query } from '../shell/scriptHost.ts';
+import type { ScriptQuery } from '../shell/scriptHost.ts';
 import type { RunningServer } from './runningServer.ts';
 
 const NO_TIME = { min: 0, max: 0 };
@@ -47,7 +47,7 @@ export interface StartupNetwork {
 }
 
 export interface ServerView {
-  readonly config: ServerConfig;
+  readonly config: AnyConfig;
   readonly keys: number;
   /** The configuration that it wrote to its file last. */
   readonly saved: object | null;
@@ -183,7 +183,7 @@ export class StartupWorld {
   }
 
   /** Runs a query to its end. */
-  send(from: Container, { host, port, commands, timeoutUs, transport }: Query): CliCall {
+  send(from: Container, { host, port, commands, timeoutUs, transport }: ScriptQuery): CliCall {
     const world = this.#world;
     const request = {
       host: host === from.hostname ? from.address : host || LOOPBACK,

@@ -10,9 +10,9 @@ import { isWithin } from '../containerFiles.ts';
 import { segmentPattern } from '../serverFiles.ts';
 import type { BuildConfig } from './buildConfig.ts';
 import {
+  type DockerfileInstruction,
   expandVariables,
   INSTRUCTIONS,
-  type Instruction,
   parseDockerfile,
   parseExecForm,
   reportUnknownInstruction,
@@ -75,7 +75,7 @@ function parseCommand(text: string): readonly string[] {
   return parseExecForm(text) ?? (text === '' ? [] : ['/bin/sh', '-c', text]);
 }
 
-function startStage({ text }: Instruction, { stages, globalArgs }: BuildState): void {
+function startStage({ text }: DockerfileInstruction, { stages, globalArgs }: BuildState): void {
   const [base = '', as, name = ''] = splitArguments(text);
   const baseName = expandVariables(base, globalArgs);
   const earlier = stages.find((stage) => stage.name === baseName.toLowerCase());
@@ -116,7 +116,7 @@ function localFilesCopiedTo(stage: BuildStage, path: string): readonly string[] 
 /** Resolves a COPY or ADD source to files on the local machine. */
 function resolveSource(
   source: string,
-  instruction: Instruction,
+  instruction: DockerfileInstruction,
   { build, stages, problems }: BuildState,
 ): readonly string[] {
   const from = instruction.flags.get('from');
@@ -139,7 +139,11 @@ function resolveSource(
   return paths;
 }
 
-function copySteps(instruction: Instruction, stage: BuildStage, state: BuildState): readonly BuildStep[] {
+function copySteps(
+  instruction: DockerfileInstruction,
+  stage: BuildStage,
+  state: BuildState,
+): readonly BuildStep[] {
   const { text, documents, flags, at } = instruction;
   const words = (parseExecForm(text) ?? splitArguments(text)).map((word) =>
     expandVariables(word, stage.variables),
@@ -173,7 +177,7 @@ function copySteps(instruction: Instruction, stage: BuildStage, state: BuildStat
  * Converts a RUN instruction. A lone here-document is the script; one that follows a command is that
  * command's input.
  */
-function runStep({ text, documents, at }: Instruction, stage: BuildStage): BuildStep {
+function runStep({ text, documents, at }: DockerfileInstruction, stage: BuildStage): BuildStep {
   const [first] = documents;
   const isLoneHeredoc = first !== undefined && /^<<-?["']?\w+["']?$/.test(text);
   const rest = [...documents].map(([name, document]) => `\n${document}${name}`).join('');
@@ -188,7 +192,7 @@ function runStep({ text, documents, at }: Instruction, stage: BuildStage): Build
 }
 
 /** Parses `HEALTHCHECK --interval=5s CMD redis-cli ping` or `HEALTHCHECK NONE`. */
-function parseHealthCheck({ text, flags }: Instruction): HealthCheckSettings {
+function parseHealthCheck({ text, flags }: DockerfileInstruction): HealthCheckSettings {
   const [, command = ''] = /^CMD\s+(.*)$/is.exec(text.trim()) ?? [];
   const list = parseExecForm(command);
   const ms = (flag: string) => parseGoDurationMs(flags.get(flag) ?? '') ?? 0;
@@ -203,11 +207,15 @@ function parseHealthCheck({ text, flags }: Instruction): HealthCheckSettings {
   };
 }
 
-type InstructionHandler = (instruction: Instruction, stage: BuildStage, state: BuildState) => Partial<Image>;
+type InstructionHandler = (
+  instruction: DockerfileInstruction,
+  stage: BuildStage,
+  state: BuildState,
+) => Partial<Image>;
 
 const withSteps =
   (
-    steps: (instruction: Instruction, stage: BuildStage, state: BuildState) => readonly BuildStep[],
+    steps: (instruction: DockerfileInstruction, stage: BuildStage, state: BuildState) => readonly BuildStep[],
   ): InstructionHandler =>
   (instruction, stage, state) => ({
     steps: [...stage.image.steps, ...steps(instruction, stage, state)],

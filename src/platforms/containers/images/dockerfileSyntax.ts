@@ -3,7 +3,7 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 
-export interface Instruction {
+export interface DockerfileInstruction {
   /** The instruction name in upper case. */
   readonly name: string;
   /** The flags: `--from=build` maps `from` to `build`. */
@@ -15,7 +15,7 @@ export interface Instruction {
   readonly documents: ReadonlyMap<string, string>;
 }
 
-interface Line {
+interface DockerfileLine {
   readonly text: string;
   readonly number: number;
 }
@@ -23,7 +23,7 @@ interface Line {
 const HERE_DOCUMENT = /(?<!<)<<(-?)[ \t]*(["']?)([A-Za-z_][\w.-]*)\2/g;
 
 /** Removes a here-document from the start of `lines` and returns its text. */
-function takeHereDocument(lines: Line[], name: string, withoutTabs: boolean): string {
+function takeHereDocument(lines: DockerfileLine[], name: string, withoutTabs: boolean): string {
   const body: string[] = [];
   while (lines.length > 0) {
     const line = lines.shift()!;
@@ -37,7 +37,7 @@ function takeHereDocument(lines: Line[], name: string, withoutTabs: boolean): st
 /**
  * Removes a line and its continuation lines from `lines` and joins them, skipping comments and empty lines.
  */
-function takeLogicalLine(lines: Line[], continuation: RegExp): string {
+function takeLogicalLine(lines: DockerfileLine[], continuation: RegExp): string {
   const parts: string[] = [];
   while (lines.length > 0) {
     const { text } = lines.shift()!;
@@ -64,7 +64,7 @@ export const INSTRUCTIONS =
     ' ',
   );
 
-export function reportUnknownInstruction({ name, at }: Instruction, problems: Problems): void {
+export function reportUnknownInstruction({ name, at }: DockerfileInstruction, problems: Problems): void {
   const isTypo = intendedWord(name, INSTRUCTIONS) !== null;
   addError(problems, at, 'the image cannot be built: unknown instruction', {
     found: isTypo ? name : '',
@@ -81,13 +81,13 @@ const trimStart = (text: string) => text.replace(/^\p{White_Space}+/u, '');
 
 const WITH_FLAGS = ['FROM', 'COPY', 'ADD', 'RUN', 'HEALTHCHECK'];
 
-export function parseDockerfile(text: string, at: Position): readonly Instruction[] {
+export function parseDockerfile(text: string, at: Position): readonly DockerfileInstruction[] {
   const continuation = /^#\s*escape\s*=\s*`/im.test(text) ? /`[ \t]*$/ : /\\[ \t]*$/;
   const lines = text
     .replace(/^\uFEFF/, '')
     .split(/\r*\n/)
     .map((line, index) => ({ text: line, number: at.line + index }));
-  const instructions: Instruction[] = [];
+  const instructions: DockerfileInstruction[] = [];
   while (lines.length > 0) {
     const { text: first, number } = lines[0]!;
     if (/^(?:#|$)/.test(trimStart(first))) {
@@ -127,10 +127,10 @@ export function parseExecForm(text: string): readonly string[] | null {
   }
 }
 
-type Variables = ReadonlyMap<string, string>;
+type BuildVariables = ReadonlyMap<string, string>;
 
 /** Evaluates `$X`, `${X}`, `${X:-y}`, `${X:+y}` and the forms without the colon. */
-function evaluateVariable(source: string, variables: Variables): string {
+function evaluateVariable(source: string, variables: BuildVariables): string {
   const [, name = '', colon, operator, other = ''] = /^(\w+)(?:(:?)([-+?])(.*))?$/s.exec(source) ?? [];
   const value = variables.get(name);
   const isSet = value !== undefined && !(colon === ':' && value === '');
@@ -142,7 +142,7 @@ function evaluateVariable(source: string, variables: Variables): string {
 const TOKEN = /\\([\s\S])|'([^']*)'|"((?:\\[\s\S]|[^"\\])*)"|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g;
 
 /** Substitutes variables and removes quotes. */
-export function expandVariables(text: string, variables: Variables): string {
+export function expandVariables(text: string, variables: BuildVariables): string {
   return text.replace(TOKEN, (whole, escaped, single, double, braced, bare) => {
     if (escaped !== undefined) return escaped;
     if (single !== undefined) return single;
@@ -152,7 +152,7 @@ export function expandVariables(text: string, variables: Variables): string {
   });
 }
 
-function expandQuoted(text: string, variables: Variables): string {
+function expandQuoted(text: string, variables: BuildVariables): string {
   return text.replace(
     /\\(["\\$])|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g,
     (_, escaped, braced, bare) => escaped ?? evaluateVariable(braced ?? bare, variables),

@@ -7,8 +7,8 @@ import {
   entryOf,
   type FileEntry,
   FileError,
+  type FileLayer,
   isWithin,
-  type Layer,
   makeFolder,
   writeFile,
 } from '../containerFiles.ts';
@@ -61,7 +61,7 @@ const MAX_FILES = 2_000;
 const SKIPPED_FOLDERS = ['.git', 'node_modules'];
 
 /** The files of the base image. The official images have neither /etc/redis nor /usr/local/etc/redis. */
-function baseLayer(image: Image): Layer {
+function baseLayer(image: Image): FileLayer {
   const paths = [
     ...FOLDERS,
     ...(image.isAlpine ? [] : ['/usr/local/etc', '/usr/local/sbin']),
@@ -96,7 +96,7 @@ export function applyCopyStep(files: ContainerFiles, { from, to }: Extract<Build
 }
 
 /** The image's layer after applying only the COPY steps among `steps`. */
-export function copiedLayer(image: ReadonlyMap<string, FileEntry>, steps: readonly BuildStep[]): Layer {
+export function copiedLayer(image: ReadonlyMap<string, FileEntry>, steps: readonly BuildStep[]): FileLayer {
   const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };
   for (const step of steps) {
     try {
@@ -137,7 +137,7 @@ function tryRunStep(files: ContainerFiles, { script }: Extract<BuildStep, { do: 
 }
 
 /** Builds an image up to the first step that needs a shell. Returns the layer and the remaining steps. */
-export function buildImage(image: Image): { readonly layer: Layer; readonly left: readonly BuildStep[] } {
+export function buildImage(image: Image): { readonly layer: FileLayer; readonly left: readonly BuildStep[] } {
   const files: ContainerFiles = { image: baseLayer(image), mounts: [], written: new Map(), read: new Set() };
   if (image.workingFolder.startsWith('/')) makeFolder(files, image.workingFolder, true);
   const firstShellStep = image.steps.findIndex((step) => {

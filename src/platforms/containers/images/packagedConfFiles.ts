@@ -12,10 +12,10 @@ import { installsPackage } from './installedServer.ts';
  * A line and the Redis versions that have it: from `from` up to but excluding `before`. An empty bound is
  * open.
  */
-type Line = readonly [from: string, before: string, text: string];
+type VersionedLine = readonly [from: string, before: string, text: string];
 
 /** Lines of the upstream redis.conf. */
-const REDIS_LINES: readonly Line[] = [
+const REDIS_LINES: readonly VersionedLine[] = [
   ['', '6.2', 'bind 127.0.0.1'],
   ['6.2', '', 'bind 127.0.0.1 -::1'],
   ['', '', 'protected-mode yes'],
@@ -39,7 +39,7 @@ const REDIS_LINES: readonly Line[] = [
 ];
 
 /** Lines of the upstream sentinel.conf. */
-const SENTINEL_LINES: readonly Line[] = [
+const SENTINEL_LINES: readonly VersionedLine[] = [
   ['', '7.0', '# bind 127.0.0.1 192.168.1.1'],
   ['', '7.0', '# protected-mode no'],
   ['7.0', '', 'protected-mode no'],
@@ -61,7 +61,7 @@ const SENTINEL_LINES: readonly Line[] = [
 
 /** Debian's redis.conf also binds ::1. */
 const DEBIAN_REDIS_LINES = REDIS_LINES.map(
-  ([from, before, text]): Line => [from, before, text.replace(/^bind 127.0.0.1$/, '$& ::1')],
+  ([from, before, text]): VersionedLine => [from, before, text.replace(/^bind 127.0.0.1$/, '$& ::1')],
 );
 
 interface PackagedFile {
@@ -74,7 +74,7 @@ interface PackagedFile {
   readonly path: string;
   /** The file's path from Redis 6.0.9 on; the old path is then a symlink. */
   readonly movedTo?: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly VersionedLine[];
   /** Directives that the distribution overrides. */
   readonly overrides: Readonly<Record<string, string>>;
 }

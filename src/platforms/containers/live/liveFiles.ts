@@ -44,7 +44,7 @@ class LoadedLayer extends Map<string, FileEntry> {
   }
 }
 
-export class LiveFiles {
+export class LiveFileView {
   readonly files: ContainerFiles;
   readonly #layer = new LoadedLayer();
   readonly #listings = new Map<string, readonly string[]>();

@@ -14,9 +14,9 @@ import type { LoopRun } from '../shell/interpreter/commandUse.ts';
 import { isAnyOpen } from '../shell/interpreter/inheritedOutputs.ts';
 import { type Interpreter, onStatement } from '../shell/interpreter/interpreter.ts';
 import { launcherOf } from '../shell/interpreter/shellProcess.ts';
-import type { Query, QueryOutcome, ScriptHost, ShellProcess } from '../shell/scriptHost.ts';
+import type { QueryOutcome, ScriptHost, ScriptQuery, ShellProcess } from '../shell/scriptHost.ts';
 import { isDaemon } from '../startedConfig.ts';
-import { LiveFiles } from './liveFiles.ts';
+import { LiveFileView } from './liveFiles.ts';
 
 /** Statements between two waits, after which a script counts as endless. */
 const MAX_STATEMENTS = 10_000;
@@ -28,7 +28,7 @@ interface Waiter {
   readonly resume: () => void;
 }
 
-interface Job {
+interface LiveJob {
   readonly process: ShellProcess;
   status: number | null;
   isReported: boolean;
@@ -41,7 +41,7 @@ interface WatchedServer {
   status: number | null;
 }
 
-function containerOf({ container, words, attachment }: ScriptStart, { files }: LiveFiles): Container {
+function containerOf({ container, words, attachment }: ScriptStart, { files }: LiveFileView): Container {
   const { name, machine, hostname, environment, workingFolder, isRoot } = container;
   const image = imageFromName(container.image);
   const empty = new Map<never, never>();
@@ -85,11 +85,11 @@ export class LiveHost implements ScriptHost {
   output = '';
   readonly #start: ScriptStart;
   #launcher: ShellProcess | undefined;
-  readonly #files: LiveFiles;
+  readonly #files: LiveFileView;
   readonly #onInterpreter: (interpreter: Interpreter) => void;
   readonly #requests: { readonly step: ScriptStep; readonly resume: (answer: ScriptAnswer) => void }[] = [];
   #waiters: Waiter[] = [];
-  readonly #jobs = new Map<number, Job>();
+  readonly #jobs = new Map<number, LiveJob>();
   readonly #servers = new Map<number, WatchedServer>();
   #serveRequests = 0;
   #children = 0;
@@ -102,7 +102,7 @@ export class LiveHost implements ScriptHost {
   #mayHaveTerm = false;
 
   constructor(start: ScriptStart, onInterpreter: (interpreter: Interpreter) => void) {
-    this.#files = new LiveFiles(start.container, (request) => this.#ask(request));
+    this.#files = new LiveFileView(start.container, (request) => this.#ask(request));
     this.#onInterpreter = onInterpreter;
     this.container = containerOf(start, this.#files);
     this.#start = start;
@@ -250,7 +250,7 @@ export class LiveHost implements ScriptHost {
     return (await this.#names({ do: 'own-name' }))[0] ?? this.container.hostname;
   }
 
-  async query(process: ShellProcess, query: Query): Promise<QueryOutcome> {
+  async query(process: ShellProcess, query: ScriptQuery): Promise<QueryOutcome> {
     if (process.fatalSignal !== null) return { replies: [], failure: 'timed-out' };
     const { remainingUs, deadlineUs, parent } = process;
     // The time differs in every run, so it is asked for only if a timer goes on after this query.
@@ -301,7 +301,7 @@ export class LiveHost implements ScriptHost {
   }
 
   async startJob(process: ShellProcess, run: () => Promise<ExecResult>): Promise<number> {
-    const job: Job = { process, status: null, isReported: false };
+    const job: LiveJob = { process, status: null, isReported: false };
     const pid = FIRST_JOB_PID + this.#jobs.size;
     this.#jobs.set(pid, job);
     this.#yield()
@@ -324,7 +324,7 @@ export class LiveHost implements ScriptHost {
         : [...this.#jobs.values()].filter((job) => job.process.parent === process && !job.isReported);
     const isAny = args.includes('-n');
     if (jobs.length === 0) return execResult('', isAny || pids.length > 0 ? 127 : 0);
-    const hasEnded = ({ status }: Job) => status !== null;
+    const hasEnded = ({ status }: LiveJob) => status !== null;
     const isOver = () => (isAny ? jobs.some(hasEnded) : jobs.every(hasEnded));
     const { isMain } = process;
     if (isMain) this.#isMainWaiting = true;

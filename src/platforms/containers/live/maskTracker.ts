@@ -4,7 +4,7 @@
  */
 import { memoize } from '../../../util/memoize.ts';
 import {
-  type Command,
+  type CommandNode,
   hasOwnNode,
   type Interpreter,
   type ShellState,
@@ -78,7 +78,7 @@ function isPlainUse(name: string, args: readonly string[]): boolean {
 }
 
 /** Expansions and commands that compute with their words. */
-const computes = memoize((command: Command) =>
+const computes = memoize((command: CommandNode) =>
   hasOwnNode(command, ({ type, operation, parameter, name, pattern }) => {
     // The parser takes the command `[` for a pattern.
     if (type === 'Glob' && pattern === '[') return false;
@@ -102,8 +102,8 @@ export class MaskTracker {
     const { ctx, executeCommand, runCommand } = interpreter;
     const { state, executeScript } = ctx;
     /** The commands that are running, outermost first. */
-    const running: Command[] = [];
-    const isComputing = (command: Command | undefined) =>
+    const running: CommandNode[] = [];
+    const isComputing = (command: CommandNode | undefined) =>
       (command !== undefined && computes(command)) ||
       (state.integerVars?.size ?? 0) > 0 ||
       /[^\s:=,]/.test(state.env.get('IFS') ?? '');

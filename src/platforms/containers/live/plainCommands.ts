@@ -1,13 +1,13 @@
 /** Runs the commands that need no shell, so that a deployment with only those does not load it. */
 import { imageFromName } from '../images/knownImages.ts';
-import type { Attachment, ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
+import type { ExecAttachment, ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
 import { cliQueries } from '../shell/cliQueries.ts';
 import { parseDurationUs } from '../shell/durations.ts';
 import { MASK } from './maskedReplies.ts';
 import type { RunningScript } from './stepCache.ts';
 
 /** Most commands that a user runs in a container are redis-cli, which the caller runs. */
-function delegatedCliOf({ words, container }: ScriptStart, { input }: Attachment): RunningScript | null {
+function delegatedCliOf({ words, container }: ScriptStart, { input }: ExecAttachment): RunningScript | null {
   if (!/^(?:redis|valkey)-cli$/.test(words[0] ?? '')) return null;
   const { environment } = container;
   const use = { isPiped: false, isCondition: false };

@@ -8,7 +8,7 @@ import {
   setUpCommands,
   unsimulatedResult,
 } from '../../../domain/redis-cli/redisCli.ts';
-import type { Query } from './scriptHost.ts';
+import type { ScriptQuery } from './scriptHost.ts';
 
 const MAX_REPEATS = 1000;
 
@@ -17,7 +17,7 @@ export function* cliQueries(
   args: readonly string[],
   context: Omit<CliContext, 'tty'>,
   neededText: string | null = null,
-): Generator<Query, CliResult, CliOutcome> {
+): Generator<ScriptQuery, CliResult, CliOutcome> {
   const run = redisCli(args, { ...context, tty: false });
   let step = run.next();
   while (!step.done) {

@@ -15,7 +15,7 @@ import type { InheritedOutputs } from './interpreter/inheritedOutputs.ts';
 import type { Interpreter, ShellState } from './interpreter/interpreter.ts';
 import type { Statement } from './interpreter/syntax.ts';
 
-export type Query = Omit<Extract<ScriptRequest, { do: 'query' }>, 'do'>;
+export type ScriptQuery = Omit<Extract<ScriptRequest, { do: 'query' }>, 'do'>;
 export type QueryOutcome = Omit<Extract<ScriptAnswer, { kind: 'replies' }>, 'kind'>;
 
 export interface ProcessOptions {
@@ -106,7 +106,7 @@ export interface ScriptHost {
   namesOf(address: string): Promise<readonly string[]>;
   ownAddress(): Promise<string>;
   ownFullName(): Promise<string>;
-  query(process: ShellProcess, query: Query): Promise<QueryOutcome>;
+  query(process: ShellProcess, query: ScriptQuery): Promise<QueryOutcome>;
   /** Runs a server until it ends. `isMain` is true if it replaces PID 1. */
   serve(process: ShellProcess, call: Invocation, isMain: boolean): Promise<ExecResult>;
   /** Starts `run`, which executes the background job `job`. Returns the job's process id. */

@@ -59,9 +59,9 @@ function masterOrAny(master: string, { node, extra }: FaultDraft, { deployment }
   return [extra % 3 < 2 ? master : pickWrapping(faultTargetsOf(deployment).nodes, node)];
 }
 
-type FaultBuilder = (master: string, draft: FaultDraft, space: FaultSpace) => Fault;
+type ApplicationFaultBuilder = (master: string, draft: FaultDraft, space: FaultSpace) => Fault;
 
-const POD_FAULTS: Readonly<Record<PodActionName, FaultBuilder>> = {
+const POD_FAULTS: Readonly<Record<PodActionName, ApplicationFaultBuilder>> = {
   'crash-container': (...choice) => containerCrash(masterOrAny(...choice)),
   'delete-pod': (...choice) => podDeletion(masterOrAny(...choice)),
   drain: (...choice) => drain(masterOrAny(...choice)),
@@ -83,7 +83,10 @@ const MASTER_KINDS = Object.keys(MASTER_FAULTS) as MasterFaultKind[];
 export const ALL_KINDS: readonly ApplicationFaultKind[] = [
   ...new Set([...MASTER_KINDS, ...FAULT_KINDS, ...POD_KINDS]),
 ];
-const BUILDERS: Partial<Record<ApplicationFaultKind, FaultBuilder>> = { ...MASTER_FAULTS, ...POD_FAULTS };
+const BUILDERS: Partial<Record<ApplicationFaultKind, ApplicationFaultBuilder>> = {
+  ...MASTER_FAULTS,
+  ...POD_FAULTS,
+};
 
 /** Simplest first, because shrinking moves towards the first. A kind that is listed twice is drawn twice as often. */
 const DEFAULT_KINDS: readonly ApplicationFaultKind[] = [

@@ -19,12 +19,15 @@ const CONNECTION_LINES = 6;
 /** A command that has waited less is just on its way. */
 const LONG_WAIT_MS = 100;
 
-interface Observation {
+interface TimedObservation {
   readonly atMs: number;
   readonly text: string;
 }
 
-function observationsOf({ record, unanswered, errorReplies }: ConnectionLog, endMs: number): Observation[] {
+function observationsOf(
+  { record, unanswered, errorReplies }: ConnectionLog,
+  endMs: number,
+): TimedObservation[] {
   const { host, node, openedAt, connectedAt, closedAt } = record;
   const refusals = [...errorReplies].map(([code, { name, sentUs }]) => ({
     atMs: sentUs / 1000,

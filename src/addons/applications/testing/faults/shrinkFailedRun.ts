@@ -9,21 +9,24 @@ import { type FaultLengthsUs, lengthened } from '../../../../experiment/shrinkin
 import { type OtherSeeds, reportedSeeds, tuningSeeds } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { withRoles } from '../../../../experiment/shrinking/roleTargets.ts';
 import { smallerTimelines } from '../../../../experiment/shrinking/simplestRun.ts';
-import type { Entries } from '../../../../experiment/shrinking/timelineEdits.ts';
+import type { TimelineEntries } from '../../../../experiment/shrinking/timelineEdits.ts';
 import type { FailedRun } from './counterexample.ts';
 
-interface DrawnFailure {
+interface FailedApplicationRun {
   readonly prepared: PreparedRun;
   readonly seed: number;
   /** The hosts of the code under test. */
   readonly apps: readonly string[];
-  readonly timeline: Entries;
+  readonly timeline: TimelineEntries;
   readonly failed: FailedRun;
   readonly maxLengthsUs: FaultLengthsUs;
 }
 
 /** The roles come from a simulation without the body, in which idle clients stand for its hosts. */
-function timelineWithRoles({ prepared, seed, apps }: DrawnFailure, timeline: Entries): Entries {
+function timelineWithRoles(
+  { prepared, seed, apps }: FailedApplicationRun,
+  timeline: TimelineEntries,
+): TimelineEntries {
   const { nodes } = faultTargetsOf(prepared.scenario.deployment);
   const clients = apps.flatMap((name) =>
     nodes.includes(name) ? [] : { ...DEFAULT_CLIENT, name, writeUs: null },
@@ -37,17 +40,17 @@ function timelineWithRoles({ prepared, seed, apps }: DrawnFailure, timeline: Ent
 
 /** `failureOf` runs the body, and gives null unless it fails in the same way. */
 export async function shrinkFailedRun(
-  drawn: DrawnFailure,
-  failureOf: (seed: number, timeline: Entries) => Promise<FailedRun | null>,
+  drawn: FailedApplicationRun,
+  failureOf: (seed: number, timeline: TimelineEntries) => Promise<FailedRun | null>,
 ): Promise<{ readonly failed: FailedRun; readonly otherSeeds: OtherSeeds }> {
   const { deployment } = drawn.prepared.scenario;
   let { timeline, failed } = drawn;
-  const countFailures = async (seeds: readonly number[], entries: Entries): Promise<number> => {
+  const countFailures = async (seeds: readonly number[], entries: TimelineEntries): Promise<number> => {
     let count = 0;
     for (const seed of seeds) if ((await failureOf(seed, entries)) !== null) count++;
     return count;
   };
-  const takeFirstFailing = async (candidates: Iterable<Entries>): Promise<boolean> => {
+  const takeFirstFailing = async (candidates: Iterable<TimelineEntries>): Promise<boolean> => {
     for (const candidate of candidates) {
       const failure = await failureOf(drawn.seed, candidate);
       if (failure === null) continue;

@@ -20,7 +20,7 @@ interface Timeouts {
   readonly bodyTimeout?: number;
 }
 
-interface Origin {
+interface UrlOrigin {
   readonly hostname: string;
   readonly port: string;
   readonly protocol: string;
@@ -55,7 +55,7 @@ function applyTimeouts(socket: net.Socket, { headersTimeout, bodyTimeout }: Time
 }
 
 function createDispatcher(shared: Dispatcher, { run }: SimulatedContext, timeouts: Timeouts): Dispatcher {
-  const connect = ({ hostname, port, protocol }: Origin, done: AnyFunction) => {
+  const connect = ({ hostname, port, protocol }: UrlOrigin, done: AnyFunction) => {
     const isTls = protocol === 'https:';
     const options = { host: hostname, port: Number(port || (isTls ? 443 : 80)) };
     const socket = isTls ? tls.connect(options) : net.connect(options);

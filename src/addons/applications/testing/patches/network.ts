@@ -21,10 +21,13 @@ import { isReserved } from './reservedEndpoints.ts';
 /** The runs that failed because their real work tried to connect to a node. */
 const failedRuns = processWide('runs failed by a connection', () => new WeakSet<RunningTest>());
 
-type Options = ConnectOptions & { readonly path?: string };
+type SocketOptions = ConnectOptions & { readonly path?: string };
 
 /** Reads the overloads of `socket.connect`. `net.connect` passes its arguments as one array. */
-function readArguments(args: readonly unknown[]): { options: Options; onConnect: AnyFunction | undefined } {
+function readArguments(args: readonly unknown[]): {
+  options: SocketOptions;
+  onConnect: AnyFunction | undefined;
+} {
   const list = Array.isArray(args[0]) ? args[0] : args;
   const [first, second] = list;
   const onConnect = list.find((each) => typeof each === 'function');
@@ -52,7 +55,7 @@ function refuse(socket: Socket, error: Error): Socket {
 }
 
 /** The port or path, if the options name a server that the test has started. */
-function ownServerIn({ servers }: RunningTest, { path, host, port }: Options): number | string | null {
+function ownServerIn({ servers }: RunningTest, { path, host, port }: SocketOptions): number | string | null {
   const place = path || (isThisMachine(host || 'localhost') ? Number(port) : null);
   return place !== null && servers.hasUsed(place) ? place : null;
 }
@@ -81,7 +84,7 @@ function connectSimulated(context: SimulatedContext, socket: Socket, args: reado
 /** `tls.connect` takes its options after a port and host too, and can upgrade an existing socket. */
 function connectWithoutEncryption(context: SimulatedContext, ...args: unknown[]): Socket {
   const { options: target, onConnect } = readArguments(args);
-  const options: Options & { socket?: Socket; timeout?: number } = Object.assign(
+  const options: SocketOptions & { socket?: Socket; timeout?: number } = Object.assign(
     {},
     target,
     ...args.filter((each) => typeof each === 'object'),

@@ -39,7 +39,7 @@ function subscriptionCountIn(message: Reply | Push, isSubscribed: boolean): numb
   return isConfirmation && count?.kind === 'integer' ? count.value : null;
 }
 
-interface SentCommand {
+interface LoggedCommand {
   readonly name: string;
   readonly sentUs: number;
 }
@@ -50,9 +50,9 @@ const SERVER_STATE_ERROR = /^(READONLY|LOADING|NOREPLICAS|MASTERDOWN|MISCONF|OOM
 export class ConnectionLog {
   readonly record: ApplicationConnection;
   /** Commands without a reply, oldest first. Only their names, because arguments may be passwords. */
-  readonly unanswered: SentCommand[] = [];
+  readonly unanswered: LoggedCommand[] = [];
   /** The first command that got each error, such as `READONLY`. */
-  readonly errorReplies = new Map<string, SentCommand>();
+  readonly errorReplies = new Map<string, LoggedCommand>();
   /** When a reply was an error or late, or the other side ended the connection. */
   readonly failedAtUs: number[] = [];
   /** When a reply last was no error. */

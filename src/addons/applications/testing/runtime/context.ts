@@ -12,13 +12,18 @@ import type { NodeAddresses } from './nodeAddresses.ts';
 import type { VirtualLoop } from './virtualLoop.ts';
 
 /** A port, or the path of a Unix socket. */
-export type Place = number | string;
+export type ListenAddress = number | string;
 
 /** The servers that a test's body has started. */
 export interface OwnServers {
-  hasUsed(place: Place): boolean;
-  createHandle(server: Server, context: SimulatedContext, address: string | null, wanted: Place): object;
-  connect(socket: Socket, context: SimulatedContext, place: Place): void;
+  hasUsed(place: ListenAddress): boolean;
+  createHandle(
+    server: Server,
+    context: SimulatedContext,
+    address: string | null,
+    wanted: ListenAddress,
+  ): object;
+  connect(socket: Socket, context: SimulatedContext, place: ListenAddress): void;
 }
 
 /** One execution of a test's body, as the patches and sockets use it. */

@@ -4,7 +4,7 @@ import { type Server, Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import { getSystemErrorMap } from 'node:util';
 import { LOOPBACK } from '../../../../../models/network/address.ts';
-import type { OwnServers, Place, SimulatedContext } from './context.ts';
+import type { ListenAddress, OwnServers, SimulatedContext } from './context.ts';
 import { LoopbackSocket } from './loopbackSocket.ts';
 import { runInScope } from './realTimers.ts';
 import { connectError } from './socketErrors.ts';
@@ -18,9 +18,9 @@ interface NodeServer extends Server {
   _emitCloseIfDrained(): void;
 }
 
-interface Listener {
+interface LoopbackListener {
   readonly server: NodeServer;
-  readonly place: Place;
+  readonly place: ListenAddress;
   readonly context: SimulatedContext;
   readonly scope: AsyncResource;
 }
@@ -32,19 +32,24 @@ const FREE_PORTS = 2000;
 const addressInUse = (): number => [...getSystemErrorMap()].find(([, [code]]) => code === 'EADDRINUSE')![0];
 
 export class LoopbackServers implements OwnServers {
-  readonly #listeners = new Set<Listener>();
+  readonly #listeners = new Set<LoopbackListener>();
   /** Every place at which a server has listened. */
-  readonly #used = new Set<Place>();
+  readonly #used = new Set<ListenAddress>();
   #assignedPorts = 0;
   #connections = 0;
 
   /** Also true after the server has closed. */
-  hasUsed(place: Place): boolean {
+  hasUsed(place: ListenAddress): boolean {
     return this.#used.has(place);
   }
 
   /** Returns what stands in for the handle of the operating system. Port 0 asks for a free one. */
-  createHandle(server: Server, context: SimulatedContext, address: string | null, wanted: Place): object {
+  createHandle(
+    server: Server,
+    context: SimulatedContext,
+    address: string | null,
+    wanted: ListenAddress,
+  ): object {
     const place = wanted || this.#freePort();
     const scope = new AsyncResource('sentinelsim.server');
     const listener = { server: server as NodeServer, place, context, scope };
@@ -69,7 +74,7 @@ export class LoopbackServers implements OwnServers {
     };
   }
 
-  connect(socket: Socket, context: SimulatedContext, place: Place): void {
+  connect(socket: Socket, context: SimulatedContext, place: ListenAddress): void {
     const localPort = localPortOf(this.#connections++);
     const addresses =
       typeof place === 'number'
@@ -85,7 +90,7 @@ export class LoopbackServers implements OwnServers {
   }
 
   /** The body can call a server of any host, but a host's own server comes first. */
-  #find(place: Place, from: SimulatedContext): Listener | undefined {
+  #find(place: ListenAddress, from: SimulatedContext): LoopbackListener | undefined {
     const candidates = [...this.#listeners].filter((listener) => listener.place === place);
     return candidates.find(({ context }) => context.host === from.host) ?? candidates[0];
   }
@@ -98,7 +103,7 @@ export class LoopbackServers implements OwnServers {
   }
 }
 
-function accept({ server, context, scope }: Listener): LoopbackSocket {
+function accept({ server, context, scope }: LoopbackListener): LoopbackSocket {
   let accepted: LoopbackSocket;
   runInScope(scope, () => {
     const socket = Object.assign(new Socket({ allowHalfOpen: server.allowHalfOpen }), { server });

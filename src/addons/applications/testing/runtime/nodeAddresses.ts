@@ -1,8 +1,7 @@
 /** Recognises the hosts and ports of a simulation's nodes, which may also exist on the real network. */
 
-import { isNumeric, LOOPBACK, leadsBack } from '../../../../../models/network/address.ts';
+import { type HostPort, isNumeric, LOOPBACK, leadsBack } from '../../../../../models/network/address.ts';
 import { isTlsPort, servicePortOf } from '../../../../../models/tls.ts';
-import type { HostPort } from '../../../../domain/deployment/addressResolution.ts';
 import type { ExternalHost } from '../../external/externalHost.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
 

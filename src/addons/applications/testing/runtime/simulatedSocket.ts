@@ -2,8 +2,8 @@
 import type { Socket } from 'node:net';
 import { nodeKeepAlive } from '../../../../../models/client/libraries/keepAlive.ts';
 import type { Push, Reply } from '../../../../../models/commands.ts';
+import type { HostPort } from '../../../../../models/network/address.ts';
 import type { CloseReason, ConnectFailure } from '../../../../../models/process.ts';
-import type { HostPort } from '../../../../domain/deployment/addressResolution.ts';
 import { RespConnection } from '../../../../domain/resp/respConnection.ts';
 import { SECOND_US, toMs } from '../../../../util/time.ts';
 import type { ExternalConnection } from '../../external/externalHost.ts';

@@ -22,7 +22,7 @@ import { stuckError, timeLimitError } from './waitReport.ts';
 
 /** Virtual time stands still within a callback, so a loop that waits for the clock would never end. */
 const MAX_CLOCK_READS = 5_000_000;
-/** See {@link TestRun.load}. */
+/** See {@link ApplicationTestRun.load}. */
 const LOAD_PATIENCE_MS = 1000;
 const LOAD_STEP_US = 100_000;
 
@@ -30,7 +30,7 @@ const SCRIPT_COMMAND = /^(EVAL|SCRIPT)/i;
 
 export type BodyOutcome<Value> = { readonly value: Value } | { readonly error: unknown };
 
-export class TestRun implements RunningTest, LoopOwner {
+export class ApplicationTestRun implements RunningTest, LoopOwner {
   readonly external: ExternalSimulation;
   readonly simulation: Simulation;
   readonly world: World;

@@ -22,7 +22,7 @@ export interface ImportSummaryOptions {
 }
 
 /** A failover attempt with its number for `--failover`. */
-interface Attempt {
+interface NumberedFailover {
   readonly number: number;
   readonly failover: RunFailover;
   /** False if it is outside the selected time range. */
@@ -32,7 +32,7 @@ interface Attempt {
 const MAX_ATTEMPTS = 10;
 const MAX_LISTED_OFFSETS = 2;
 
-function attemptsOf({ failovers, document }: ImportResult): Attempt[] {
+function attemptsOf({ failovers, document }: ImportResult): NumberedFailover[] {
   const keyOf = ({ master, leader, epoch }: RunFailover) => `${master} ${leader} ${epoch}`;
   const imported = new Set(document.failovers.map(keyOf));
   return failovers.map((failover, index) => ({
@@ -51,7 +51,7 @@ function switchVerdict({ document }: ImportResult): string | null {
   return `The logs show ${isOnly ? 'a failover' : 'failovers; the last is'} of ${master}: ${to} replaced ${from} as master.`;
 }
 
-function verdictText(attempts: readonly Attempt[]): string {
+function verdictText(attempts: readonly NumberedFailover[]): string {
   const imported = attempts.filter(({ isImported }) => isImported).map(({ failover }) => failover);
   if (attempts.length === 0) return 'The logs contain no failover attempt.';
   const total = pluralize(attempts.length, 'failover attempt');
@@ -74,7 +74,7 @@ function missingLeaderLines({ failovers, document }: ImportResult): string[] {
     : [];
 }
 
-function attemptText({ failover, isImported }: Attempt): string {
+function attemptText({ failover, isImported }: NumberedFailover): string {
   const { master, from, to, leader, epoch, outcome, switchAt, abortedAt } = failover;
   const end = switchAt ?? abortedAt;
   const result = FAILOVER_OUTCOMES[outcome].brief + (end === null ? '' : ` at ${formatTime(end)}`);
@@ -83,9 +83,9 @@ function attemptText({ failover, isImported }: Attempt): string {
 }
 
 /** Lists `count` attempts in time order. Imported attempts are chosen first, and of those the completed ones. */
-function attemptLines(attempts: readonly Attempt[], count: number): string[] {
+function attemptLines(attempts: readonly NumberedFailover[], count: number): string[] {
   if (attempts.length === 0) return [];
-  const rankOf = ({ isImported, failover }: Attempt) =>
+  const rankOf = ({ isImported, failover }: NumberedFailover) =>
     (isImported ? 0 : 2) + (failover.outcome === 'completed' ? 0 : 1);
   const shown = [...attempts]
     .sort((a, b) => rankOf(a) - rankOf(b))
@@ -164,7 +164,7 @@ function assumesRow(
   return (maxLines === null ? labelledRow : cappedRow)('Assumes', items);
 }
 
-function nextItems(attempts: readonly Attempt[], { out, maxLines }: ImportSummaryOptions): string[] {
+function nextItems(attempts: readonly NumberedFailover[], { out, maxLines }: ImportSummaryOptions): string[] {
   return [
     ...(out === null
       ? ['--out run.json (save the run result for explain and lab)']

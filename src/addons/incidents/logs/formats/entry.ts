@@ -2,9 +2,9 @@
 import { type Instant, monthIndex, parseInstant } from '../../../../util/text/calendar.ts';
 
 /** Values by the lower-case path of their key, such as `kubernetes.pod_name`. */
-export type Fields = ReadonlyMap<string, string>;
+export type LogFields = ReadonlyMap<string, string>;
 
-export interface Entry {
+export interface ParsedLogEntry {
   readonly text: string;
   /** The container, pod or host. Empty if unknown. */
   readonly origin: string;
@@ -12,7 +12,7 @@ export interface Entry {
   readonly time: Instant | null;
   /** The text around it, and the other fields of its record. */
   readonly prefix?: string;
-  readonly fields?: Fields | undefined;
+  readonly fields?: LogFields | undefined;
 }
 
 const KIBANA_TIME = /^([A-Z][a-z]{2}) (\d{1,2}), (\d{4}) @ (\d\d:\d\d:\d\d(?:\.\d{1,3})?)$/;

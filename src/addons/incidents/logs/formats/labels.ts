@@ -1,5 +1,5 @@
 /** Splits what an exporter has put around a line into labels, of which some may name its source. */
-import type { Fields } from './entry.ts';
+import type { LogFields } from './entry.ts';
 
 const TIMES = new RegExp(
   [
@@ -31,7 +31,7 @@ function wordsOf(text: string): string[] {
 }
 
 /** The labels by column: the key of a field, or the position of a word or number in the prefix. */
-export function labelsOf(prefix: string, fields: Fields = new Map()): Fields {
+export function labelsOf(prefix: string, fields: LogFields = new Map()): LogFields {
   const words = wordsOf(prefix);
   const labels = new Map<string, string>([
     ...words.filter((word) => !isNumber(word)).map((word, index) => [`word ${index}`, word] as const),

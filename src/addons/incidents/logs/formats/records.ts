@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { lookUp } from '../../../../../models/lookUp.ts';
-import { type Entry, type Fields, parseCollectorTime, toOrigin } from './entry.ts';
+import { type LogFields, type ParsedLogEntry, parseCollectorTime, toOrigin } from './entry.ts';
 import { findStamp } from './stamp.ts';
 
 /** In order of preference. */
@@ -18,7 +18,7 @@ const CONTAINER_KEYS = [/(^|[._])container([._ ]?name)?$/, /(^|[.@])logstream(na
 const HOST_KEYS = [/(^|[._])host([._]?name)?$/, /(^|\.)(instance|node|computer)$/];
 const FILE_KEYS = [/(^|\.)(filename|file\.path)$/];
 
-function valueFor(fields: Fields, patterns: readonly RegExp[]): string | undefined {
+function valueFor(fields: LogFields, patterns: readonly RegExp[]): string | undefined {
   for (const pattern of patterns) {
     for (const [key, value] of fields) if (value !== '' && pattern.test(key)) return value;
   }
@@ -30,7 +30,7 @@ export function isMessageKey(key: string): boolean {
 }
 
 /** Containers on different hosts may have the same name, but pods do not. */
-function originOf(fields: Fields): string {
+function originOf(fields: LogFields): string {
   const file = basename(valueFor(fields, FILE_KEYS) ?? '', '.log');
   const parts = [valueFor(fields, HOST_KEYS), valueFor(fields, CONTAINER_KEYS) ?? file];
   return toOrigin(valueFor(fields, POD_KEYS) ?? parts.filter((part) => part).join('-'));
@@ -48,7 +48,7 @@ const ROLE_LETTERS: Readonly<Record<string, string>> = {
 const LEVEL_MARKS: Readonly<Record<string, string>> = { debug: '.', verbose: '-', info: '-', warning: '#' };
 
 /** Rewrites a record of Valkey's own formats as the classic line. Any other message stays as it is. */
-function classicLine(fields: Fields, message: string): string {
+function classicLine(fields: LogFields, message: string): string {
   const own = (key: string) => valueFor(fields, [new RegExp(`(^|\\.)${key}$`)]) ?? '';
   const role = lookUp(ROLE_LETTERS, valueFor(fields, [/(^|\.)role$/]) ?? '');
   if (role === undefined || own('pid') === '' || own('timestamp') === '') return message;
@@ -56,7 +56,7 @@ function classicLine(fields: Fields, message: string): string {
 }
 
 /** Null if no field is a message. */
-export function entryOfFields(fields: Fields): Entry | null {
+export function entryOfFields(fields: LogFields): ParsedLogEntry | null {
   const message =
     valueFor(fields, MESSAGE_KEYS) ?? [...fields.values()].find((value) => findStamp(value) !== null);
   if (message === undefined) return null;
@@ -80,7 +80,11 @@ function flatten(value: unknown, path: string, fields: Map<string, string>, list
 }
 
 /** The messages in a JSON value. `outer` has the labels of an enclosing stream. */
-export function* entriesOfJson(value: unknown, outer: Fields = new Map(), depth = 0): Generator<Entry> {
+export function* entriesOfJson(
+  value: unknown,
+  outer: LogFields = new Map(),
+  depth = 0,
+): Generator<ParsedLogEntry> {
   if (depth > MAX_DEPTH || typeof value !== 'object' || value === null) return;
   if (Array.isArray(value)) {
     const [first, second] = value;
@@ -105,7 +109,7 @@ export function* entriesOfJson(value: unknown, outer: Fields = new Map(), depth 
 const LOGFMT_PAIR = /(?<![^ \t])([\w.@]{1,60})=(?:"((?:[^"\\]|\\.)*)"?|([^ \t]*))/g;
 
 /** Parses `key=value key="two words"`. `start` is the index of the first key. */
-export function parseLogfmt(text: string): { readonly start: number; readonly fields: Fields } {
+export function parseLogfmt(text: string): { readonly start: number; readonly fields: LogFields } {
   const pairs = [...text.matchAll(LOGFMT_PAIR)];
   const unquote = (value: string) => value.replace(/\\n$/, '').replace(/\\(["\\])/g, '$1');
   return {

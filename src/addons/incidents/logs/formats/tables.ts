@@ -1,5 +1,5 @@
 /** Reads the rows of CSV files and of tables copied from Grafana, Kibana or Markdown. */
-import { type Entry, parseCollectorTime } from './entry.ts';
+import { type ParsedLogEntry, parseCollectorTime } from './entry.ts';
 import { entryOfFields, isMessageKey } from './records.ts';
 
 export interface TableHeader {
@@ -44,7 +44,7 @@ export function parseHeader(line: string): TableHeader | null {
 }
 
 /** Null if the row does not fit the header. */
-export function entryOfRow(row: string, { delimiter, columns }: TableHeader): Entry | null {
+export function entryOfRow(row: string, { delimiter, columns }: TableHeader): ParsedLogEntry | null {
   const cells = cellsOf(row, delimiter);
   const extra = cells.length - columns.length;
   // A quoted message that ends with a line break cuts its row short.
@@ -66,7 +66,7 @@ function delimiterOf(row: string, stampAt: number): string | null {
 }
 
 /** Reads a row without a header, in which Redis's own line begins at `stampAt`. Null if it is no row. */
-export function entryOfBareRow(row: string, stampAt: number): Entry | null {
+export function entryOfBareRow(row: string, stampAt: number): ParsedLogEntry | null {
   const delimiter = delimiterOf(row, stampAt);
   if (delimiter === null) return null;
   const cells = cellsOf(row.trim(), delimiter);

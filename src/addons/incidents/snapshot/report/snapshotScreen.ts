@@ -4,7 +4,7 @@ import { cappedRow, labelledRow, nextRow } from '../../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../../cli/screen.ts';
 import { explainScreen, type ScreenOptions } from '../../../../commands/explain/report/explainScreen.ts';
 import type { MeasuredWorkload } from '../../../../domain/liveState/liveState.ts';
-import { refusedLogin, type Snapshot } from '../../../../domain/liveState/snapshot.ts';
+import { type LiveSnapshot, refusedLogin } from '../../../../domain/liveState/snapshot.ts';
 import type { Explanation } from '../../../../explain/explanation.ts';
 import { formatBytes, pluralize } from '../../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
@@ -17,7 +17,7 @@ function workloadText({ dataBytes, loadBytesPerSecond: load }: MeasuredWorkload)
 }
 
 export function snapshotScreen(
-  { nodes, files, workload = {} }: Snapshot,
+  { nodes, files, workload = {} }: LiveSnapshot,
   explanation: Explanation,
   folder: string,
   options: ScreenOptions,

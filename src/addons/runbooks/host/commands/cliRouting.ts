@@ -36,11 +36,11 @@ function toLocalArgs(args: readonly string[], port: number): readonly string[] {
   return ['-p', String(port), ...kept.flatMap((option) => (option[0] === '-u' ? ofUri : option)), ...words];
 }
 
-type Refusal = 'refused' | 'unresolvable';
+type RoutingFailure = 'refused' | 'unresolvable';
 
-type Route =
+type CliRoute =
   | { readonly node: string | undefined; readonly args: readonly string[] }
-  | { readonly refusal: Refusal }
+  | { readonly refusal: RoutingFailure }
   /** Why it is unknown what answers. */
   | { readonly gap: string };
 
@@ -67,7 +67,7 @@ export function proxyIn(
 }
 
 /** The host has no simulated client, so a Sentinel's machine stands in for it towards a proxy. */
-function routeThroughProxy(host: DockerHost, args: readonly string[], port: number): Route | undefined {
+function routeThroughProxy(host: DockerHost, args: readonly string[], port: number): CliRoute | undefined {
   const { runtime } = host;
   const node = runtime.deployment.sentinels.find(({ name }) => runtime.isUp(name))?.name;
   for (const container of runtime.containers.filter((each) => each.state.isRunning)) {
@@ -99,7 +99,7 @@ function unknownListener(dockerHost: DockerHost, host: string, port: number): st
   );
 }
 
-export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): Route {
+export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): CliRoute {
   const { runtime } = dockerHost;
   const target = cliTargetOf(args);
   if (target === null) return { node: undefined, args };
@@ -108,7 +108,7 @@ export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): 
   const nodes = [...redis, ...sentinels];
   const { cluster } = runtime.simulation;
   const addressOf = (name: string) => cluster.world.state.machines[processOf(cluster, name).machine]!.address;
-  const refusal = (reason: Refusal, isOwnPort = false): Route => {
+  const refusal = (reason: RoutingFailure, isOwnPort = false): CliRoute => {
     const gap = isOwnPort ? undefined : unknownListener(dockerHost, host, port);
     return gap === undefined ? { refusal: reason } : { gap };
   };
@@ -170,7 +170,7 @@ export function refusedCli(
   host: DockerHost,
   name: string,
   call: CommandCall,
-  failure: Refusal,
+  failure: RoutingFailure,
 ): CommandResult {
   const { args, env, stdin, isStdoutTty } = call;
   const run = redisCli(args, { env, version: null, tty: isStdoutTty, readInput: () => stdin });

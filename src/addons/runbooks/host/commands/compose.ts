@@ -32,7 +32,7 @@ import {
 } from './startOrder.ts';
 import { removeVolume } from './volumes.ts';
 
-type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
+type ComposeSubcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
 /**
  * Selects the containers of the named services, or all if `names` is empty. `missing` is the first unknown
@@ -73,7 +73,7 @@ function each(
 
 const EXEC_VALUE_OPTIONS = 'e env u user w workdir index detach-keys';
 
-const exec: Subcommand = (call, host) => {
+const exec: ComposeSubcommand = (call, host) => {
   const { args, stdin, isStdoutTty, isStdinTty } = call;
   const options = parseOptions(args, EXEC_VALUE_OPTIONS);
   const [name = '', ...command] = options.rest;
@@ -100,7 +100,7 @@ const exec: Subcommand = (call, host) => {
   });
 };
 
-const up: Subcommand = ({ args }, host) => {
+const up: ComposeSubcommand = ({ args }, host) => {
   const options = parseOptions(
     args,
     'scale t timeout wait-timeout pull exit-code-from attach no-attach',
@@ -153,7 +153,7 @@ const up: Subcommand = ({ args }, host) => {
     : { stdout: '', stderr: `${lines.join('')}${error}\n`, exitCode: 1 };
 };
 
-const down: Subcommand = ({ args }, host) => {
+const down: ComposeSubcommand = ({ args }, host) => {
   const options = parseOptions(args, 't timeout rmi', true);
   const selected = selectContainers(options.rest, host).containers;
   const containers = selected.filter(({ state }) => !state.isRemoved);
@@ -170,7 +170,7 @@ const down: Subcommand = ({ args }, host) => {
   };
 };
 
-const ps: Subcommand = ({ args }, host) => {
+const ps: ComposeSubcommand = ({ args }, host) => {
   const options = parseOptions(args, 'filter format status', true);
   const { containers, missing } = selectContainers(options.rest, host);
   if (missing !== undefined) return missingService(host, missing);
@@ -206,7 +206,7 @@ const ps: Subcommand = ({ args }, host) => {
   );
 };
 
-const run: Subcommand = (call, host) => {
+const run: ComposeSubcommand = (call, host) => {
   const { args, stdin, isStdoutTty, isStdinTty, cwd } = call;
   const options = parseOptions(args, `${EXEC_VALUE_OPTIONS} name entrypoint v volume p publish l label`);
   const [name = '', ...command] = options.rest;
@@ -238,13 +238,13 @@ const serviceCommand =
   (
     statusText: string,
     action: (containers: readonly RunningContainer[], host: DockerHost, options: ParsedOptions) => void,
-  ): Subcommand =>
+  ): ComposeSubcommand =>
   ({ args }, host) => {
     const options = parseOptions(args, 't timeout s signal', true);
     return each(options.rest, host, statusText, (containers) => action(containers, host, options));
   };
 
-const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+const SUBCOMMANDS: Readonly<Record<string, ComposeSubcommand>> = {
   exec,
   up,
   down,

@@ -4,7 +4,7 @@ import type { Streams } from '../../../../platforms/containers/shell/common/stre
 import { redirectsOutput } from '../../../../platforms/containers/shell/interpreter/commandUse.ts';
 import type { StatementObserver } from '../../../../platforms/containers/shell/interpreter/statementObserver.ts';
 import {
-  type Script,
+  type ParsedScript,
   type Statement,
   walk,
 } from '../../../../platforms/containers/shell/interpreter/syntax.ts';
@@ -72,7 +72,7 @@ export class LineObserver implements StatementObserver {
     return isOpened ? [...own, ...inner] : own;
   }
 
-  begin({ statements }: Script): void {
+  begin({ statements }: ParsedScript): void {
     for (const [statement, line] of statements.flatMap((each) => this.#select(each)))
       this.#observed.set(statement, line);
   }

@@ -17,7 +17,7 @@ import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import { isBesideQuestion, isInFiles, type StudyFailure } from '../studyFailures.ts';
 
-interface Study {
+interface StudyWarnings {
   readonly knownFailures?: readonly StudyFailure[] | undefined;
   readonly warnsOfRuns?: true;
 }
@@ -32,15 +32,15 @@ function subjectOf(failure: StudyFailure): (typeof SUBJECTS)[number] | undefined
   return isBesideQuestion(failure) ? 'variant' : undefined;
 }
 
-const remarksOf = ({ knownFailures = [] }: Study): StudyFailure[] =>
+const remarksOf = ({ knownFailures = [] }: StudyWarnings): StudyFailure[] =>
   SUBJECTS.flatMap((subject) => knownFailures.filter((each) => subjectOf(each) === subject));
 
 /** Those that a report tells with its answer. */
-export const failuresOfQuestion = ({ knownFailures = [] }: Study): StudyFailure[] =>
+export const failuresOfQuestion = ({ knownFailures = [] }: StudyWarnings): StudyFailure[] =>
   knownFailures.filter((each) => subjectOf(each) === undefined);
 
 /** False if all known failures are of the files or of a library. */
-export const warnsOfVariants = ({ knownFailures = [] }: Study): boolean =>
+export const warnsOfVariants = ({ knownFailures = [] }: StudyWarnings): boolean =>
   knownFailures.map(subjectOf).some((subject) => subject === undefined || subject === 'variant');
 
 function remarkText(remark: StudyFailure): string {
@@ -54,7 +54,7 @@ function remarkText(remark: StudyFailure): string {
 }
 
 /** Each remark with its advice. */
-export const remarkTexts = (study: Study): string[] => remarksOf(study).map(remarkText);
+export const remarkTexts = (study: StudyWarnings): string[] => remarksOf(study).map(remarkText);
 
 function warningRowsOf(shown: readonly StudyFailure[], all: readonly StudyFailure[]): string[] {
   const others = all.filter((each) => !shown.includes(each));
@@ -68,7 +68,7 @@ function warningRowsOf(shown: readonly StudyFailure[], all: readonly StudyFailur
 }
 
 /** The rows `Warning`: all without a limit, or else the first of each subject, as far as they fit. One is always shown. */
-export function remarkLines(study: Study, maxLines: number): string[] {
+export function remarkLines(study: StudyWarnings, maxLines: number): string[] {
   const all = remarksOf(study);
   const shown = maxLines === Infinity ? all : firstOfEach(all, subjectOf);
   while (shown.length > 1 && warningRowsOf(shown, all).length > maxLines) shown.pop();
@@ -81,7 +81,7 @@ function subjectText(remark: StudyFailure): string {
 }
 
 /** Stands beside a WARN, unless the answer has a reason of its own. `verdict` is the one that the report prints. */
-function remarkReasonTexts(study: Study, verdict: Verdict | null): string[] {
+function remarkReasonTexts(study: StudyWarnings, verdict: Verdict | null): string[] {
   const remarks = remarksOf(study);
   const hasOwnReason = study.warnsOfRuns || failuresOfQuestion(study).length > 0;
   if (verdict !== 'WARN' || hasOwnReason || remarks.length === 0) return [];
@@ -91,7 +91,7 @@ function remarkReasonTexts(study: Study, verdict: Verdict | null): string[] {
 
 /** What follows the first sentence in Markdown and on a page, without a repeat of that sentence. */
 export function qualificationsOf(
-  study: Study & { readonly sentences: readonly string[] },
+  study: StudyWarnings & { readonly sentences: readonly string[] },
   verdict: Verdict | null,
 ): string[] {
   const texts = [...remarkReasonTexts(study, verdict), ...knownFailureTexts(failuresOfQuestion(study))];
@@ -102,7 +102,7 @@ export const withVerdict = (verdict: Verdict | null, sentence: string): string =
   verdict === null ? sentence : `${verdict}: ${sentence}`;
 
 export function studyHeadlineOf(
-  study: Study,
+  study: StudyWarnings,
   parts: Omit<HeadlineParts, 'knownFailures'>,
   paint: Paint,
 ): Headline {

@@ -4,7 +4,7 @@
 
 import { html, type Markup, prose } from '../../../../util/html/markup.ts';
 import { renderSection } from '../../../../util/html/reportPage.ts';
-import { type Row, renderTable } from '../../../../util/html/table.ts';
+import { type HtmlRow, renderTable } from '../../../../util/html/table.ts';
 import { formatYearlyCount } from '../../../../util/text/formatEstimates.ts';
 import type { Answer, FaultShare, StudyFault } from '../../shared/studyResult.ts';
 import { estimateText } from './figureTexts.ts';
@@ -20,12 +20,12 @@ const SOURCE_TEXTS: Readonly<Record<StudyFault['basis'], (source: string) => str
   yours: () => 'From your fault rates',
 };
 
-interface FaultRow {
+interface FaultShareRow {
   readonly fault: StudyFault;
   readonly share: FaultShare;
 }
 
-function faultRowsOf(answer: Answer): FaultRow[] {
+function faultRowsOf(answer: Answer): FaultShareRow[] {
   const { shares } = featuredVariantOf(answer);
   return answer.faults
     .map((fault, index) => ({ fault, share: shares[index]! }))
@@ -40,7 +40,7 @@ function rateMarkup({ inAll, per, perYear }: StudyFault): Markup {
   return html`${formatYearlyCount(inAll)}${each}`;
 }
 
-function rowOf({ fault, share }: FaultRow): Row {
+function rowOf({ fault, share }: FaultShareRow): HtmlRow {
   const { label, about, length, source, basis } = fault;
   return {
     head: html`<b>${label}</b> ${about === label ? null : prose(about)}<small>${prose(SOURCE_TEXTS[basis](source))}</small>`,
@@ -52,7 +52,7 @@ function rowOf({ fault, share }: FaultRow): Row {
   };
 }
 
-function faultTable(caption: string, faultRows: readonly FaultRow[]): Markup {
+function faultTable(caption: string, faultRows: readonly FaultShareRow[]): Markup {
   return renderTable({
     caption,
     isRuled: true,

@@ -2,12 +2,12 @@
 
 import { quantile } from '../../../../domain/metrics/quantile.ts';
 import type { YearFigure } from '../../../../experiment/runner/outcome.ts';
-import type { Unit } from '../../../../util/html/axis.ts';
+import type { AxisUnit } from '../../../../util/html/axis.ts';
 import { formatYearlyValue } from '../../../../util/text/formatEstimates.ts';
 import type { Answer, Estimate, StudyRequirement, VariantAnswer } from '../../shared/studyResult.ts';
 import { downtimeText } from '../changeTexts.ts';
 
-export interface ValueRange {
+export interface ChartRange {
   readonly value: number;
   readonly low: number;
   readonly high: number;
@@ -16,13 +16,13 @@ export interface ValueRange {
 export interface ChartMetric {
   readonly limits: YearFigure;
   readonly isYearly: boolean;
-  readonly unit: Unit;
+  readonly unit: AxisUnit;
   /** The name in the chart's title, e.g. `false failovers`. */
   readonly noun: string;
   readonly axis: string;
   /** Describes what the error bar of a point shows. */
   readonly errorBarLabel: string;
-  of(variant: VariantAnswer, reference: VariantAnswer): ValueRange | null;
+  of(variant: VariantAnswer, reference: VariantAnswer): ChartRange | null;
   /**
    * -1 if significantly lower than the reference (baseline) variant, 1 if significantly higher, otherwise 0.
    */
@@ -43,7 +43,7 @@ function significantSign({ low, high }: Estimate): number {
  */
 function yearlyMetric(
   limits: YearFigure,
-  unit: Unit,
+  unit: AxisUnit,
   labels: Pick<ChartMetric, 'noun' | 'axis'>,
 ): ChartMetric {
   return {

@@ -8,14 +8,14 @@ import { estimateText, observedText, orderedFigures, VERDICT_MARKS, valueText } 
 import { singleFaultColumns } from './singleFaultColumns.ts';
 import { identityColumns, statusOf } from './variantRows.ts';
 
-interface Column {
+interface TableColumn {
   /** The heading, in pieces between which a line may break. */
   readonly head: readonly string[];
   readonly cells: readonly string[];
   readonly isNumeric: boolean;
 }
 
-interface LaidOutColumn extends Column {
+interface LaidOutColumn extends TableColumn {
   readonly lines: readonly string[];
   readonly width: number;
 }
@@ -32,7 +32,7 @@ function requirementColumns(
   { requirements }: Answer,
   rows: readonly VariantAnswer[],
   isVerbose: boolean,
-): Column[] {
+): TableColumn[] {
   if (!isVerbose && requirements.length > MAX_REQUIREMENT_COLUMNS) {
     const cells = rows.map((row) => row.requirements.map(({ verdict }) => VERDICT_MARKS[verdict]).join(' '));
     return [{ head: ['Thresholds'], cells, isNumeric: false }];
@@ -47,9 +47,9 @@ function requirementColumns(
   }));
 }
 
-function figureColumns(answer: Answer, rows: readonly VariantAnswer[], isVerbose: boolean): Column[] {
+function figureColumns(answer: Answer, rows: readonly VariantAnswer[], isVerbose: boolean): TableColumn[] {
   const format = isVerbose ? estimateText : valueText;
-  const column = (label: string, cell: (variant: VariantAnswer) => string): Column => ({
+  const column = (label: string, cell: (variant: VariantAnswer) => string): TableColumn => ({
     head: [...`${capitalize(label)} `.split(/(?<= )/), 'per year'],
     cells: rows.map(cell),
     isNumeric: true,
@@ -81,7 +81,7 @@ function wrapPieces(pieces: readonly string[], width: number): string[] {
 }
 
 /** Makes a column as narrow as its cells and a heading of at most `height` lines allow. */
-function layOut(column: Column, height: number): LaidOutColumn {
+function layOut(column: TableColumn, height: number): LaidOutColumn {
   const { head, cells } = column;
   let width = Math.max(...[...head, ...cells].map((text) => text.trimEnd().length));
   while (wrapPieces(head, width).length > height) width++;
@@ -92,7 +92,7 @@ const widthOf = (columns: readonly LaidOutColumn[]) =>
   columns.reduce((sum, { width }) => sum + GAP + width, -GAP);
 
 /** One block if the columns fit side by side. Otherwise several, each starting with the row numbers. */
-function blocksOf(columns: readonly Column[]): LaidOutColumn[][] {
+function blocksOf(columns: readonly TableColumn[]): LaidOutColumn[][] {
   const layouts = HEAD_HEIGHTS.map((height) => columns.map((column) => layOut(column, height)));
   const fitting = layouts.find((layout) => widthOf(layout) <= PAGE_WIDTH);
   if (fitting !== undefined) return [fitting];
@@ -115,7 +115,7 @@ export function studyTableLines(
   paint: Paint,
   isVerbose = false,
 ): string[] {
-  const columns: Column[] = [
+  const columns: TableColumn[] = [
     { head: [''], cells: rows.map((row) => statusOf(answer, row)), isNumeric: false },
     ...identityColumns(answer).map(({ head, cell }) => ({
       head: piecesOf(head),

@@ -16,20 +16,20 @@ import {
 import { renderSection } from '../../../../util/html/reportPage.ts';
 import type { Answer, StudyRequirement, VariantAnswer } from '../../shared/studyResult.ts';
 import { groupByPosition, labelMarkup, labelSpotsAround, numbersNote } from './chartLabels.ts';
-import { type ChartMetric, findTradeOffMetrics, requirementFor, type ValueRange } from './chartMetrics.ts';
+import { type ChartMetric, type ChartRange, findTradeOffMetrics, requirementFor } from './chartMetrics.ts';
 import { dataTable } from './dataTable.ts';
 import { STYLE_COLOURS, type VariantStyle, variantStylesOf } from './variantStyles.ts';
 
-interface Point {
+interface ChartPoint {
   readonly variant: VariantAnswer;
-  readonly xRange: ValueRange;
-  readonly yRange: ValueRange;
+  readonly xRange: ChartRange;
+  readonly yRange: ChartRange;
 }
 
 interface Plot {
   readonly answer: Answer;
   readonly metrics: readonly [ChartMetric, ChartMetric];
-  readonly points: readonly Point[];
+  readonly points: readonly ChartPoint[];
 }
 
 /** A point with its error bars, in pixels. */
@@ -60,7 +60,7 @@ function axisFor({ answer, metrics, points }: Plot, dimension: 0 | 1, maxTicks: 
 }
 
 function markOf(
-  { variant, xRange, yRange }: Point,
+  { variant, xRange, yRange }: ChartPoint,
   frame: ChartFrame,
   [horizontal, vertical]: readonly [Axis, Axis],
 ): Mark {

@@ -18,7 +18,7 @@ import { capitalize, formatList } from '../../../../util/text/format.ts';
 import { durationCell } from '../../../../verdict/measuredValues.ts';
 import { saveRun } from '../../../../verdict/search/saveCounterexamples.ts';
 import type { ChangedLines } from '../changedLines.ts';
-import type { Difference } from '../differences.ts';
+import type { BaselineDifference } from '../differences.ts';
 import type { UncheckedChange } from './changes/comparison.ts';
 import { keepsNoData } from './dataFiles.ts';
 import { downgrade, newAof } from './rolloutCauses.ts';
@@ -37,7 +37,7 @@ export interface Rollout {
   /** The command that replays the saved run. */
   readonly replay: string | null;
   /** What fails, takes long or was not checked, unless that is allowed. */
-  readonly differences: readonly Difference[];
+  readonly differences: readonly BaselineDifference[];
 }
 
 const METHODS: Readonly<Record<PlatformName, string>> = {
@@ -57,7 +57,7 @@ export const UNNEEDED_ROLLOUT: Rollout = {
 
 const ROW = { label: SURVIVES_ROLLOUT, before: '-', status: 'new-warning' } as const;
 
-function uncheckedDifference({ text, at }: UncheckedChange): Difference {
+function uncheckedDifference({ text, at }: UncheckedChange): BaselineDifference {
   const place = at.length === 0 ? '' : ` (${linesText(at)})`;
   return {
     ...ROW,
@@ -201,7 +201,7 @@ function describe(
     ? `${failed.failure!.text} after ${operationCaseText(failed, plan.old)}`
     : 'the rollout of the change';
   const replay = folder === null ? null : saveRollout(simulated, about, path, folder);
-  const difference: Difference = {
+  const difference: BaselineDifference = {
     ...ROW,
     ...(isRegression(simulated) && { status: 'newly-fails' }),
     ...(sharedDowntimeMs !== undefined && { status: 'still-fails', before: durationCell(sharedDowntimeMs) }),
@@ -226,7 +226,12 @@ function describe(
   };
 }
 
-function rolloutOf(old: Version, base: Version, options: CheckOptions, folder: string | null): Rollout {
+function rolloutOf(
+  old: Version,
+  base: Version,
+  options: RolloutCheckOptions,
+  folder: string | null,
+): Rollout {
   const unchecked = uncheckedChangesOf(old, base, options);
   const refused = unchecked.find(({ preventsUpdate }) => preventsUpdate);
   if (refused)
@@ -259,14 +264,14 @@ function rolloutOf(old: Version, base: Version, options: CheckOptions, folder: s
   );
 }
 
-type CheckOptions = RolloutOptions &
+type RolloutCheckOptions = RolloutOptions &
   Pick<ChangeFacts, 'files'> & { readonly changedLines?: readonly ChangedLines[] };
 
 /** Saves a run in `folder`, unless that is null. */
 export function checkRollout(
   old: Version,
   base: Version,
-  options: CheckOptions,
+  options: RolloutCheckOptions,
   folder: string | null,
 ): Rollout {
   const rollout = rolloutOf(old, base, options, folder);

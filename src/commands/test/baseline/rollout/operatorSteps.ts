@@ -11,7 +11,7 @@ import { firstMaster, masterGroupsOf } from '../../../../simulation/run/masterGr
 import { isPresent, singleMaster } from '../../../../simulation/run/nodeRoles.ts';
 import { SECOND_US } from '../../../../util/time.ts';
 
-type Command = readonly (string | number)[];
+type CommandWords = readonly (string | number)[];
 
 /** For the first rewrite of the AOF. */
 const AOF_REWRITE_US = 10 * SECOND_US;
@@ -19,7 +19,12 @@ const AOF_REWRITE_US = 10 * SECOND_US;
 export const RESET_PAUSE_SEC = 30;
 const COMMAND_PAUSE_US = 200_000;
 
-function send({ simulation }: Experiment, node: string, commands: readonly Command[], pauseUs = 0): void {
+function send(
+  { simulation }: Experiment,
+  node: string,
+  commands: readonly CommandWords[],
+  pauseUs = 0,
+): void {
   if (!isPresent(simulation.cluster, node)) return;
   simulation.endAt(simulation.nowUs + (commands.length + 1) * COMMAND_PAUSE_US + pauseUs);
   for (const command of commands) {
@@ -33,7 +38,7 @@ function send({ simulation }: Experiment, node: string, commands: readonly Comma
 }
 
 /** The address and port of the master of `server`, as `from` reaches it. Null if there is no single master. */
-function masterEndpointOf(cluster: Cluster, server: string, from: string): Command | null {
+function masterEndpointOf(cluster: Cluster, server: string, from: string): CommandWords | null {
   const master = singleMaster(cluster, server);
   return master === null
     ? null
@@ -79,7 +84,12 @@ export const followMaster =
     }
   };
 
-const settingsOf = ({ downAfterMs, failoverTimeoutMs, authUser, authPass }: MonitoredMaster): Command => [
+const settingsOf = ({
+  downAfterMs,
+  failoverTimeoutMs,
+  authUser,
+  authPass,
+}: MonitoredMaster): CommandWords => [
   ...['down-after-milliseconds', downAfterMs, 'failover-timeout', failoverTimeoutMs],
   ...(authUser === '' ? [] : ['auth-user', authUser]),
   ...(authPass === '' ? [] : ['auth-pass', authPass]),

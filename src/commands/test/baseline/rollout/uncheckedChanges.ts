@@ -11,7 +11,7 @@ import { filesOf } from '../../../../verdict/filesOf.ts';
 import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
 import { clusterStateChanges } from './changes/clusterStateChanges.ts';
-import { type Comparison, changeOf, REASONS, type UncheckedChange } from './changes/comparison.ts';
+import { changeOf, REASONS, type RolloutComparison, type UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
 import { budgetChanges, manifestChanges } from './changes/manifestChanges.ts';
@@ -42,7 +42,7 @@ function comparisonOf(
   baseline: Version,
   target: Version,
   { assumesScripts }: ChangeFacts,
-): Comparison | null {
+): RolloutComparison | null {
   const [old, next] = [baseline, target].map((version) => {
     const context = filesOf(version);
     return context && { ...context, deployment: version.scenario.deployment };
@@ -68,14 +68,14 @@ function comparisonOf(
   return { old, next, opaqueFiles, uncheckedItems: new Set(items) };
 }
 
-function unknownPasswordChanges({ old, next }: Comparison): UncheckedChange[] {
+function unknownPasswordChanges({ old, next }: RolloutComparison): UncheckedChange[] {
   return [...(next.draft.unknownPasswords ?? [])]
     .filter(([source]) => !old.draft.unknownPasswords?.has(source))
     .map(([, at]) => ({ text: 'the vault or other source of a password changes', at: [at] }));
 }
 
 /** A host that only one version has is compared as its nodes. */
-function taskChanges({ old, next }: Comparison): UncheckedChange[] {
+function taskChanges({ old, next }: RolloutComparison): UncheckedChange[] {
   const [olds = [], nexts = []] = [old, next].map(({ draft }) => draft.renderedTasks);
   const lacking = (tasks: readonly RenderedTask[], others: readonly RenderedTask[]): RenderedTask[] =>
     tasks.filter(({ host, effectDigest }) => {

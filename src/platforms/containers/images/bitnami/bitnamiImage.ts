@@ -99,9 +99,13 @@ function setUp(setup: SetupContext): StartFailure | null {
   }
 }
 
-type Script = (setup: SetupContext, args: readonly string[], call: Invocation) => Invocation | StartFailure;
+type SetupScript = (
+  setup: SetupContext,
+  args: readonly string[],
+  call: Invocation,
+) => Invocation | StartFailure;
 
-const entrypoint: Script = (setup, words, call) => {
+const entrypoint: SetupScript = (setup, words, call) => {
   const { app, files } = setup;
   // A folder mounted over the configuration folder receives the image's default file.
   if (entryOf(files, app.config) === null) writeFile(files, app.config, defaultConfigOf(app));
@@ -110,14 +114,14 @@ const entrypoint: Script = (setup, words, call) => {
   return failure ?? { ...call, words };
 };
 
-const run: Script = ({ app, get }, args, call) => {
+const run: SetupScript = ({ app, get }, args, call) => {
   const extra = app.isSentinel ? '' : get(`${app.prefix}_EXTRA_FLAGS`);
   const server = `${app.product}-${app.isSentinel ? 'sentinel' : 'server'}`;
   const flags = extra.split(/\s+/).filter((word) => word !== '');
   return { ...call, words: [server, app.config, '--daemonize', 'no', ...flags, ...args] };
 };
 
-const SCRIPTS: ReadonlyMap<string, Script> = new Map([
+const SCRIPTS: ReadonlyMap<string, SetupScript> = new Map([
   ['entrypoint', entrypoint],
   ['setup', (setup) => setUp(setup) ?? exitFailure(0, '')],
   ['run', run],

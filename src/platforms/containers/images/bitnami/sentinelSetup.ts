@@ -44,20 +44,20 @@ function settingsOf({ app, get }: SetupContext) {
   };
 }
 
-type Settings = ReturnType<typeof settingsOf>;
+type BitnamiSentinelSettings = ReturnType<typeof settingsOf>;
 
 /**
  * Whether a required password is missing. From Redis 8.10 the image needs a Sentinel password or
  * `ALLOW_EMPTY_PASSWORD`.
  */
-function lacksPassword({ app, get, version }: SetupContext, { password }: Settings): boolean {
+function lacksPassword({ app, get, version }: SetupContext, { password }: BitnamiSentinelSettings): boolean {
   const [major] = version;
   const isRequired = major !== undefined && app.product === 'redis' && isImageAtLeast(version, 8, 10);
   return isRequired && password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD'));
 }
 
 /** The image's error messages for settings that prevent the container from starting. */
-function validationErrors(setup: SetupContext, settings: Settings): readonly string[] {
+function validationErrors(setup: SetupContext, settings: BitnamiSentinelSettings): readonly string[] {
   const { app, files, isRoot } = setup;
   const tls = tlsSettingsOf(setup);
   const isPlainPortOff = tls !== null && settings.port === '0';
@@ -80,13 +80,13 @@ function validationErrors(setup: SetupContext, settings: Settings): readonly str
   ];
 }
 
-type Line = readonly [directive: string, value: string];
+type SentinelConfLine = readonly [directive: string, value: string];
 
-function linesOf(setup: SetupContext, settings: Settings): readonly Line[] {
+function linesOf(setup: SetupContext, settings: BitnamiSentinelSettings): readonly SentinelConfLine[] {
   const { version } = setup;
   const { set } = settings;
   const tls = tlsSettingsOf(setup);
-  const all: readonly Line[] = [
+  const all: readonly SentinelConfLine[] = [
     ['requirepass', settings.password],
     ['sentinel monitor', `${set} ${settings.host} ${settings.masterPort} ${settings.quorum}`],
     ['sentinel down-after-milliseconds', `${set} ${settings.downAfter}`],
@@ -110,7 +110,7 @@ function linesOf(setup: SetupContext, settings: Settings): readonly Line[] {
 }
 
 /** Replaces the lines that have the directive, or appends one if there is none. */
-function setLine(text: string, [directive, value]: Line): string {
+function setLine(text: string, [directive, value]: SentinelConfLine): string {
   const pattern = new RegExp(`^[ \\t]*${directive} .*`, 'gm');
   const line = `${directive} ${value}`;
   return pattern.test(text) ? text.replace(pattern, () => line) : `${text}${line}\n`;

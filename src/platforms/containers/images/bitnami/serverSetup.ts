@@ -64,13 +64,13 @@ function validationErrors(setup: SetupContext, upstream: Upstream): readonly str
 }
 
 /** A directive and its value; a null value removes the directive. */
-type Line = readonly [directive: string, value: string | null];
+type ServerConfLine = readonly [directive: string, value: string | null];
 
-function lineIfSet(directive: string, value: string): readonly Line[] {
+function lineIfSet(directive: string, value: string): readonly ServerConfLine[] {
   return value === '' ? [] : [[directive, value]];
 }
 
-function generalLines(setup: SetupContext): readonly Line[] {
+function generalLines(setup: SetupContext): readonly ServerConfLine[] {
   const { app, get } = setup;
   const variable = (name: string, fallback?: string) => get(`${app.prefix}_${name}`, fallback);
   const isDefaultUser = app.product === 'valkey' || variable('USER') === '';
@@ -87,7 +87,7 @@ function generalLines(setup: SetupContext): readonly Line[] {
   ];
 }
 
-function replicationLines(setup: SetupContext, upstream: Upstream): readonly Line[] {
+function replicationLines(setup: SetupContext, upstream: Upstream): readonly ServerConfLine[] {
   const { app, get, address, version } = setup;
   const { mode, host, port, user, password } = upstream;
   if (mode === '') return [];
@@ -107,7 +107,7 @@ function replicationLines(setup: SetupContext, upstream: Upstream): readonly Lin
 }
 
 /** Replaces every line that has the directive, commented out or not. Never adds a line. */
-function setLine(text: string, [directive, value]: Line): string {
+function setLine(text: string, [directive, value]: ServerConfLine): string {
   if (value === null) return text.replace(new RegExp(`^[ \\t]*${directive} .*\\n?`, 'gm'), '');
   return text.replace(new RegExp(`^#*[ \\t]*${directive} .*`, 'gm'), () => `${directive} ${value}`);
 }

@@ -8,7 +8,7 @@ import { isYes } from './environment.ts';
 import { isImageAtLeast, type SetupContext } from './imageVariants.ts';
 
 /** The TLS settings from the environment. */
-export interface TlsSettings {
+export interface BitnamiTlsSettings {
   /** The prefix of the TLS variables, such as `REDIS_SENTINEL_TLS`. */
   readonly prefix: string;
   /** The configured plaintext port. `defaultPort` is the default for both this port and the TLS port. */
@@ -18,7 +18,7 @@ export interface TlsSettings {
 }
 
 /** Reads the TLS settings. Null if TLS is disabled. */
-export function tlsSettingsOf({ app, get, version }: SetupContext): TlsSettings | null {
+export function tlsSettingsOf({ app, get, version }: SetupContext): BitnamiTlsSettings | null {
   const prefix = app.isSentinel ? `${app.prefix}_SENTINEL` : app.prefix;
   if (!isImageAtLeast(version, 6, 0) || !isYes(get(`${prefix}_TLS_ENABLED`))) return null;
   const defaultPort = String(app.isSentinel ? SENTINEL_PORT : REDIS_PORT);
@@ -68,7 +68,7 @@ function missingCaErrors(setup: SetupContext, prefix: string): readonly string[]
 }
 
 /** The image's error messages for TLS settings that prevent the container from starting. */
-export function tlsErrors(setup: SetupContext, tls: TlsSettings | null): readonly string[] {
+export function tlsErrors(setup: SetupContext, tls: BitnamiTlsSettings | null): readonly string[] {
   if (tls === null) return [];
   const { prefix, port, defaultPort, tlsPort } = tls;
   const isPortConflict = port === tlsPort && port !== defaultPort;
@@ -102,7 +102,7 @@ export function tlsErrors(setup: SetupContext, tls: TlsSettings | null): readonl
  */
 export function tlsLines(
   { get }: SetupContext,
-  tls: TlsSettings | null,
+  tls: BitnamiTlsSettings | null,
 ): readonly (readonly [string, string])[] {
   if (tls === null) return [];
   const { prefix, port, defaultPort, tlsPort } = tls;

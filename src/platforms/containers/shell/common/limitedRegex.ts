@@ -10,16 +10,16 @@ const TOKEN =
 const QUANTIFIER = /^(?:[*+?]|\{(\d+)(,?)(\d*)\})/;
 
 type Next = (at: number) => boolean;
-type Matcher = (at: number, next: Next) => boolean;
+type RegexMatcher = (at: number, next: Next) => boolean;
 
 /** Backtracks in the same order as JavaScript's engine, and throws at the limit. */
-function matcherOf(tokens: string[], flags: string, text: string): Matcher {
+function matcherOf(tokens: string[], flags: string, text: string): RegexMatcher {
   const groups: string[] = [''];
   let steps = 0;
   const step = () =>
     ++steps <= LIMITS.patternSteps || refuse(`a pattern that takes more than ${LIMITS.patternSteps} steps`);
 
-  function group(open: string): Matcher {
+  function group(open: string): RegexMatcher {
     if (/^\(\?<[=!]/.test(open)) refuse('a repetition in a look-behind');
     const index = /[(>]$/.test(open) ? groups.push('') - 1 : 0;
     const inner = alternatives();
@@ -33,7 +33,7 @@ function matcherOf(tokens: string[], flags: string, text: string): Matcher {
       });
   }
 
-  function atom(token: string): Matcher {
+  function atom(token: string): RegexMatcher {
     if (/^\([^)]*$/.test(token)) return group(token);
     if (/^\\[1-9]/.test(token))
       return (at, next) => {
@@ -49,7 +49,7 @@ function matcherOf(tokens: string[], flags: string, text: string): Matcher {
     };
   }
 
-  function repetition(token: string): Matcher {
+  function repetition(token: string): RegexMatcher {
     const one = atom(token);
     const [sign, from, comma, to] = QUANTIFIER.exec(tokens[0] ?? '') ?? [];
     if (sign === undefined) return one;
@@ -71,8 +71,8 @@ function matcherOf(tokens: string[], flags: string, text: string): Matcher {
     };
   }
 
-  function alternatives(): Matcher {
-    const branches: Matcher[][] = [[]];
+  function alternatives(): RegexMatcher {
+    const branches: RegexMatcher[][] = [[]];
     for (let token = tokens.shift(); token !== undefined && token !== ')'; token = tokens.shift()) {
       if (token === '|') branches.push([]);
       else branches.at(-1)!.push(repetition(token));

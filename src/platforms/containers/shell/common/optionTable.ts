@@ -1,6 +1,6 @@
 /** The options that each tool and built-in command implements. Any other is refused. */
 import type { ParsedOptions } from '../../../../util/parsing/commandOptions.ts';
-import { CommandError, refuse, UnknownData } from './shellErrors.ts';
+import { refuse, ShellCommandError, UnknownData } from './shellErrors.ts';
 
 /**
  * `n|lines=` has two names and takes a value. With `?`, a value is optional and must be attached. `~` marks an
@@ -101,14 +101,14 @@ const OPTIONS: Readonly<Record<string, string>> = {
 };
 const LONG_OPTIONS_IN_BUSYBOX = /^(?:bash|chown|cp|date|hostname|install|jq|mkdir|mv|sed|tar)$/;
 
-interface Option {
+interface ToolOption {
   readonly name: string;
   readonly marks: string;
 }
 
 const TABLE = new Map(
   Object.entries(OPTIONS).flatMap(([tools, text]) => {
-    const options = new Map<string, Option>();
+    const options = new Map<string, ToolOption>();
     for (const marks of text.split(' ')) {
       const names = marks.replace(/[~!=?*]/g, '').split('|');
       for (const name of names) options.set(name, { name: names[0]!, marks });
@@ -139,7 +139,7 @@ export function readOptions(tool: string, args: readonly string[], isGnu = true)
       /^(--)([^=]*)(?:=(.*))?/s.exec(spelled) ?? /^(-)(.)(.+)?/s.exec(spelled)!;
     // A here-document in a folded YAML scalar hands the server's options to `cat`.
     if (tool === 'cat' && dashes === '--' && !/^(?:sh|sq|nu|he|ve)/.test(given))
-      throw new CommandError(`there is no option --${given}`);
+      throw new ShellCommandError(`there is no option --${given}`);
     const { name, marks = '' } = known?.get(given) ?? {};
     if (
       name === undefined ||

@@ -36,7 +36,7 @@ export class BadExpression extends ShellError {}
 export class BadArithmetic extends BadExpression {}
 
 /** An error that only fails its command. */
-export class CommandError extends Error {
+export class ShellCommandError extends Error {
   readonly status: number;
 
   constructor(message: string, status = 1) {

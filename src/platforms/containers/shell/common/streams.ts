@@ -1,7 +1,7 @@
 /** What file descriptors refer to. The commands of a pipeline run one after the other, so a pipe is a buffer. */
 import { refuse } from './shellErrors.ts';
 
-export interface Stream {
+export interface ShellStream {
   /** What has not been read yet. */
   text: string;
   readonly path?: string;
@@ -12,7 +12,7 @@ export interface Stream {
   onWrite?: ((text: string) => void) | undefined;
 }
 
-export type Streams = Readonly<Record<number, Stream | undefined>>;
+export type Streams = Readonly<Record<number, ShellStream | undefined>>;
 
 const MAX_TEXT_LENGTH = 4_000_000;
 
@@ -20,7 +20,7 @@ export function checkLength(length: number): void {
   if (length > MAX_TEXT_LENGTH) refuse(`a text of more than ${MAX_TEXT_LENGTH} characters`);
 }
 
-export function writeTo(stream: Stream | undefined, text: string): Promise<void> | void {
+export function writeTo(stream: ShellStream | undefined, text: string): Promise<void> | void {
   if (stream === undefined || text === '') return;
   stream.onWrite?.(text);
   if (stream.write !== undefined) return stream.write(text);
@@ -28,7 +28,7 @@ export function writeTo(stream: Stream | undefined, text: string): Promise<void>
   stream.text += text;
 }
 
-export function readAll(stream: Stream = { text: '' }): string {
+export function readAll(stream: ShellStream = { text: '' }): string {
   const { text } = stream;
   stream.text = '';
   return text;

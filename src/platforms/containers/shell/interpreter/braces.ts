@@ -1,12 +1,12 @@
 /** bash's `{a,b}` and `{1..3}`, which do not depend on variables. */
 import { refuse } from '../common/shellErrors.ts';
-import type { Word, WordPart } from './syntax.ts';
+import type { ShellWord, WordPart } from './syntax.ts';
 
 const MAX_WORDS = 100_000;
 const literal = (value: string): WordPart => ({ type: 'Literal', value });
 const textOf = (part: WordPart) => (part.type === 'Literal' ? part.value : '$');
 
-function rangeOf(word: Word): Word[] {
+function rangeOf(word: ShellWord): ShellWord[] {
   const text = word.map(textOf).join('');
   const numbers = /^(-?\d+)\.\.(-?\d+)(?:\.\.-?(\d+))?$/.exec(text);
   const [, first, last = '', step] = numbers ?? /^([a-z])\.\.([a-z])(?:\.\.-?(\d+))?$/i.exec(text) ?? [];
@@ -20,7 +20,7 @@ function rangeOf(word: Word): Word[] {
   });
 }
 
-export function expandBraces(word: Word): Word[] {
+export function expandBraces(word: ShellWord): ShellWord[] {
   if (!word.some((part) => textOf(part).includes('{'))) return [word];
   const parts = word.flatMap((part) =>
     part.type === 'Literal' ? part.value.match(/[{,}]|[^{,}]+/g)!.map(literal) : [part],

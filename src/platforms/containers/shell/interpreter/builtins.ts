@@ -1,7 +1,7 @@
 /** The table of built-in commands, and those that direct a script. */
 
 import { readOptions } from '../common/optionTable.ts';
-import { CommandError, Jump, refuse, ShellError } from '../common/shellErrors.ts';
+import { Jump, refuse, ShellCommandError, ShellError } from '../common/shellErrors.ts';
 import { FILE_CAUSE } from '../common/unknownText.ts';
 import { execResult } from '../execResult.ts';
 import { test } from './conditions.ts';
@@ -16,7 +16,7 @@ import { calculate } from './variables.ts';
 
 const exit: Builtin = ([word], { state, isBash, dialect, statusBeforeTrap }, name) => {
   if (name === 'return' && isBash && state.hidden === null && elementsOf(state, 'BASH_SOURCE').size < 2)
-    throw new CommandError("can only `return' from a function or sourced script", 2);
+    throw new ShellCommandError("can only `return' from a function or sourced script", 2);
   const isValid = word === undefined || (isBash ? /^\s*-?\d+$/ : /^\s*\d+$/).test(word);
   if (!isValid && !isBash) throw new ShellError(`${name}: Illegal number`);
   const status = isValid ? Number(word ?? (name === 'exit' ? statusBeforeTrap : null) ?? state.status) : 2;
@@ -89,13 +89,13 @@ const cd: Builtin = async (args, { state, dialect, isBash, process: { fs } }) =>
     values,
     rest: [word = state.env.get('HOME') ?? '', further],
   } = readOptions('cd', args);
-  if (further !== undefined && isBash) throw new CommandError('too many arguments');
+  if (further !== undefined && isBash) throw new ShellCommandError('too many arguments');
   const path = fs.resolvePath(
     state.cwd,
     word === '-' ? (state.env.get('OLDPWD') ?? refuse('cd - before any cd')) : word,
   );
   if (!(await fs.stat(path).catch(() => null))?.isDirectory)
-    throw new CommandError(
+    throw new ShellCommandError(
       `${word}: No such file or directory`,
       dialect === 'dash' || dialect === 'ash' ? 2 : 1,
     );
@@ -110,7 +110,7 @@ const pushOrPop: Builtin = async (args, shell, name) => {
   if (args.length !== Number(name === 'pushd') || /^[-+]/.test(args[0] ?? '')) refuse(`this form of ${name}`);
   const below = [...elementsOf(state, 'DIRSTACK').values()].slice(1);
   const [folder, ...rest] = name === 'pushd' ? [...args, state.cwd, ...below] : below;
-  if (folder === undefined) throw new CommandError('directory stack empty');
+  if (folder === undefined) throw new ShellCommandError('directory stack empty');
   await cd([folder], shell, name);
   state.arrays.set('DIRSTACK', arrayOf([state.cwd, ...rest]));
   return execResult(`${[state.cwd, ...rest].join(' ')}\n`);
@@ -193,7 +193,7 @@ const IN_DASH = new Map(
     exit,
     export: declare,
     fg: (args, { process, state }) => {
-      if (!state.options.has('monitor')) throw new CommandError('no job control');
+      if (!state.options.has('monitor')) throw new ShellCommandError('no job control');
       const pid = process.jobs.at(Number(args[0]?.replace('%', '') ?? 0) - 1) ?? refuse('this form of fg');
       return process.host.wait(process, [String(pid)]);
     },

@@ -1,10 +1,10 @@
 /** How a script uses a command, which the syntax tree shows and the command itself cannot see. */
 import { memoize } from '../../../../util/memoize.ts';
 import {
-  type Command,
+  type CommandNode,
   literalOf,
+  type ParsedScript,
   type Pipeline,
-  type Script,
   type Statement,
   type SyntaxNode,
   walk,
@@ -22,9 +22,9 @@ export interface CommandUse {
 
 export const PLAIN_USE: CommandUse = { isPiped: false, hasInput: false, isCondition: false };
 
-const uses = new WeakMap<Command, CommandUse>();
+const uses = new WeakMap<CommandNode, CommandUse>();
 
-export function useOf(command: Command, outer: CommandUse): CommandUse {
+export function useOf(command: CommandNode, outer: CommandUse): CommandUse {
   const own = uses.get(command);
   if (own === undefined) return outer;
   return {
@@ -34,12 +34,12 @@ export function useOf(command: Command, outer: CommandUse): CommandUse {
   };
 }
 
-export function redirectsOutput({ redirections }: Command): boolean {
+export function redirectsOutput({ redirections }: CommandNode): boolean {
   return redirections.some(({ operator, fd }) => /^&?>/.test(operator) && (fd ?? 1) === 1);
 }
 
 /** Such as `tr -dc a-f < /dev/urandom`. */
-export const isEndlessWriter = memoize((command: Command): boolean => {
+export const isEndlessWriter = memoize((command: CommandNode): boolean => {
   if (command.type !== 'SimpleCommand') return false;
   const [name, ...words] = [...command.words, ...command.redirections.map(({ target }) => target)].map(
     literalOf,
@@ -67,7 +67,7 @@ function noteNode(node: SyntaxNode): void {
     notePipeline(pipeline, operators.includes('||', index));
 }
 
-export function noteUses(script: Script): void {
+export function noteUses(script: ParsedScript): void {
   walk(script, (node) => {
     noteNode(node);
     return true;
@@ -82,7 +82,7 @@ export type LoopKind = 'endless' | 'retrying' | 'waiting' | 'counting';
 
 /** A `while` or `until` loop. Each execution of it is an object of its own. */
 export interface LoopRun {
-  readonly loop: Extract<Command, { type: 'While' | 'Until' }>;
+  readonly loop: Extract<CommandNode, { type: 'While' | 'Until' }>;
 }
 
 export function loopKindOf({ loop: { type, condition, body } }: LoopRun): LoopKind {

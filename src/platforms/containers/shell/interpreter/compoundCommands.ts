@@ -1,12 +1,12 @@
 /** Branches, loops and the other commands that have a syntax of their own. */
 
-import { BadArithmetic, CommandError, Jump, requireKnown } from '../common/shellErrors.ts';
+import { BadArithmetic, Jump, requireKnown, ShellCommandError } from '../common/shellErrors.ts';
 import { matchesPattern, testCondition } from './conditions.ts';
 import { expandNumber, expandText, expandWords } from './expansion.ts';
 import type { Shell } from './shell.ts';
 import { argumentsOf } from './shellState.ts';
 import { givesUp, reportUnknown } from './skippedCommands.ts';
-import type { Block, Command } from './syntax.ts';
+import type { Block, CommandNode } from './syntax.ts';
 import { setVariable } from './variables.ts';
 
 /** `assumed` gives the result if the status is not known. */
@@ -50,7 +50,10 @@ async function loop(
   }
 }
 
-async function runCase(shell: Shell, { word, items }: Extract<Command, { type: 'Case' }>): Promise<number> {
+async function runCase(
+  shell: Shell,
+  { word, items }: Extract<CommandNode, { type: 'Case' }>,
+): Promise<number> {
   const text = requireKnown(await expandText(shell, word));
   let status = 0;
   let matches = false;
@@ -66,12 +69,12 @@ async function runCase(shell: Shell, { word, items }: Extract<Command, { type: '
 
 /** Bad arithmetic in a test only fails the test. */
 function failTest(error: unknown): never {
-  throw error instanceof BadArithmetic ? new CommandError(error.message) : error;
+  throw error instanceof BadArithmetic ? new ShellCommandError(error.message) : error;
 }
 
 export async function runCompound(
   shell: Shell,
-  command: Exclude<Command, { type: 'SimpleCommand' }>,
+  command: Exclude<CommandNode, { type: 'SimpleCommand' }>,
 ): Promise<number> {
   const { state, process } = shell;
   switch (command.type) {

@@ -1,11 +1,11 @@
 /** `test`, `[` and `[[`. */
 import { mountOf } from '../../containerFiles.ts';
 import { escapeRegex, globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
-import { CommandError, refuse, requireKnown } from '../common/shellErrors.ts';
+import { refuse, requireKnown, ShellCommandError } from '../common/shellErrors.ts';
 import { expandNumber, expandPattern, expandText } from './expansion.ts';
 import type { Builtin, Shell } from './shell.ts';
 import { arrayOf } from './shellState.ts';
-import type { Condition, Word } from './syntax.ts';
+import type { ShellWord, TestExpression } from './syntax.ts';
 import { getVariable, splitReference } from './variables.ts';
 
 const NUMERIC = /^-(?:eq|ne|[lg][te])$/;
@@ -41,12 +41,12 @@ async function testUnary(shell: Shell, operator: string, operand: string): Promi
   return answers[operator] ?? refuse(`the test ${operator}`);
 }
 
-export async function matchesPattern(shell: Shell, text: string, pattern: Word): Promise<boolean> {
+export async function matchesPattern(shell: Shell, text: string, pattern: ShellWord): Promise<boolean> {
   const flags = shell.state.options.has('nocasematch') ? 'i' : '';
   return globRegex(await expandPattern(shell, pattern), shell.isBash, flags).test(text);
 }
 
-export async function testCondition(shell: Shell, condition: Condition): Promise<boolean> {
+export async function testCondition(shell: Shell, condition: TestExpression): Promise<boolean> {
   const { operator } = condition;
   if ('left' in condition) {
     const left = await testCondition(shell, condition.left);
@@ -72,7 +72,7 @@ export async function testCondition(shell: Shell, condition: Condition): Promise
 /** `[[` gets here only in ash. */
 export const test: Builtin = async (args, shell, name) => {
   const fail = (message: string): never => {
-    throw new CommandError(message, 2);
+    throw new ShellCommandError(message, 2);
   };
   const words = [...args];
   if (name !== 'test' && words.pop() !== name.replaceAll('[', ']')) fail('missing ]');

@@ -1,13 +1,20 @@
 /** Rewrites a script so that each of its branches runs once, whatever the conditions say. This serves the search for passwords. */
 
-import { type Block, type Command, literalOf, type Script, type Statement, type Word } from './syntax.ts';
+import {
+  type Block,
+  type CommandNode,
+  literalOf,
+  type ParsedScript,
+  type ShellWord,
+  type Statement,
+} from './syntax.ts';
 
 const JUMPS = ['exit', 'return', 'break', 'continue'];
 
-const wordOf = (value: string): Word => [{ type: 'Quoted', value }];
+const wordOf = (value: string): ShellWord => [{ type: 'Quoted', value }];
 
-function rewriteCommand(command: Command, statement: Statement): Command {
-  const group = (...blocks: Block[]): Command => ({
+function rewriteCommand(command: CommandNode, statement: Statement): CommandNode {
+  const group = (...blocks: Block[]): CommandNode => ({
     type: 'Group',
     body: rewriteBlock(blocks.flat()),
     redirections: command.redirections,
@@ -42,7 +49,7 @@ function rewriteCommand(command: Command, statement: Statement): Command {
 }
 
 /** `set -e` ignores a negated pipeline. */
-function statementOf(commands: readonly Command[], original: Statement): Statement {
+function statementOf(commands: readonly CommandNode[], original: Statement): Statement {
   return { ...original, pipelines: [{ commands, negated: true }], operators: [], background: false };
 }
 
@@ -57,4 +64,6 @@ function rewriteBlock(block: Block): Block {
   );
 }
 
-export const withEveryBranch = ({ statements }: Script): Script => ({ statements: rewriteBlock(statements) });
+export const withEveryBranch = ({ statements }: ParsedScript): ParsedScript => ({
+  statements: rewriteBlock(statements),
+});

@@ -16,10 +16,10 @@ import { unknownText } from '../common/unknownText.ts';
 import { hasPattern, joinPieces, matchFiles, type Piece, separatorsOf, splitFields } from './fields.ts';
 import type { Shell } from './shell.ts';
 import { elementsOf, hasAttribute, targetOf } from './shellState.ts';
-import type { Operation, Word, WordPart } from './syntax.ts';
+import type { ParameterOperation, ShellWord, WordPart } from './syntax.ts';
 import { calculate, getVariable, setVariable, splitReference, unsetValue } from './variables.ts';
 
-const NO_OPERATION: Operation = { prefix: '', index: null, operator: '', word: [], second: null };
+const NO_OPERATION: ParameterOperation = { prefix: '', index: null, operator: '', word: [], second: null };
 const isList = (name?: string) => name === '@' || name === '*';
 const pieceOf = (text: string, kind: Piece['kind']): Piece => ({
   text,
@@ -27,7 +27,12 @@ const pieceOf = (text: string, kind: Piece['kind']): Piece => ({
 });
 
 /** Expands text and plain variables, which most words consist of, without a promise. Null for anything else. */
-function plainPieces(shell: Shell, word: Word, kind: Piece['kind'], pieces: Piece[] = []): Piece[] | null {
+function plainPieces(
+  shell: Shell,
+  word: ShellWord,
+  kind: Piece['kind'],
+  pieces: Piece[] = [],
+): Piece[] | null {
   if (word.length === 0 && kind === 'quoted') pieces.push({ kind, text: '' });
   for (const part of word) {
     if ('value' in part) pieces.push({ kind: part.type === 'Quoted' ? 'quoted' : kind, text: part.value });
@@ -40,7 +45,7 @@ function plainPieces(shell: Shell, word: Word, kind: Piece['kind'], pieces: Piec
 }
 
 /** `kind` is what the word's unquoted text becomes. */
-async function piecesOf(shell: Shell, word: Word, kind: Piece['kind']): Promise<Piece[]> {
+async function piecesOf(shell: Shell, word: ShellWord, kind: Piece['kind']): Promise<Piece[]> {
   let pieces = word.length === 0 ? [pieceOf('', kind)] : [];
   const skip = (error: unknown): Piece[] => {
     if (!(error instanceof NotSimulated && shell.process.host.skipsCommands)) throw error;
@@ -84,7 +89,7 @@ async function expandPart(shell: Shell, part: WordPart, kind: Piece['kind']): Pr
 /** Expands a word that is not split. */
 export async function expandText(
   shell: Shell,
-  word: Word,
+  word: ShellWord,
   escapeQuoted?: (text: string) => string,
 ): Promise<string> {
   return joinPieces(
@@ -93,16 +98,16 @@ export async function expandText(
   );
 }
 
-export async function expandPattern(shell: Shell, word: Word): Promise<string> {
+export async function expandPattern(shell: Shell, word: ShellWord): Promise<string> {
   const pattern = await expandText(shell, word, escapeGlob);
   return shell.dialect === 'dash' && pattern.includes('[^') ? refuse('the pattern [^…] in dash') : pattern;
 }
 
-export async function expandNumber(shell: Shell, word: Word): Promise<bigint> {
+export async function expandNumber(shell: Shell, word: ShellWord): Promise<bigint> {
   return calculate(shell, await expandText(shell, word));
 }
 
-export async function expandWords(shell: Shell, words: readonly Word[]): Promise<string[]> {
+export async function expandWords(shell: Shell, words: readonly ShellWord[]): Promise<string[]> {
   let texts: string[] = [];
   for (const word of words) {
     const pieces = plainPieces(shell, word, 'literal') ?? (await piecesOf(shell, word, 'literal'));
@@ -145,7 +150,7 @@ function listerOf(shell: Shell, kind: Piece['kind']) {
 async function expandParameter(
   shell: Shell,
   parameter: string,
-  operation: Operation,
+  operation: ParameterOperation,
   kind: Piece['kind'],
 ): Promise<Piece[]> {
   const { prefix, operator } = operation;
@@ -193,7 +198,7 @@ interface ReadParameter {
 async function expandDefault(
   shell: Shell,
   { name, index, sign, values }: ReadParameter,
-  { operator, word }: Operation,
+  { operator, word }: ParameterOperation,
   kind: Piece['kind'],
 ): Promise<Piece[]> {
   const listed = listerOf(shell, kind);
@@ -213,7 +218,7 @@ async function expandDefault(
 async function expandValue(
   shell: Shell,
   { name, index, sign, entries, value, values }: ReadParameter,
-  operation: Operation,
+  operation: ParameterOperation,
   kind: Piece['kind'],
 ): Promise<Piece[]> {
   const { prefix, operator } = operation;
@@ -248,7 +253,7 @@ const lengthOf = (text: string) =>
 
 async function slice(
   shell: Shell,
-  { word, second }: Operation,
+  { word, second }: ParameterOperation,
   items: string[],
   indices = [...items.keys()],
 ): Promise<string[]> {
@@ -272,7 +277,7 @@ function matchedLength(regex: RegExp, text: string, isEnd: boolean, isLongest: b
 
 async function editorOf(
   shell: Shell,
-  { operator, word, second }: Operation,
+  { operator, word, second }: ParameterOperation,
 ): Promise<(text: string) => string> {
   if (operator === '@Q')
     return (text) =>

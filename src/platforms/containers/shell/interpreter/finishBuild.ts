@@ -2,7 +2,7 @@
  * Runs the build steps of an image that need a shell. Commands that manage packages or users have no effect.
  */
 import type { Container } from '../../container.ts';
-import { type ContainerFiles, type Layer, writeFile } from '../../containerFiles.ts';
+import { type ContainerFiles, type FileLayer, writeFile } from '../../containerFiles.ts';
 import { applyCopyStep } from '../../images/imageLayer.ts';
 import { BUILD_LIMIT_PATH } from '../common/refusals.ts';
 import { execResult } from '../execResult.ts';
@@ -12,7 +12,7 @@ import { offlineHost } from './offlineHost.ts';
 import { launcherOf } from './shellProcess.ts';
 
 /** Runs the remaining build steps and returns the resulting layer. */
-export async function finishBuild(container: Container): Promise<Layer> {
+export async function finishBuild(container: Container): Promise<FileLayer> {
   const { build, placement } = container;
   const { image } = container.files;
   const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };

@@ -1,9 +1,9 @@
 /** Recognises `command | grep word`, in which only some lines of the command's output can matter. */
 import { memoize } from '../../../../util/memoize.ts';
-import { type Command, literalOf, type Pipeline } from './syntax.ts';
+import { type CommandNode, literalOf, type Pipeline } from './syntax.ts';
 
 /** The text that a line must contain to affect a command, with `|` between alternatives. Null unless the command is such a `grep`. */
-function greppedTextOf(command: Command | undefined): string | null {
+function greppedTextOf(command: CommandNode | undefined): string | null {
   if (command?.type !== 'SimpleCommand') return null;
   const [name, ...args] = command.words.map(literalOf);
   const operands = args.filter((word) => !/^-[cqE]+$/.test(word ?? ''));

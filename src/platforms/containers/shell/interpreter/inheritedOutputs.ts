@@ -3,7 +3,7 @@
  * probe only once both are closed.
  */
 import type { Dialect } from './dialects.ts';
-import type { Command, Script } from './syntax.ts';
+import type { CommandNode, ParsedScript } from './syntax.ts';
 
 export interface InheritedOutputs {
   readonly stdout: boolean;
@@ -17,7 +17,7 @@ export const ALL_OUTPUTS: InheritedOutputs = { stdout: true, stderr: true, isHel
 export const isAnyOpen = ({ stdout, stderr, isHeld }: InheritedOutputs): boolean =>
   stdout || stderr || isHeld;
 
-function redirected({ stdout, stderr }: InheritedOutputs, { redirections }: Command): boolean[] {
+function redirected({ stdout, stderr }: InheritedOutputs, { redirections }: CommandNode): boolean[] {
   const isOpen = [false, stdout, stderr];
   for (const { fd, operator, target } of redirections) {
     if (operator[0] === '&') isOpen.fill(false);
@@ -31,7 +31,10 @@ function redirected({ stdout, stderr }: InheritedOutputs, { redirections }: Comm
 }
 
 /** The commands of a pipeline run at once, so any of them can keep an output open. */
-export function outputsOfPipeline(outer: InheritedOutputs, commands: readonly Command[]): InheritedOutputs {
+export function outputsOfPipeline(
+  outer: InheritedOutputs,
+  commands: readonly CommandNode[],
+): InheritedOutputs {
   if (commands.length === 1 && commands[0]!.redirections.length === 0) return outer;
   const each = commands.map((command) =>
     redirected({ ...outer, stdout: outer.stdout && command === commands.at(-1) }, command),
@@ -43,7 +46,7 @@ export function outputsOfPipeline(outer: InheritedOutputs, commands: readonly Co
 /** dash and ash replace the subshell of `$(…)` by its only command. */
 export function outputsOfSubstitution(
   { stderr, isHeld }: InheritedOutputs,
-  { statements }: Script,
+  { statements }: ParsedScript,
   dialect: Dialect,
 ): InheritedOutputs {
   const commands = statements.flatMap(({ pipelines }) => pipelines.flatMap((pipeline) => pipeline.commands));

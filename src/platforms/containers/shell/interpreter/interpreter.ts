@@ -1,18 +1,18 @@
 /** What a host sees of a running shell. It watches the shell by replacing these functions. */
 import type { ShellState } from './shellState.ts';
-import { type Command, type Script, type Statement, type SyntaxNode, walk } from './syntax.ts';
+import { type CommandNode, type ParsedScript, type Statement, type SyntaxNode, walk } from './syntax.ts';
 
-export type { Command, ShellState };
+export type { CommandNode, ShellState };
 
 /** The numbers are exit statuses. */
 export interface Interpreter {
   readonly ctx: {
     readonly state: ShellState;
     /** Runs a command substitution. */
-    executeScript: (script: Script) => Promise<{ readonly stdout: string }>;
+    executeScript: (script: ParsedScript) => Promise<{ readonly stdout: string }>;
   };
   executeStatement: (statement: Statement) => Promise<number>;
-  executeCommand: (command: Command) => Promise<number>;
+  executeCommand: (command: CommandNode) => Promise<number>;
   /** Runs a command whose words are expanded. `stdin` shows the input that it could read. */
   runCommand: (
     name: string,
@@ -24,7 +24,7 @@ export interface Interpreter {
 }
 
 /** Whether a command's own words have such a node. The statements inside it are commands of their own. */
-export function hasOwnNode(command: Command, matches: (node: SyntaxNode) => boolean): boolean {
+export function hasOwnNode(command: CommandNode, matches: (node: SyntaxNode) => boolean): boolean {
   let isFound = false;
   walk(command, (node) => {
     if (node.type === 'Statement') return false;

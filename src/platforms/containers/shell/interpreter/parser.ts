@@ -9,16 +9,16 @@ import {
   type Assignment,
   type Block,
   type CaseItem,
-  type Command,
   type CommandBody,
-  type Condition,
+  type CommandNode,
   type Element,
   literalOf,
+  type ParsedScript,
   type Pipeline,
   type Redirection,
-  type Script,
+  type ShellWord,
   type Statement,
-  type Word,
+  type TestExpression,
 } from './syntax.ts';
 import { WordParser } from './wordParser.ts';
 
@@ -30,12 +30,12 @@ const DECLARATION = /^(?:local|declare|typeset|readonly|export)$/;
 const MISREAD_BY_BASH =
   /(?:^|[\s;])\w+\+?=\((?:'[^']*'|"[^"]*"|[^)'"])*\\.|<<(?!<)(?<!<<<).*\| *(?:for|while|if|case|\{) /;
 
-class Parser extends WordParser {
+class ShellParser extends WordParser {
   /** The here-documents whose text follows the current line. */
   readonly #documents: [Redirection, delimiter: string][] = [];
   readonly #counted = { at: 0, line: 1 };
 
-  script(): Script {
+  script(): ParsedScript {
     const statements: Statement[] = [];
     try {
       this.#list(statements);
@@ -47,8 +47,8 @@ class Parser extends WordParser {
     }
   }
 
-  protected substitution(text?: string): Script {
-    if (text !== undefined) return new Parser(text, this.dialect).script();
+  protected substitution(text?: string): ParsedScript {
+    if (text !== undefined) return new ShellParser(text, this.dialect).script();
     const outer = this.#documents.splice(0);
     const start = this.at;
     const statements = this.#list();
@@ -82,13 +82,13 @@ class Parser extends WordParser {
     if (!this.#keyword(name)) this.fail();
   }
 
-  #requiredWord(): Word {
+  #requiredWord(): ShellWord {
     this.#skipBlanks();
     const word = this.word();
     return word.length > 0 ? word : this.fail();
   }
 
-  #words(): Word[] {
+  #words(): ShellWord[] {
     return this.isBash ? expandBraces(this.#requiredWord()) : [this.#requiredWord()];
   }
 
@@ -104,7 +104,7 @@ class Parser extends WordParser {
     }
     redirection.target =
       end === delimiter
-        ? [{ type: 'DoubleQuoted', parts: new Parser(value, this.dialect).parts('', 'document') }]
+        ? [{ type: 'DoubleQuoted', parts: new ShellParser(value, this.dialect).parts('', 'document') }]
         : [{ type: 'Quoted', value }];
   }
 
@@ -159,7 +159,7 @@ class Parser extends WordParser {
     return { commands, negated };
   }
 
-  #command(): Command {
+  #command(): CommandNode {
     this.#skipBlanks();
     if (this.peek(BLOCK_END) !== undefined || this.peek(TOKEN) === '!') this.fail();
     const redirections: Redirection[] = [];
@@ -191,7 +191,7 @@ class Parser extends WordParser {
 
   #simple(redirections: Redirection[]): CommandBody {
     const assignments: Assignment[] = [];
-    const words: (Word | Assignment)[] = [];
+    const words: (ShellWord | Assignment)[] = [];
     for (this.#redirections(redirections); ; this.#redirections(redirections)) {
       const name = literalOf(words[0]) ?? '';
       // In ash, `[[` is an ordinary command, except for these operators.
@@ -292,7 +292,7 @@ class Parser extends WordParser {
       return { type: 'CStyleFor', start: expression(), test: expression(), step: expression(), body: body() };
     const variable = this.#token(/[a-z_]\w*/iy) ?? this.fail();
     this.#skipLines();
-    let words: Word[] | null = this.#keyword('in') ? [] : null;
+    let words: ShellWord[] | null = this.#keyword('in') ? [] : null;
     while (words !== null && this.#token(/(?=[;\n])/y) === undefined) words = words.concat(this.#words());
     return { type: 'For', variable, words, body: body() };
   }
@@ -315,7 +315,7 @@ class Parser extends WordParser {
     return { type: 'Case', word, items };
   }
 
-  #condition(operator: '||' | '&&' = '||'): Condition {
+  #condition(operator: '||' | '&&' = '||'): TestExpression {
     const left = operator === '||' ? this.#condition('&&') : this.#comparison();
     this.#skipLines();
     return this.take(operator === '||' ? /\|\|/y : /&&/y)
@@ -323,7 +323,7 @@ class Parser extends WordParser {
       : left;
   }
 
-  #comparison(): Condition {
+  #comparison(): TestExpression {
     this.#skipLines();
     if (this.#keyword('!')) return { operator: '!', left: this.#comparison() };
     if (this.take(/\(/y)) {
@@ -345,15 +345,15 @@ class Parser extends WordParser {
 
 /** The total length of the parsed texts at which their syntax trees are dropped. */
 const MAX_PARSED_LENGTH = 500_000;
-const syntaxTrees = new Map<string, Partial<Record<Dialect, Script>>>();
+const syntaxTrees = new Map<string, Partial<Record<Dialect, ParsedScript>>>();
 let parsedLength = 0;
 
 /** All processes that run the same text share its syntax tree. */
-export function parseScript(text: string, dialect: Dialect): Script {
+export function parseScript(text: string, dialect: Dialect): ParsedScript {
   shellObserver?.runs(text);
   const known = syntaxTrees.get(text);
   if (known?.[dialect] !== undefined) return known[dialect];
-  const script = new Parser(text, dialect).script();
+  const script = new ShellParser(text, dialect).script();
   noteUses(script);
   if (parsedLength > MAX_PARSED_LENGTH) {
     syntaxTrees.clear();

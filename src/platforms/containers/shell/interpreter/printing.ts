@@ -2,7 +2,7 @@
 
 import { fromBytes, toBytes, withoutEscapes } from '../common/escapes.ts';
 import { CONVERSION, fixed, padded } from '../common/formats.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import { parseInteger } from './arithmetic.ts';
 import type { Builtin, Shell } from './shell.ts';
@@ -43,7 +43,7 @@ export const printf: Builtin = (args, shell) => {
   const [, variable] = shell.isBash && words[0] === '-v' ? words.splice(0, 2) : [];
   if (words[0] === '--') words.shift();
   else if (/^-./s.test(words[0] ?? '') && shell.dialect !== 'ash')
-    throw new CommandError('usage: printf format [arguments]', 2);
+    throw new ShellCommandError('usage: printf format [arguments]', 2);
   const format = words.shift() ?? refuse('printf without a format');
   let status = 0;
   const integer = (word = '0'): bigint => {

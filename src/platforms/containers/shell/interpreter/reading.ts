@@ -1,14 +1,14 @@
 /** The built-in commands that read input or options into variables. */
 import { readOptions } from '../common/optionTable.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
-import { readAll, type Stream } from '../common/streams.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
+import { readAll, type ShellStream } from '../common/streams.ts';
 import { joinPieces, type Piece, separatorsOf, splitFields } from './fields.ts';
 import type { Builtin } from './shell.ts';
 import { argumentsOf, arrayOf } from './shellState.ts';
 import { setElements, setVariable } from './variables.ts';
 
 function takeLine(
-  stream: Stream,
+  stream: ShellStream,
   end: string,
   limit: number,
   isRaw: boolean,
@@ -33,7 +33,7 @@ export const read: Builtin = (args, shell) => {
     dialect === 'dash' ? !'rp'.includes(letter) : letter === 'a' && !shell.isBash,
   );
   if (lacking || (dialect === 'dash' && rest.length === 0))
-    throw new CommandError(lacking ? `Illegal option -${lacking}` : 'arg count', 2);
+    throw new ShellCommandError(lacking ? `Illegal option -${lacking}` : 'arg count', 2);
   if (values.get('t') === '0' || rest.some((name) => /\W/.test(name))) refuse('this form of read');
   const typed = process.use.hasInput || values.has('u') ? undefined : process.host.readTerminal?.();
   const stream = typed ? { text: typed } : (process.streams[Number(values.get('u') ?? 0)] ?? { text: '' });

@@ -1,7 +1,7 @@
 /** Opens the files and descriptors of a command's redirections. */
 
-import { CommandError, isMissingFile, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
-import { checkLength, descriptorOf, type Stream } from '../common/streams.ts';
+import { isMissingFile, reasonOf, refuse, ShellCommandError, ShellError } from '../common/shellErrors.ts';
+import { checkLength, descriptorOf, type ShellStream } from '../common/streams.ts';
 import { replaceUnknown } from '../common/unknownText.ts';
 import { expandText, expandWords } from './expansion.ts';
 import type { Shell } from './shell.ts';
@@ -9,10 +9,10 @@ import { reportUnknown } from './skippedCommands.ts';
 import type { Redirection } from './syntax.ts';
 
 function fail({ dialect }: Shell, message: string): never {
-  throw new CommandError(message, dialect === 'dash' ? 2 : 1);
+  throw new ShellCommandError(message, dialect === 'dash' ? 2 : 1);
 }
 
-async function openFile(shell: Shell, operator: string, path: string): Promise<Stream> {
+async function openFile(shell: Shell, operator: string, path: string): Promise<ShellStream> {
   const { fs, host } = shell.process;
   if (operator === '<') return { text: await fs.readFile(path), path };
   if (/^\/proc\/1\/fd\/[12]$/.test(path))
@@ -41,10 +41,10 @@ async function openFile(shell: Shell, operator: string, path: string): Promise<S
 export async function redirect(
   shell: Shell,
   { fd, operator, target }: Redirection,
-  replaced: Record<number, Stream | undefined>,
+  replaced: Record<number, ShellStream | undefined>,
 ): Promise<void> {
   const { process } = shell;
-  const set = (stream?: Stream, isBoth = false) => {
+  const set = (stream?: ShellStream, isBoth = false) => {
     for (const each of isBoth ? [1, 2] : [fd ?? Number(operator[0] !== '<')]) {
       if (!(each in replaced)) replaced[each] = process.streams[each];
       process.streams = { ...process.streams, [each]: stream };

@@ -2,14 +2,14 @@
 
 import {
   BadExpression,
-  CommandError,
   Jump,
   NotSimulated,
   reasonOf,
   refuse,
+  ShellCommandError,
   ShellError,
 } from '../common/shellErrors.ts';
-import { type Stream, type Streams, writeTo } from '../common/streams.ts';
+import { type ShellStream, type Streams, writeTo } from '../common/streams.ts';
 import { unknownText } from '../common/unknownText.ts';
 import type { ShellProcess } from '../scriptHost.ts';
 import { statusOfSignal } from '../tools/signals.ts';
@@ -27,7 +27,7 @@ import { arrayOf, copyState, exportedOf, type ShellState } from './shellState.ts
 import { runNamed, runSimple } from './simpleCommands.ts';
 import { givesUp, hasNoEffect } from './skippedCommands.ts';
 import type { StatementObserver } from './statementObserver.ts';
-import type { Block, Command, Pipeline, Script, Statement } from './syntax.ts';
+import type { Block, CommandNode, ParsedScript, Pipeline, Statement } from './syntax.ts';
 
 export interface RunOptions {
   /** True for the text of `sh -c`, except in dash. */
@@ -46,7 +46,7 @@ const HAS_OWN_STATUS = /Command$|^Subshell$/;
 const SUCCESS = arrayOf(['0']);
 
 /** The last command of a script, if it is simple and nothing follows it. */
-function lastCommandOf({ statements }: Script): Extract<Command, { type: 'SimpleCommand' }> | null {
+function lastCommandOf({ statements }: ParsedScript): Extract<CommandNode, { type: 'SimpleCommand' }> | null {
   const statement = statements.at(-1);
   const pipeline = statement?.background === false ? statement.pipelines.at(-1) : undefined;
   const [command, piped] = pipeline?.negated === false ? pipeline.commands : [];
@@ -61,7 +61,7 @@ export class ScriptShell implements Shell {
   readonly ctx: Shell['ctx'];
   traps: Map<string, string>;
   line = 0;
-  lastCommand: Command | null = null;
+  lastCommand: CommandNode | null = null;
   statusBeforeTrap: number | null = null;
   substitutionStatus = 0;
   keepsRedirections = false;
@@ -94,7 +94,7 @@ export class ScriptShell implements Shell {
     return Object.fromEntries(exportedOf(this.state));
   }
 
-  run(script: Script, { execsLast, observer, isInput }: RunOptions = {}): Promise<number> {
+  run(script: ParsedScript, { execsLast, observer, isInput }: RunOptions = {}): Promise<number> {
     const last = execsLast ? lastCommandOf(script) : null;
     this.lastCommand = last?.redirections.length === 0 ? last : null;
     this.#observer = observer;
@@ -112,7 +112,7 @@ export class ScriptShell implements Shell {
     return this.#runScript(parseScript(text, this.dialect));
   }
 
-  async #runScript(script: Script): Promise<number> {
+  async #runScript(script: ParsedScript): Promise<number> {
     const { statements, error } = shellObserver?.entersEveryBranch ? withEveryBranch(script) : script;
     let status = 0;
     let skipsLine = false;
@@ -128,7 +128,7 @@ export class ScriptShell implements Shell {
     }
     if (error === undefined) return status;
     return this.#fail(
-      error instanceof ShellError && this.isBash ? new CommandError(error.message, 2) : error,
+      error instanceof ShellError && this.isBash ? new ShellCommandError(error.message, 2) : error,
     );
   }
 
@@ -180,7 +180,7 @@ export class ScriptShell implements Shell {
     }
   }
 
-  async #substitute(script: Script): Promise<{ stdout: string }> {
+  async #substitute(script: ParsedScript): Promise<{ stdout: string }> {
     const { process, state, dialect } = this;
     const { outputs, use } = process;
     const output = { text: '', isSubstitution: true };
@@ -207,7 +207,7 @@ export class ScriptShell implements Shell {
     return { stdout: output.text };
   }
 
-  async substituteProcess(body: Script, isInput: boolean): Promise<string> {
+  async substituteProcess(body: ParsedScript, isInput: boolean): Promise<string> {
     const { process } = this;
     const { streams } = process;
     const { status } = this.state;
@@ -321,11 +321,11 @@ export class ScriptShell implements Shell {
     return state.options.has('pipefail') ? (statuses.findLast(Boolean) ?? 0) : statuses.at(-1)!;
   }
 
-  executeCommand = async (command: Command): Promise<number> => {
+  executeCommand = async (command: CommandNode): Promise<number> => {
     const { process } = this;
     const { neededText, use } = process;
     const readers = this.#readers.length;
-    const replaced: Record<number, Stream | undefined> = {};
+    const replaced: Record<number, ShellStream | undefined> = {};
     const redirectAll = async () => {
       for (const redirection of command.redirections) await redirect(this, redirection, replaced);
     };
@@ -377,9 +377,9 @@ export class ScriptShell implements Shell {
       return 0;
     }
     const message =
-      error instanceof CommandError || error instanceof ShellError ? error.message : reasonOf(error);
+      error instanceof ShellCommandError || error instanceof ShellError ? error.message : reasonOf(error);
     await writeTo(streams[2], `${this.isBash ? 'bash' : 'sh'}: ${message}\n`);
-    if (!(error instanceof ShellError)) return error instanceof CommandError ? error.status : 1;
+    if (!(error instanceof ShellError)) return error instanceof ShellCommandError ? error.status : 1;
     if (this.dialect === 'ash' && this.statusBeforeTrap !== null)
       await this.process.refuse('an error in a trap of ash');
     if (!this.isBash) throw new Jump('exit', 2);

@@ -4,7 +4,7 @@ import type { ShellProcess } from '../scriptHost.ts';
 import type { Dialect } from './dialects.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { ShellState } from './shellState.ts';
-import type { Block, Command, Script } from './syntax.ts';
+import type { Block, CommandNode, ParsedScript } from './syntax.ts';
 
 export interface Shell extends Interpreter {
   readonly process: ShellProcess;
@@ -16,7 +16,7 @@ export interface Shell extends Interpreter {
   readonly traps: Map<string, string>;
   readonly line: number;
   /** The command by which `sh -c` replaces itself. */
-  readonly lastCommand: Command | null;
+  readonly lastCommand: CommandNode | null;
   /** `$?` at the start of the running trap, which a bare `exit` keeps. */
   readonly statusBeforeTrap: number | null;
   /** The status of the last command substitution in the running command. */
@@ -28,7 +28,7 @@ export interface Shell extends Interpreter {
   runBlock(block: Block): Promise<number>;
   inSubshell(run: () => Promise<number>): Promise<number>;
   /** Returns the path of `<(…)` or `>(…)`. */
-  substituteProcess(body: Script, isInput: boolean): Promise<string>;
+  substituteProcess(body: ParsedScript, isInput: boolean): Promise<string>;
 }
 
 /** A number is a status without output. */

@@ -7,7 +7,7 @@ import { DEFAULT_PATH } from '../../images/image.ts';
 import { isInstalled } from '../../images/imagePrograms.ts';
 import { baseName, type InvocationStep, resolveInvocation } from '../../programs.ts';
 import { refusalOf } from '../common/refusals.ts';
-import { readAll, type Stream, type Streams } from '../common/streams.ts';
+import { readAll, type ShellStream, type Streams } from '../common/streams.ts';
 import { PROGRAM_CAUSE, replaceUnknown, unknownText } from '../common/unknownText.ts';
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
@@ -23,7 +23,7 @@ import { type RunOptions, ScriptShell } from './scriptShell.ts';
 import { addAttributes, arrayOf, type ShellState } from './shellState.ts';
 import { onlyPrints, withKnownConfig } from './skippedCommands.ts';
 import type { StatementObserver } from './statementObserver.ts';
-import type { Script, Statement } from './syntax.ts';
+import type { ParsedScript, Statement } from './syntax.ts';
 
 const MAX_NESTED_PROCESSES = 64;
 const MAX_OUTPUT_LENGTH = 8_000_000;
@@ -114,7 +114,7 @@ class BashProcess implements ShellProcess {
     };
   }
 
-  #collect(name: 'stdout' | 'stderr'): Stream {
+  #collect(name: 'stdout' | 'stderr'): ShellStream {
     const write = (written: string) => {
       const text = replaceUnknown(written, '…');
       if (this.#output[name].length < MAX_OUTPUT_LENGTH) this.#output[name] += text;
@@ -251,7 +251,7 @@ class BashProcess implements ShellProcess {
       await this.refuse('output from the background, whose order is a race');
     const streams = { ...this.streams, 0: { text: '' } };
     const job = new BashProcess(this.host, this.call, this, { dialect: this.dialect, isJob: true, streams });
-    const script: Script = { statements: [{ ...statement, background: false }] };
+    const script: ParsedScript = { statements: [{ ...statement, background: false }] };
     const pid = await this.host.startJob(job, async () =>
       execResult('', await new ScriptShell(job, state).run(script)),
     );

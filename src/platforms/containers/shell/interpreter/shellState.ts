@@ -1,5 +1,5 @@
 /** The variables, functions and options of a shell, which a subshell gets a copy of. */
-import type { Command } from './syntax.ts';
+import type { CommandNode } from './syntax.ts';
 
 /** The elements of an indexed array are in the order of their indices. */
 export interface ShellArray {
@@ -22,7 +22,7 @@ export interface ShellState {
   integerVars?: ReadonlySet<string>;
   /** What the local variables of the running function hide. Null outside functions. */
   hidden: Map<string, SavedVariable> | null;
-  functions: ReadonlyMap<string, Command>;
+  functions: ReadonlyMap<string, CommandNode>;
   /** The names of `set -o` and `shopt` that are on. */
   options: ReadonlySet<string>;
   /** The positional parameters that `getopts` has last read. */

@@ -1,7 +1,14 @@
 /** Assignments, and calls of functions, built-in commands and programs. */
 
 import { baseName, PROGRAM_NAMES } from '../../programs.ts';
-import { CommandError, Jump, NotSimulated, refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
+import {
+  Jump,
+  NotSimulated,
+  refuse,
+  requireKnown,
+  ShellCommandError,
+  ShellError,
+} from '../common/shellErrors.ts';
 import { writeTo } from '../common/streams.ts';
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
@@ -20,10 +27,10 @@ import {
   targetOf,
 } from './shellState.ts';
 import { reportUnknown, skipCommand } from './skippedCommands.ts';
-import type { Assignment, Command, SyntaxNode, Word } from './syntax.ts';
+import type { Assignment, CommandNode, ShellWord, SyntaxNode } from './syntax.ts';
 import { checkWritable, keyOf, setElements, setVariable } from './variables.ts';
 
-type SimpleCommand = Extract<Command, { type: 'SimpleCommand' }>;
+type SimpleCommand = Extract<CommandNode, { type: 'SimpleCommand' }>;
 
 /** These work on words that are not known, as do scripts and wrappers. */
 const PASSES_WORDS_ON =
@@ -91,7 +98,7 @@ export async function runSimple(
   const { assignments, words, redirections } = command;
   const arrays: (() => void)[] = [];
   shell.substitutionStatus = 0;
-  const [name, ...args] = await (words.every((word): word is Word => !('name' in word))
+  const [name, ...args] = await (words.every((word): word is ShellWord => !('name' in word))
     ? expandWords(shell, words)
     : expandDeclaration(shell, command, arrays));
   const isSpecial = name !== undefined && isSpecialBuiltin(shell, name);
@@ -125,7 +132,7 @@ export async function runSimple(
     if (status === 0) for (const assignArray of arrays) assignArray();
     return status;
   } catch (error) {
-    if (!isSpecial || !(error instanceof CommandError)) throw error;
+    if (!isSpecial || !(error instanceof ShellCommandError)) throw error;
     await writeTo(process.streams[2], `sh: ${error.message}\n`);
     throw new Jump('exit', error.status);
   } finally {
@@ -188,7 +195,7 @@ export async function runNamed(
     result = await (builtinOf(shell, name) ?? runExternal)(args, shell, name);
   } catch (error) {
     const isFailure =
-      error instanceof CommandError ||
+      error instanceof ShellCommandError ||
       (error instanceof ShellError && !error.endsBash && !isSpecialBuiltin(shell, name));
     if (error instanceof NotSimulated && shell.process.host.skipsCommands)
       result = await skipCommand(shell, name, args, error);
@@ -196,7 +203,7 @@ export async function runNamed(
     else
       result = execResult(
         '',
-        error instanceof CommandError ? error.status : 2 - Number(shell.isBash),
+        error instanceof ShellCommandError ? error.status : 2 - Number(shell.isBash),
         `${name}: ${error.message}\n`,
       );
   }

@@ -1,9 +1,9 @@
 import type { Streams } from '../common/streams.ts';
-import type { Script, Statement } from './syntax.ts';
+import type { ParsedScript, Statement } from './syntax.ts';
 
 /** Sees each statement of a script, and decides whether it runs. */
 export interface StatementObserver {
-  begin(script: Script): void;
+  begin(script: ParsedScript): void;
   /** Returns the exit status of the statement. */
   observe(
     statement: Statement,

@@ -1,31 +1,35 @@
 /** The syntax tree of a shell script. */
 
-export type Word = readonly WordPart[];
+export type ShellWord = readonly WordPart[];
 
 export type WordPart =
   | { readonly type: 'Literal' | 'Quoted'; readonly value: string }
-  | { readonly type: 'DoubleQuoted' | 'ArithmeticExpansion'; readonly parts: Word }
-  | { readonly type: 'ParameterExpansion'; readonly parameter: string; readonly operation: Operation | null }
-  | { readonly type: 'CommandSubstitution' | 'InputProcess' | 'OutputProcess'; readonly body: Script }
+  | { readonly type: 'DoubleQuoted' | 'ArithmeticExpansion'; readonly parts: ShellWord }
+  | {
+      readonly type: 'ParameterExpansion';
+      readonly parameter: string;
+      readonly operation: ParameterOperation | null;
+    }
+  | { readonly type: 'CommandSubstitution' | 'InputProcess' | 'OutputProcess'; readonly body: ParsedScript }
   | { readonly type: 'BadSubstitution' };
 
 export interface Subscript {
   readonly type: 'ArithmeticSubscript';
-  readonly word: Word;
+  readonly word: ShellWord;
 }
 
 /** What `${…}` has besides the name. `second` is a replacement or a length. */
-export interface Operation {
+export interface ParameterOperation {
   readonly prefix: string;
   readonly index: Subscript | null;
   readonly operator: string;
-  readonly word: Word;
-  readonly second: Word | null;
+  readonly word: ShellWord;
+  readonly second: ShellWord | null;
 }
 
 export interface Element {
   readonly index: Subscript | null;
-  readonly value: Word;
+  readonly value: ShellWord;
 }
 
 export interface Assignment extends Element {
@@ -38,38 +42,38 @@ export interface Redirection {
   readonly fd: number | null;
   readonly operator: string;
   /** A here-document's text is read after the end of its line. */
-  target: Word;
+  target: ShellWord;
 }
 
 /** An expression of `[[ … ]]`. */
-export type Condition =
-  | { readonly operator: string; readonly words: readonly Word[] }
-  | { readonly operator: '!' | '&&' | '||'; readonly left: Condition; readonly right?: Condition };
+export type TestExpression =
+  | { readonly operator: string; readonly words: readonly ShellWord[] }
+  | { readonly operator: '!' | '&&' | '||'; readonly left: TestExpression; readonly right?: TestExpression };
 
 export type Block = readonly Statement[];
 
 export interface CaseItem {
-  readonly patterns: readonly Word[];
+  readonly patterns: readonly ShellWord[];
   readonly body: Block;
   readonly terminator: string;
 }
 
 export type CommandBody =
-  | { type: 'SimpleCommand'; assignments: readonly Assignment[]; words: readonly (Word | Assignment)[] }
+  | { type: 'SimpleCommand'; assignments: readonly Assignment[]; words: readonly (ShellWord | Assignment)[] }
   | { type: 'If'; clauses: readonly { condition: Block; body: Block }[]; otherwise: Block }
   | { type: 'While' | 'Until'; condition: Block; body: Block }
-  | { type: 'For'; variable: string; words: readonly Word[] | null; body: Block }
-  | { type: 'CStyleFor'; start: Word; test: Word; step: Word; body: Block }
-  | { type: 'Case'; word: Word; items: readonly CaseItem[] }
+  | { type: 'For'; variable: string; words: readonly ShellWord[] | null; body: Block }
+  | { type: 'CStyleFor'; start: ShellWord; test: ShellWord; step: ShellWord; body: Block }
+  | { type: 'Case'; word: ShellWord; items: readonly CaseItem[] }
   | { type: 'Subshell' | 'Group'; body: Block }
-  | { type: 'ArithmeticCommand'; word: Word }
-  | { type: 'ConditionalCommand'; expression: Condition }
-  | { type: 'FunctionDef'; name: string; body: Command };
+  | { type: 'ArithmeticCommand'; word: ShellWord }
+  | { type: 'ConditionalCommand'; expression: TestExpression }
+  | { type: 'FunctionDef'; name: string; body: CommandNode };
 
-export type Command = CommandBody & { readonly redirections: Redirection[] };
+export type CommandNode = CommandBody & { readonly redirections: Redirection[] };
 
 export interface Pipeline {
-  readonly commands: readonly Command[];
+  readonly commands: readonly CommandNode[];
   readonly negated: boolean;
 }
 
@@ -83,7 +87,7 @@ export interface Statement {
   readonly endsLine: boolean;
 }
 
-export interface Script {
+export interface ParsedScript {
   readonly statements: Block;
   /** A shell runs the lines before the one that it cannot parse. */
   readonly error?: Error;
@@ -100,7 +104,7 @@ export function walk(value: unknown, visit: (node: SyntaxNode) => boolean): void
 }
 
 /** Null if the word is expanded. */
-export function literalOf(word: Word | Assignment = []): string | null {
+export function literalOf(word: ShellWord | Assignment = []): string | null {
   if ('name' in word) return null;
   const texts = word.map((part) => {
     if (part.type === 'DoubleQuoted') return literalOf(part.parts);

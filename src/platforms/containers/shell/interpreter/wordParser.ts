@@ -4,7 +4,7 @@ import { withoutEscapes } from '../common/escapes.ts';
 import { Scanner } from '../common/scanner.ts';
 import { refuse, ShellError } from '../common/shellErrors.ts';
 import { type Dialect, isLikeBash } from './dialects.ts';
-import type { Script, Subscript, Word, WordPart } from './syntax.ts';
+import type { ParsedScript, ShellWord, Subscript, WordPart } from './syntax.ts';
 
 /** A syntax error does not quote such a word, which may be a password. */
 const NOT_RESERVED = /^(?!(?:if|then|elif|else|fi|for|while|until|do|done|case|in|esac)$)\w+/;
@@ -33,7 +33,7 @@ export abstract class WordParser extends Scanner {
   }
 
   /** Parses `text`, or without it the commands up to the closing parenthesis. */
-  protected abstract substitution(text?: string): Script;
+  protected abstract substitution(text?: string): ParsedScript;
 
   protected fail(): never {
     const token = this.peek(/[a-z]+|./sy)
@@ -45,7 +45,7 @@ export abstract class WordParser extends Scanner {
   }
 
   /** Empty if no word starts here. */
-  protected word(): Word {
+  protected word(): ShellWord {
     const parts: WordPart[] = this.#tilde();
     for (;;) {
       const start = this.at;
@@ -134,7 +134,7 @@ export abstract class WordParser extends Scanner {
   }
 
   /** Reads `((…))`. Null if there is none, as in `((a); b)`. */
-  protected arithmetic(): Word | null {
+  protected arithmetic(): ShellWord | null {
     const start = this.at;
     const parts = this.take(/\(\(/y) ? this.parts(')', 'double', '()') : null;
     if (parts !== null && this.take(/\)\)/y)) return parts;

@@ -2,18 +2,18 @@
 import { allMatches, longestMatch } from '../common/patterns.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
-import { type AwkDialect, format, numberOf, regexOf, textOf, type Value } from './awkValues.ts';
+import { type AwkDialect, type AwkValue, format, numberOf, regexOf, textOf } from './awkValues.ts';
 import type { Input } from './toolCalls.ts';
 
-export interface Expression {
-  (): Value;
-  readonly set?: (value: Value) => void;
+export interface AwkExpression {
+  (): AwkValue;
+  readonly set?: (value: AwkValue) => void;
   /** For `/…/`, which is a test of the record unless a pattern is expected. */
   readonly pattern?: string;
   readonly variable?: string;
 }
 
-export const patternOf = (expression: Expression, dialect: AwkDialect): RegExp =>
+export const patternOf = (expression: AwkExpression, dialect: AwkDialect): RegExp =>
   regexOf(expression.pattern ?? expression(), dialect);
 
 function splitAt(text: string, separator: string | RegExp, dialect: AwkDialect): string[] {
@@ -32,16 +32,16 @@ function splitAt(text: string, separator: string | RegExp, dialect: AwkDialect):
 }
 
 export class AwkState {
-  readonly variables = new Map<string, Value>(
+  readonly variables = new Map<string, AwkValue>(
     Object.entries({ FS: ' ', OFS: ' ', RS: '\n', ORS: '\n', NR: 0, NF: 0 }),
   );
-  readonly arrays = new Map<string, Map<string, Value>>();
+  readonly arrays = new Map<string, Map<string, AwkValue>>();
   readonly output = { stdout: '', stderr: '', exitCode: 0 };
   readonly isBusybox: boolean;
   readonly dialect: AwkDialect;
   inputs: Input[] = [];
   #records: string[] = [];
-  #fields: Value[] = [''];
+  #fields: AwkValue[] = [''];
 
   constructor(dialect: AwkDialect) {
     this.dialect = dialect;
@@ -52,18 +52,18 @@ export class AwkState {
     return textOf(this.variables.get(name));
   }
 
-  array(name: string): Map<string, Value> {
+  array(name: string): Map<string, AwkValue> {
     return this.arrays.get(name) ?? this.arrays.set(name, new Map()).get(name)!;
   }
 
-  variable(variable: string): Expression {
-    const set = (value: Value) =>
+  variable(variable: string): AwkExpression {
+    const set = (value: AwkValue) =>
       variable === 'NF' ? this.#resize(numberOf(value)) : this.variables.set(variable, value);
     const get = () => this.variables.get(variable);
     return Object.assign(get, { variable, set });
   }
 
-  #fieldsOf(text: string, separator: string | RegExp): Value[] {
+  #fieldsOf(text: string, separator: string | RegExp): AwkValue[] {
     const word = this.dialect.splitsAtReturn ? /[^ \t\n\r]+/g : /[^ \t\n]+/g;
     const fields = separator === ' ' ? (text.match(word) ?? []) : splitAt(text, separator, this.dialect);
     return fields.map((input) => ({ input }));
@@ -76,10 +76,10 @@ export class AwkState {
     this.variables.set('NF', count);
   }
 
-  field(position: Expression = () => 0): Expression {
+  field(position: AwkExpression = () => 0): AwkExpression {
     const indexOf = (index = numberOf(position())) =>
       index < 0 ? refuse('a negative field in awk') : Math.trunc(index);
-    const set = (value: Value) => {
+    const set = (value: AwkValue) => {
       const index = indexOf();
       if (index === 0) this.#fields = [value, ...this.#fieldsOf(textOf(value), this.text('FS'))];
       else this.#fields[index] = value;
@@ -108,7 +108,7 @@ export class AwkState {
     return true;
   }
 
-  #replace(limit: number, pattern: Expression, replacement: Expression, target = this.field()): number {
+  #replace(limit: number, pattern: AwkExpression, replacement: AwkExpression, target = this.field()): number {
     const [text, template] = [textOf(target()), textOf(replacement())];
     const matches = allMatches(patternOf(pattern, this.dialect), text).slice(0, limit);
     if (
@@ -126,7 +126,7 @@ export class AwkState {
 
   /** The length of a function is its number of required arguments. */
   readonly functions = new Map(
-    Object.entries<(...args: Expression[]) => Value>({
+    Object.entries<(...args: AwkExpression[]) => AwkValue>({
       gsub: (pattern, replacement, ...target) => this.#replace(Infinity, pattern, replacement, ...target),
       sub: (pattern, replacement, ...target) => this.#replace(1, pattern, replacement, ...target),
       index: (text, part) =>

@@ -5,9 +5,10 @@ import { Scanner } from '../common/scanner.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
 import type { ShellProcess } from '../scriptHost.ts';
-import { AwkState, type Expression, patternOf } from './awkState.ts';
+import { type AwkExpression, AwkState, patternOf } from './awkState.ts';
 import {
   type AwkDialect,
+  type AwkValue,
   format,
   isNumeric,
   isTrue,
@@ -15,12 +16,11 @@ import {
   regexOf,
   textOf,
   unescaped,
-  type Value,
 } from './awkValues.ts';
 import { isBusybox, type OptionTool, readInputs } from './toolCalls.ts';
 
 /** Returns `next`, `exit`, `break` or `continue` to leave the enclosing statements. */
-type Action = () => string | undefined;
+type AwkAction = () => string | undefined;
 
 const MAX_ROUNDS = 1_000_000;
 const NAME =
@@ -29,7 +29,7 @@ const STATEMENT_END = /(?=[;}\n>]|$)/y;
 /** From the lowest precedence. The empty operator joins texts. */
 const LEVELS = [/\|\|/y, /&&/y, /in\b/y, /!?~/y, /[<>]=?|[=!]=/y, /(?!in\b)(?=[\w"$(])/y, /[-+]/y, /[*/%]/y];
 
-function compute(left: Value, operator: string, right: Value): number {
+function compute(left: AwkValue, operator: string, right: AwkValue): number {
   const isText = /[<>=]/.test(operator) && !(isNumeric(left) && isNumeric(right));
   const [a, b] = isText
     ? [Number(textOf(left) > textOf(right)), Number(textOf(left) < textOf(right))]
@@ -40,7 +40,7 @@ function compute(left: Value, operator: string, right: Value): number {
 }
 
 const inOrder =
-  (actions: readonly Action[]): Action =>
+  (actions: readonly AwkAction[]): AwkAction =>
   () =>
     actions.reduce<string | undefined>((jump, action) => jump ?? action(), undefined);
 
@@ -68,7 +68,7 @@ class AwkCompiler extends Scanner {
     this.take(/(?:[\s;]|#.*)*/y);
   }
 
-  program(): Record<'BEGIN' | 'main' | 'END', Action[]> {
+  program(): Record<'BEGIN' | 'main' | 'END', AwkAction[]> {
     const rules: ReturnType<AwkCompiler['program']> = { BEGIN: [], main: [], END: [] };
     for (this.#skipSeparators(); this.at < this.text.length; this.#skipSeparators()) {
       const time = this.take(/(?:BEGIN|END)\b/y) as 'BEGIN' | 'END' | undefined;
@@ -90,11 +90,11 @@ class AwkCompiler extends Scanner {
     return rules;
   }
 
-  #statement(): Action {
+  #statement(): AwkAction {
     this.take(/\s*/y);
     const keyword = this.take(/\{|(?:if|while|for) *\(/y);
     if (keyword === '{') {
-      const actions: Action[] = [];
+      const actions: AwkAction[] = [];
       for (this.#skipSeparators(); !this.take(/\}/y); this.#skipSeparators()) actions.push(this.#statement());
       return inOrder(actions);
     }
@@ -133,7 +133,7 @@ class AwkCompiler extends Scanner {
     return action;
   }
 
-  #loop(start: Expression, test: Expression, step: Expression): Action {
+  #loop(start: AwkExpression, test: AwkExpression, step: AwkExpression): AwkAction {
     const body = this.#statement();
     return () => {
       for (start(); isTrue(test()); step()) {
@@ -144,7 +144,7 @@ class AwkCompiler extends Scanner {
     };
   }
 
-  #simpleStatement(): Action {
+  #simpleStatement(): AwkAction {
     const keyword = this.take(/(?:printf?|next|exit|break|continue|delete)\b/y);
     if (keyword?.startsWith('print')) return this.#print(keyword === 'printf');
     if (keyword === 'delete') {
@@ -160,7 +160,7 @@ class AwkCompiler extends Scanner {
     };
   }
 
-  #print(isFormatted: boolean): Action {
+  #print(isFormatted: boolean): AwkAction {
     const state = this.#state;
     const start = this.at;
     let args = this.take(/\(/y) ? this.#list(/\)/y) : [state.field()];
@@ -178,7 +178,7 @@ class AwkCompiler extends Scanner {
     };
   }
 
-  #list(end: RegExp): Expression[] {
+  #list(end: RegExp): AwkExpression[] {
     const outer = this.#isInPrint;
     this.#isInPrint = end === STATEMENT_END;
     const items = [this.#expression()];
@@ -188,19 +188,19 @@ class AwkCompiler extends Scanner {
     return items;
   }
 
-  #until(end: RegExp): Expression {
+  #until(end: RegExp): AwkExpression {
     const [only, further] = this.#list(end);
     return further ? this.fail() : only!;
   }
 
-  #expression(): Expression {
+  #expression(): AwkExpression {
     const test = this.#binary(0);
     if (!this.take(/\?/y)) return test;
     const [yes, no] = [this.#until(/:/y), this.#expression()];
     return () => (isTrue(test()) ? yes() : no());
   }
 
-  #binary(level: number, left = this.#operand(level)): Expression {
+  #binary(level: number, left = this.#operand(level)): AwkExpression {
     const operator = this.#isInPrint && this.peek(/ *>/y) ? undefined : this.take(LEVELS[level]!);
     if (operator === undefined) return left;
     const right = this.#operand(level);
@@ -218,7 +218,7 @@ class AwkCompiler extends Scanner {
     });
   }
 
-  #operand(level: number): Expression {
+  #operand(level: number): AwkExpression {
     if (level + 1 < LEVELS.length) return this.#binary(level + 1);
     const prefix = this.take(/\+\+?|--?|!/y);
     if (prefix?.length === 1) {
@@ -240,7 +240,7 @@ class AwkCompiler extends Scanner {
     };
   }
 
-  #primary(): Expression {
+  #primary(): AwkExpression {
     const state = this.#state;
     const literal = this.take(/(?!0\w)\d*\.?\d+(?:e[-+]?\d+)?|"(?:\\.|[^"\\\n])*"/y);
     if (literal)
@@ -269,7 +269,7 @@ class AwkCompiler extends Scanner {
     // Reading an element creates it.
     const get = (array = state.array(name), key = textOf(index())) => array.set(key, array.get(key)).get(key);
     return Object.assign(() => get(), {
-      set: (value: Value) => state.array(name).set(textOf(index()), value),
+      set: (value: AwkValue) => state.array(name).set(textOf(index()), value),
     });
   }
 }

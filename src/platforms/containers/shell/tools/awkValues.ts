@@ -6,7 +6,7 @@ import type { Choose } from '../common/readings.ts';
 import { refuse } from '../common/shellErrors.ts';
 
 /** Text from the input is compared as a number if it looks like one. Undefined is a variable that is not set. */
-export type Value = number | string | { readonly input: string } | undefined;
+export type AwkValue = number | string | { readonly input: string } | undefined;
 
 export interface AwkDialect {
   /** `mawk` is that of Debian 12. `unknown` is another mawk, or gawk. */
@@ -20,7 +20,7 @@ const NUMBER = /^[ \t]*[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?[ \t]*/i;
 const small = (value: number) =>
   Math.abs(value) < 2 ** 31 ? value : refuse('a number beyond 32 bits in awk');
 
-export function textOf(value: Value = ''): string {
+export function textOf(value: AwkValue = ''): string {
   if (typeof value !== 'number') return typeof value === 'string' ? value : value.input;
   if (Number.isInteger(value) || !Number.isFinite(value)) return String(small(value));
   const [digits, power = ''] = value.toExponential(5).split('e');
@@ -29,16 +29,16 @@ export function textOf(value: Value = ''): string {
   return `${Number(digits)}e${power.replace(/\b\d$/, '0$&')}`;
 }
 
-export function numberOf(value: Value): number {
+export function numberOf(value: AwkValue): number {
   if (typeof value === 'number') return value;
   if (/^\s*0(?:x|0*[1-7][0-7]+$)/i.test(textOf(value))) refuse('a number with a leading zero in awk');
   return Number(NUMBER.exec(textOf(value))?.[0] ?? 0);
 }
 
-export const isNumeric = (value: Value): boolean =>
+export const isNumeric = (value: AwkValue): boolean =>
   typeof value === 'object' ? NUMBER.exec(value.input)?.[0] === value.input : typeof value !== 'string';
 
-export const isTrue = (value: Value): boolean =>
+export const isTrue = (value: AwkValue): boolean =>
   isNumeric(value) ? numberOf(value) !== 0 : textOf(value) !== '';
 
 export function unescaped(text: string, { name, choose }: AwkDialect): string {
@@ -64,7 +64,7 @@ function plainBracket(token: string): string {
   return `${start}${moved(']')}${rest}${moved('[')}${moved('-')}]`;
 }
 
-export function regexOf(value: Value, { name, choose }: AwkDialect): RegExp {
+export function regexOf(value: AwkValue, { name, choose }: AwkDialect): RegExp {
   const pattern = textOf(value).replace(/\\./g, (found) => withoutEscapes(found, /\\[nrt"]/));
   if (/\\(?![sSwW])[\w<>]/.test(pattern.replaceAll('\\\\', ''))) refuse(PATTERN_DOUBT);
   // In BusyBox, `[a\-z]` has a range from the backslash, which may be invalid.
@@ -79,7 +79,7 @@ export function regexOf(value: Value, { name, choose }: AwkDialect): RegExp {
   return posixRegex([posix], 'extended');
 }
 
-export function format([template, ...values]: Value[]): string {
+export function format([template, ...values]: AwkValue[]): string {
   return textOf(template).replace(CONVERSION, (text, flags, width = '0', precision, kind) => {
     if (kind === undefined || kind === '%') return kind ?? text;
     if (values.length === 0 || !/^%[^*]*[sf]$|^%[^*.]*[di]$/.test(text)) refuse('this format in awk');

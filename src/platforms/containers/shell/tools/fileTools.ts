@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { mountOf } from '../../containerFiles.ts';
-import { CommandError, refuse, UnknownData } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError, UnknownData } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import type { Tool } from '../scriptHost.ts';
 import { libraryTool, runLibrary } from './libraryTools.ts';
@@ -63,7 +63,7 @@ const copy: OptionTool = async (given, context, process) => {
   const [from = '', to = '', further] = options.rest;
   const statOf = (path: string) => fs.stat(fs.resolvePath(cwd, path)).catch(() => null);
   if (to.endsWith('/') && (await statOf(to)) === null && (await statOf(from))?.isFile)
-    throw new CommandError(`cannot create '${to}': No such file or directory`);
+    throw new ShellCommandError(`cannot create '${to}': No such file or directory`);
   if (
     (options.values.has('R') || options.values.has('P')) &&
     (await fs.lstat(fs.resolvePath(cwd, from)).catch(() => null))?.isSymbolicLink
@@ -116,7 +116,7 @@ const readlink: OptionTool = async (options, context, process) => {
 };
 
 const nameTool: OptionTool = ({ values, rest }, { name }) => {
-  if (rest.length === 0) throw new CommandError('missing operand');
+  if (rest.length === 0) throw new ShellCommandError('missing operand');
   if (rest.length > (name === 'basename' && !values.has('s') ? 2 : 1)) refuse(`${name} with several names`);
   const [path = '', suffix = values.get('s')] = rest;
   if (name === 'dirname') return execResult(`${posix.dirname(path).replace(/(?<=.)\/+$/, '')}\n`);

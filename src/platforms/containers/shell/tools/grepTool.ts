@@ -1,11 +1,11 @@
 import { valuesOf } from '../../../../util/parsing/commandOptions.ts';
 import { allMatches, posixRegex, type RegexSyntax } from '../common/patterns.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import { runLibrary } from './libraryTools.ts';
 import { countOf, isBusybox, joinLines, linesOf, type OptionTool, readInputs } from './toolCalls.ts';
 
-type Values = ReadonlyMap<string, string>;
+type OptionValues = ReadonlyMap<string, string>;
 
 const SYNTAXES: Readonly<Record<string, RegexSyntax>> = {
   E: 'extended',
@@ -31,7 +31,7 @@ function shownLines(
   lines: string[],
   selected: number[],
   regex: RegExp,
-  values: Values,
+  values: OptionValues,
   label: string[],
 ): string[] {
   const [before = 0, after = 0] = ['B', 'A'].map((name) =>
@@ -63,7 +63,11 @@ interface GrepCall {
 }
 
 /** Returns one expression for each way in which the patterns can be read. Refuses options that do not combine. */
-function regexesOf(patterns: string[], values: Values, { name, fileCount, isBusybox }: GrepCall): RegExp[] {
+function regexesOf(
+  patterns: string[],
+  values: OptionValues,
+  { name, fileCount, isBusybox }: GrepCall,
+): RegExp[] {
   const [syntax = 'basic', other] = new Set([name, ...values.keys()].flatMap((each) => SYNTAXES[each] ?? []));
   const hasContext = ['A', 'B', 'C'].some((name) => values.has(name));
   const isOdd = values.has('o')
@@ -84,7 +88,7 @@ export const grep: OptionTool = async (options, context, process) => {
   const { values } = options;
   let paths = [...options.rest];
   const given = values.has('e') || values.has('f') ? valuesOf(options, 'e') : paths.splice(0, 1);
-  if (given.length === 0 && !values.has('f')) throw new CommandError('no pattern', 2);
+  if (given.length === 0 && !values.has('f')) throw new ShellCommandError('no pattern', 2);
   const patterns = given.flatMap((text) => text.split('\n'));
   for (const path of valuesOf(options, 'f'))
     patterns.push(...linesOf((await readInputs([path], context))[0][0]?.text ?? ''));

@@ -2,14 +2,14 @@
 import { withoutEscapes } from '../common/escapes.ts';
 import { escapeRegex, posixRegex, type RegexSyntax } from '../common/patterns.ts';
 import { Scanner } from '../common/scanner.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 
 /** A string is a line number, `$`, `+count` or `first~step`. */
-export type Address = RegExp | string;
+export type SedAddress = RegExp | string;
 
 export interface SedCommand {
-  readonly from: Address | undefined;
-  readonly to: Address | undefined;
+  readonly from: SedAddress | undefined;
+  readonly to: SedAddress | undefined;
   readonly isNegated: boolean;
   readonly name: string;
   /** A replacement, a label, a file, a status or lines to add. */
@@ -52,7 +52,7 @@ export class SedParser extends Scanner {
         flags: '',
         target: 0,
       };
-      if (this.#isBusybox && command.name === 'Q') throw new CommandError('unsupported command Q');
+      if (this.#isBusybox && command.name === 'Q') throw new ShellCommandError('unsupported command Q');
       if (this.#isBusybox && (command.name === 'D' || (from === '0' && !(to instanceof RegExp))))
         refuse("GNU's extensions in BusyBox's sed");
       if (to !== undefined && (this.#isBusybox ? /[aiqr=]/ : /[qQ]/).test(command.name)) this.fail();
@@ -74,7 +74,7 @@ export class SedParser extends Scanner {
     const end = escapeRegex(delimiter);
     const bracket = isRegex ? '\\[\\^?\\]?(?:\\[:\\w+:\\]|[^\\]\\n])*\\]|' : '';
     const text = this.expect(new RegExp(`(?:${bracket}\\\\.|[^${end}\\n])*`, 'sy'));
-    if (this.text[this.at++] !== delimiter) throw new CommandError(`unmatched '${delimiter}'`);
+    if (this.text[this.at++] !== delimiter) throw new ShellCommandError(`unmatched '${delimiter}'`);
     return text.replace(new RegExp(`${bracket}\\\\.`, 'gs'), (found) =>
       found === `\\${delimiter}` && delimiter !== '&' && !(isRegex && this.#isBusybox && end !== delimiter)
         ? delimiter
@@ -93,7 +93,7 @@ export class SedParser extends Scanner {
     return this.#lastRegex ?? this.fail();
   }
 
-  #address(): Address | undefined {
+  #address(): SedAddress | undefined {
     const delimiter = this.take(/\/|\\./y)?.at(-1);
     if (delimiter === undefined) return this.take(this.#isBusybox ? /\+?\d+|\$/y : /\d+~[1-9]\d*|\+?\d+|\$/y);
     return this.#regex(this.#delimited(delimiter, true), !this.#isBusybox && this.take(/I/y) !== undefined);
@@ -122,7 +122,7 @@ export class SedParser extends Scanner {
   #substitution(command: SedCommand, pattern: string): void {
     command.flags = this.expect(/[gpiI\d ]*/y);
     // The usual cause is a delimiter in a variable's value.
-    if (this.peek(/[^\s;}#ewmM]/y)) throw new CommandError('bad option in substitution expression');
+    if (this.peek(/[^\s;}#ewmM]/y)) throw new ShellCommandError('bad option in substitution expression');
     command.regex = this.#regex(pattern, /i/i.test(command.flags));
     if (
       this.#isBusybox &&

@@ -2,16 +2,16 @@
 import { checkReplaceable, unlessFileError } from '../../containerFiles.ts';
 import { escapedCharacter } from '../common/escapes.ts';
 import { allMatches } from '../common/patterns.ts';
-import { CommandError, reasonOf, refuse } from '../common/shellErrors.ts';
+import { reasonOf, refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
 import { execResult } from '../execResult.ts';
 import type { ShellProcess, ToolContext } from '../scriptHost.ts';
-import { type Address, type SedCommand, SedParser } from './sedScript.ts';
+import { type SedAddress, type SedCommand, SedParser } from './sedScript.ts';
 import { isBusybox, linesOf, type OptionTool, readInputs } from './toolCalls.ts';
 
 const MAX_STEPS = 2_000_000;
 
-interface Settings {
+interface SedSettings {
   readonly isQuiet: boolean;
   readonly isBusybox: boolean;
   readonly lineEnd: string;
@@ -35,7 +35,7 @@ class SedRun {
   output = '';
   /** Set by `q`. */
   status: number | null = null;
-  readonly #settings: Settings;
+  readonly #settings: SedSettings;
   readonly #lines: readonly string[];
   readonly #isTerminated: boolean;
   /** The line at which each active range began. */
@@ -48,7 +48,7 @@ class SedRun {
   #hasReplaced = false;
   #steps = 0;
 
-  constructor(commands: readonly SedCommand[], text: string, settings: Settings) {
+  constructor(commands: readonly SedCommand[], text: string, settings: SedSettings) {
     this.#settings = settings;
     this.#lines = linesOf(text, settings.lineEnd);
     this.#isTerminated = text.endsWith(settings.lineEnd);
@@ -85,7 +85,7 @@ class SedRun {
     return this.#lines[this.#number++] ?? '';
   }
 
-  #matches(address: Address): boolean {
+  #matches(address: SedAddress): boolean {
     if (typeof address !== 'string') return this.#space.search(address) !== -1;
     const [first = 0, step = Infinity] = address.split('~').map(Number);
     return address === '$' ? this.#isAtEnd : this.#number >= first && (this.#number - first) % step === 0;
@@ -185,7 +185,7 @@ async function replaceFile(
 ): Promise<void> {
   const { files, isAlpine } = host.container;
   const path = fs.resolvePath(cwd, word);
-  const fail = (message: string) => Promise.reject(new CommandError(message, isAlpine ? 1 : 4));
+  const fail = (message: string) => Promise.reject(new ShellCommandError(message, isAlpine ? 1 : 4));
   if (
     files.mounts.some(({ target }) => target === path) &&
     (await host.withFiles(() => unlessFileError<unknown>(() => checkReplaceable(files, path), true)))

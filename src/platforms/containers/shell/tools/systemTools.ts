@@ -1,6 +1,6 @@
 /** Tools that show or change the environment and the system. */
 import { mountOf } from '../../containerFiles.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 
 import { inBusyboxOr, type Tool, type ToolEntry } from '../scriptHost.ts';
@@ -61,9 +61,9 @@ const chown = withOptions(async ({ rest }, { cwd, fs }, { host }) => {
   for (const word of rest.slice(1)) {
     const path = fs.resolvePath(cwd, word);
     const mount = mountOf(host.container.files, path);
-    if (mount?.readOnly) throw new CommandError(`${word}: Read-only file system`);
+    if (mount?.readOnly) throw new ShellCommandError(`${word}: Read-only file system`);
     if ((mount || !word.startsWith('/')) && !(await fs.exists(path)))
-      throw new CommandError(`${word}: No such file or directory`);
+      throw new ShellCommandError(`${word}: No such file or directory`);
   }
   return execResult();
 });

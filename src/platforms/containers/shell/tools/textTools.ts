@@ -2,7 +2,7 @@
 
 import { escapedCharacter, fromBytes, toBytes, withoutEscapes } from '../common/escapes.ts';
 import { globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import type { Tool } from '../scriptHost.ts';
 import { libraryTool, runLibrary } from './libraryTools.ts';
@@ -16,11 +16,11 @@ import {
   withOptions,
 } from './toolCalls.ts';
 
-type Edit = (text: string, values: ReadonlyMap<string, string>, isBusybox: boolean) => string;
+type TextSubstitution = (text: string, values: ReadonlyMap<string, string>, isBusybox: boolean) => string;
 
 /** A tool that edits the bytes of each input on their own. */
 const filter =
-  (edit: Edit, maxFiles = Infinity): OptionTool =>
+  (edit: TextSubstitution, maxFiles = Infinity): OptionTool =>
   async ({ values, rest }, context, process) => {
     if (rest.length > maxFiles) refuse(`${context.name} with several files`);
     const [inputs, errors] = await readInputs(rest, context);
@@ -66,7 +66,7 @@ export const headOrTail: OptionTool = async ({ values, rest }, context, { stream
   return execResult(parts.join(hasTitles ? '\n' : ''), Number(errors !== ''), errors);
 };
 
-const cut: Edit = (text, values, isBusybox) => {
+const cut: TextSubstitution = (text, values, isBusybox) => {
   const delimiter = values.get('d') ?? '\t';
   if (
     delimiter.length !== 1 ||
@@ -131,7 +131,7 @@ const tr: OptionTool = ({ values, rest }, context, process) => {
   const [deletes, squeezes] = [values.has('d'), values.has('s')];
   if (!(deletes === squeezes ? [2] : deletes ? [1] : [1, 2]).includes(rest.length))
     refuse('tr with a wrong number of sets');
-  if (to === '' && !deletes) throw new CommandError('string2 must be non-empty');
+  if (to === '' && !deletes) throw new ShellCommandError('string2 must be non-empty');
   const from = values.has('c') ? ALL_BYTES.filter((byte) => !given.includes(byte)).join('') : given;
   let [output, previous] = ['', ''];
   for (const byte of toBytes(context.stdin)) {
@@ -154,7 +154,7 @@ const wc: OptionTool = (options, context, process) =>
     return `${[...counts.map((count) => count.padStart(counts.length === 1 ? 0 : isBusybox ? 9 : gnuWidth)), ...options.rest].join(' ')}\n`;
   }, 1)(options, context, process);
 
-const uniq: Edit = (text, values) => {
+const uniq: TextSubstitution = (text, values) => {
   const keyOf = (line?: string) => (values.has('i') ? line?.toLowerCase() : line);
   const groups: string[][] = [];
   for (const line of linesOf(text)) {
@@ -220,7 +220,7 @@ export const expr: Tool = (args, context) => {
   if (args.length === 3 && /^!?=$/.test(operator!) && /\D/.test(text + pattern))
     return (text === pattern) === (operator === '=') ? execResult('1\n') : execResult('0\n', 1);
   if (args.length <= 3 && /^[-+*/%]$/.test(operator ?? '') && /^$|[^-\d]/.test(text) && /^\d+$/.test(pattern))
-    throw new CommandError('non-integer argument', 2);
+    throw new ShellCommandError('non-integer argument', 2);
   const isKnown =
     /^(?:length\0[^\0]*|substr\0[^\0]*\0[1-9]\d*\0\d+|(?:\(\0)*-?\d+(?:\0(?:[-+*/%]|[<>]=?|!?=)\0(?:\(\0)*-?\d+(?:\0\))*)+)$/.test(
       args.join('\0'),

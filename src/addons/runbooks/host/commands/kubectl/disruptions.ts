@@ -6,8 +6,8 @@ import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import {
   KubectlError,
   type KubectlRequest,
+  type KubectlSubcommand,
   NotFoundError,
-  type Subcommand,
   Unsimulated,
   waitUntil,
 } from './request.ts';
@@ -32,7 +32,7 @@ function targetPods(request: KubectlRequest, verb: string): LivePod[] {
   return selectPods(request, names);
 }
 
-export const deletePods: Subcommand = (request) => {
+export const deletePods: KubectlSubcommand = (request) => {
   const { host, options } = request;
   const pods = targetPods(request, 'delete');
   if (pods.length === 0) return successResult('No resources found\n');
@@ -64,7 +64,7 @@ function rolloutStatus(request: KubectlRequest, workload: Workload): string {
     : `statefulset rolling update complete ${length} pods`;
 }
 
-export const rollout: Subcommand = (request) => {
+export const rollout: KubectlSubcommand = (request) => {
   const [action = '', ...operands] = request.operands;
   if (action !== 'restart' && action !== 'status') throw new Unsimulated(`kubectl rollout ${action}`);
   const { runtime } = request.host;
@@ -85,7 +85,7 @@ function hostOf({ host, operands }: KubectlRequest): string {
   throw new Unsimulated(`the Kubernetes node ${name} (kubectl get pods -o wide lists the simulated ones)`);
 }
 
-export const drain: Subcommand = (request) => {
+export const drain: KubectlSubcommand = (request) => {
   const name = hostOf(request);
   const pods = livePods(request).filter(({ host }) => host === name);
   request.host.runtime.do({ do: 'drain', target: [name] });
@@ -102,13 +102,13 @@ export const drain: Subcommand = (request) => {
   ]);
 };
 
-export const uncordon: Subcommand = (request) => {
+export const uncordon: KubectlSubcommand = (request) => {
   const name = hostOf(request);
   request.host.runtime.do({ do: 'start', target: [name] });
   return successResult(`node/${name} uncordoned\n`);
 };
 
-export const wait: Subcommand = (request) => {
+export const wait: KubectlSubcommand = (request) => {
   const condition = optionOf(request.options, 'for') ?? '';
   const [, isReady, value = 'true'] =
     /^(?:condition=(ready|containersready)(?:=(\w+))?|delete)$/.exec(condition.toLowerCase()) ?? [];

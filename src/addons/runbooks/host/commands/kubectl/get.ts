@@ -7,7 +7,7 @@ import { INITIAL_UPTIME_US } from '../../../console/dockerDaemon.ts';
 import { type CommandResult, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import { formatColumns } from '../dockerFormat.ts';
 import { evaluatePath, renderJsonPath } from './jsonPath.ts';
-import { type KubectlRequest, type Subcommand, Unsimulated } from './request.ts';
+import { type KubectlRequest, type KubectlSubcommand, Unsimulated } from './request.ts';
 import {
   containerNamesOf,
   findService,
@@ -20,7 +20,7 @@ import {
   selectWorkloads,
 } from './resources.ts';
 
-interface Row {
+interface ResourceRow {
   /** As in `-o name`, such as `pod/redis-0`. */
   readonly id: string;
   readonly cells: Readonly<Record<string, string>>;
@@ -44,7 +44,7 @@ function ageOf({ host: { runtime } }: KubectlRequest, createdUs = 0): string {
 const phaseOf = ({ status }: LivePod) =>
   /^(?:Pending|Init|ContainerCreating|PodInit)/.test(status) ? 'Pending' : 'Running';
 
-function podRow(request: KubectlRequest, live: LivePod): Row {
+function podRow(request: KubectlRequest, live: LivePod): ResourceRow {
   const { name, pod, workload, status, restarts, address, host, isReady } = live;
   const names = containerNamesOf(pod);
   // A container that is not simulated counts as ready once the others have started.
@@ -71,7 +71,7 @@ function podRow(request: KubectlRequest, live: LivePod): Row {
   };
 }
 
-function workloadRows(request: KubectlRequest, reference: Reference): Row[] {
+function workloadRows(request: KubectlRequest, reference: Reference): ResourceRow[] {
   return selectWorkloads(request, reference).map((workload) => {
     const { name, namespace, pods } = workload;
     const readyReplicas = livePods(request).filter((pod) => pod.workload === workload && pod.isReady).length;
@@ -83,7 +83,7 @@ function workloadRows(request: KubectlRequest, reference: Reference): Row[] {
   });
 }
 
-function serviceRows(request: KubectlRequest, { names }: Reference): Row[] {
+function serviceRows(request: KubectlRequest, { names }: Reference): ResourceRow[] {
   const all = request.kubernetes.services.filter((each) => isInNamespace(request, each));
   const services = names.length === 0 ? all : names.map((name) => findService(request, name));
   return services.map(({ name, namespace, clusterIp, ports }) => ({
@@ -98,7 +98,7 @@ function serviceRows(request: KubectlRequest, { names }: Reference): Row[] {
   }));
 }
 
-function nodeRows(request: KubectlRequest, { names }: Reference): Row[] {
+function nodeRows(request: KubectlRequest, { names }: Reference): ResourceRow[] {
   const hosts = kubeletOf(request.host.runtime.simulation.cluster.world)!.hostStatuses();
   const unknown = names.find((name) => !hosts.some((host) => host.name === name));
   if (unknown !== undefined) throw new Unsimulated(`the Kubernetes node ${unknown}`);
@@ -125,7 +125,7 @@ function printSecret({ host, options }: KubectlRequest): CommandResult {
   return successResult(format.includes('base64decode') ? password : Buffer.from(password).toString('base64'));
 }
 
-function rowsOf(request: KubectlRequest, reference: Reference): Row[] {
+function rowsOf(request: KubectlRequest, reference: Reference): ResourceRow[] {
   if (reference.kind === 'pod')
     return selectPods(request, reference.names).map((pod) => podRow(request, pod));
   if (reference.kind === 'service') return serviceRows(request, reference);
@@ -138,7 +138,7 @@ function formatTable({ options }: KubectlRequest, rows: readonly Readonly<Record
   return formatColumns([...header, ...rows.map((row) => Object.values(row))]);
 }
 
-function formatRows(request: KubectlRequest, rows: readonly Row[], isOne: boolean): string {
+function formatRows(request: KubectlRequest, rows: readonly ResourceRow[], isOne: boolean): string {
   const [, format = '', argument = ''] = /^([^=]*)=?(.*)$/s.exec(
     optionOf(request.options, 'o', 'output') ?? '',
   )!;
@@ -155,7 +155,7 @@ function formatRows(request: KubectlRequest, rows: readonly Row[], isOne: boolea
       return renderJsonPath(argument, isOne ? rows[0]!.object : { items: rows.map(({ object }) => object) });
     case 'custom-columns': {
       const columns = argument.split(',').map((column) => column.split(':') as [string, string?]);
-      const cellsOf = ({ object }: Row) =>
+      const cellsOf = ({ object }: ResourceRow) =>
         Object.fromEntries(
           columns.map(([title, path = '']) => [
             title,
@@ -169,7 +169,7 @@ function formatRows(request: KubectlRequest, rows: readonly Row[], isOne: boolea
   }
 }
 
-export const get: Subcommand = (request) => {
+export const get: KubectlSubcommand = (request) => {
   const [first = '', ...rest] = request.operands;
   const kinds = first === 'all' ? ['pod', 'service', 'deployment', 'statefulset'] : first.split(',');
   const references = kinds.map((kind) => parseReference('get', [kind, ...rest]));
@@ -209,7 +209,7 @@ function describePod(request: KubectlRequest, live: LivePod): string {
   return `${fields}Events:${events.length === 0 ? '  <none>\n' : `\n${formatColumns(events)}`}`;
 }
 
-export const describe: Subcommand = (request) => {
+export const describe: KubectlSubcommand = (request) => {
   const { kind, names } = parseReference('describe', request.operands);
   if (kind !== 'pod') throw new Unsimulated(`kubectl describe ${kind}`);
   return successResult(

@@ -10,7 +10,7 @@ import {
 import { deletePods, drain, rollout, uncordon, wait } from './disruptions.ts';
 import { describe, get } from './get.ts';
 import { exec, logs, portForward } from './podAccess.ts';
-import { KubectlError, type Subcommand, Unsimulated } from './request.ts';
+import { KubectlError, type KubectlSubcommand, Unsimulated } from './request.ts';
 
 const VALUE_OPTIONS =
   'n namespace c container l selector o output filename tail since since-time timeout context grace-period for kubeconfig address template field-selector sort-by request-timeout pod-selector';
@@ -18,7 +18,7 @@ const VALUE_OPTIONS =
 /** The subcommands that change nothing. */
 const QUERY = /^(?:get|describe|logs|top|wait|version|config|explain|events|cluster-info)$/;
 
-const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map([
+const SUBCOMMANDS: ReadonlyMap<string, KubectlSubcommand> = new Map([
   ['get', get],
   ['describe', describe],
   ['exec', exec],

@@ -5,7 +5,7 @@ import { logOf } from '../../../console/nodeLog.ts';
 import { portForwardsOf } from '../../containers/portForwards.ts';
 import { combineResults, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import { runInContainer } from '../exec.ts';
-import { KubectlError, type KubectlRequest, type Subcommand, Unsimulated } from './request.ts';
+import { KubectlError, type KubectlRequest, type KubectlSubcommand, Unsimulated } from './request.ts';
 import {
   containerNamesOf,
   findOnePod,
@@ -36,7 +36,7 @@ function chooseContainer(
   };
 }
 
-export const exec: Subcommand = async (request) => {
+export const exec: KubectlSubcommand = async (request) => {
   const { host, options, call } = request;
   const [target = '', ...rest] = request.operands;
   const command = request.command.length > 0 ? request.command : rest;
@@ -86,7 +86,7 @@ function containerLog({ host, options }: KubectlRequest, pod: LivePod, container
 /** With a selector, kubectl prints only this many lines by default. */
 const SELECTOR_TAIL = 10;
 
-export const logs: Subcommand = (request) => {
+export const logs: KubectlSubcommand = (request) => {
   const { host, options } = request;
   if (hasOption(options, 'f', 'follow')) host.waitUntilSettled();
   const [target, asked = optionOf(options, 'c', 'container')] = request.operands;
@@ -109,7 +109,7 @@ export const logs: Subcommand = (request) => {
 };
 
 /** Returns at once, as if the user had put it in the background or used another terminal. */
-export const portForward: Subcommand = (request) => {
+export const portForward: KubectlSubcommand = (request) => {
   const { runtime } = request.host;
   const [target = '', ...pairs] = request.operands;
   if (pairs.length === 0)

@@ -20,7 +20,7 @@ export interface KubectlRequest {
   readonly command: readonly string[];
 }
 
-export type Subcommand = (request: KubectlRequest) => CommandResult | Promise<CommandResult>;
+export type KubectlSubcommand = (request: KubectlRequest) => CommandResult | Promise<CommandResult>;
 
 /** kubectl prints the message and exits with 1. */
 export class KubectlError extends Error {}

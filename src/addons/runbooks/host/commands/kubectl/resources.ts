@@ -23,18 +23,18 @@ const KINDS = {
   node: /^(?:no|nodes?)$/,
   secret: /^secrets?$/,
 };
-export type Kind = keyof typeof KINDS;
+export type ResourceKind = keyof typeof KINDS;
 
 /** The objects of one kind, as in `pod a b` or `pod/a pod/b`. Without names, all that the options select. */
 export interface Reference {
-  readonly kind: Kind;
+  readonly kind: ResourceKind;
   readonly names: readonly string[];
 }
 
 export function parseReference(verb: string, operands: readonly string[]): Reference {
   const [first = '', ...rest] = operands;
   const [word = ''] = first.split('/');
-  const kind = (Object.keys(KINDS) as Kind[]).find((each) => KINDS[each].test(word.toLowerCase()));
+  const kind = (Object.keys(KINDS) as ResourceKind[]).find((each) => KINDS[each].test(word.toLowerCase()));
   if (kind === undefined) throw new Unsimulated(`kubectl ${verb} ${word}`.trim());
   return {
     kind,

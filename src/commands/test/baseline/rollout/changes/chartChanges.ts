@@ -5,11 +5,11 @@ import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../../../../domain/deployment/deploymentDraft.ts';
 import { TOP_LEVEL_KEYS } from '../../../../../input/helm/helmChart.ts';
 import { SELECTED_LABEL, VALUE_COVERAGE } from '../../../../../input/helm/valueCoverage.ts';
-import { type Field, field, isTrueAt, textAt } from '../../../../../input/kubernetes/fields.ts';
+import { field, isTrueAt, type ManifestField, textAt } from '../../../../../input/kubernetes/fields.ts';
 import { isForController } from '../../../../../input/kubernetes/riskyValues.ts';
 import { readText } from '../../../../../util/parsing/readFiles.ts';
 import { readGoYaml, toPlain, type YamlNode } from '../../../../../util/parsing/yamlTree.ts';
-import { type Comparison, changeOf, REASONS, type UncheckedChange } from './comparison.ts';
+import { changeOf, REASONS, type RolloutComparison, type UncheckedChange } from './comparison.ts';
 import { isSameQuantity, narrowsPlacement, whyReliedOn } from './manifestChanges.ts';
 import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
 
@@ -93,7 +93,7 @@ const asInRedisChart = (path: string): string =>
     .replace(/Primary/g, 'Master')
     .replace(/valkey/g, 'redis');
 
-function whyPodsDiffer(path: string, { before, after }: TreeEdit, values: Field): string | null {
+function whyPodsDiffer(path: string, { before, after }: TreeEdit, values: ManifestField): string | null {
   const risky = RISKY_VALUES.find(([pattern]) => pattern.test(`${path}=${after ?? ''}`));
   if (risky) return risky[1];
   if (EXPORTER_START.test(path) && isTrueAt(values, 'metrics', 'enabled')) return REASONS.unready;
@@ -120,7 +120,11 @@ function whyPodsDiffer(path: string, { before, after }: TreeEdit, values: Field)
 }
 
 /** Values that are harmless alone, but that others depend on. */
-function whyCombined(path: string, { after }: TreeEdit, { next, uncheckedItems }: Comparison): string | null {
+function whyCombined(
+  path: string,
+  { after }: TreeEdit,
+  { next, uncheckedItems }: RolloutComparison,
+): string | null {
   const values = next.draft.chartValues;
   const has = (pattern: RegExp): boolean =>
     [...uncheckedItems].some((item) => pattern.test(asInRedisChart(item)));
@@ -145,7 +149,7 @@ function whyCombined(path: string, { after }: TreeEdit, { next, uncheckedItems }
   return isNeeded ? REASONS.unknown : null;
 }
 
-function whyValue(edit: TreeEdit, comparison: Comparison): string | null {
+function whyValue(edit: TreeEdit, comparison: RolloutComparison): string | null {
   const { old, next, uncheckedItems } = comparison;
   const path = asInRedisChart(edit.path);
   if (!TOP_LEVEL_KEYS.includes(path.split('.')[0]!)) return null;
@@ -172,7 +176,7 @@ function whyValue(edit: TreeEdit, comparison: Comparison): string | null {
   return STATELESS_VALUE.test(key) ? null : why;
 }
 
-export const valueChanges = (comparison: Comparison): UncheckedChange[] =>
+export const valueChanges = (comparison: RolloutComparison): UncheckedChange[] =>
   valueEditsOf(comparison.old.draft, comparison.next.draft).flatMap((edit) =>
     changeOf(edit.path, whyValue(edit, comparison), edit.at),
   );

@@ -20,7 +20,7 @@ import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../../../../util/parsing/readFiles.ts';
 import type { YamlNode } from '../../../../../util/parsing/yamlTree.ts';
 import { firstOfEach } from '../../../../../util/sorted.ts';
-import type { Comparison, UncheckedChange } from './comparison.ts';
+import type { RolloutComparison, UncheckedChange } from './comparison.ts';
 import { drawsPassword, type Releases } from './renderedChanges.ts';
 import { treeEditsOf } from './treeEdits.ts';
 
@@ -77,7 +77,7 @@ function hiddenEditsOf(releases: Releases, asks: RegExp): Position[] {
   return [...values, ...edited.filter(({ text }) => !isShown(text))].map(({ at }) => at);
 }
 
-export function clusterStateChanges({ old, next }: Comparison): UncheckedChange[] {
+export function clusterStateChanges({ old, next }: RolloutComparison): UncheckedChange[] {
   if (old.draft.release === undefined || next.draft.release === undefined) return [];
   const releases = [old.draft.release, next.draft.release] as const;
   const changesOf = (asks: RegExp, subject: string): UncheckedChange[] => {

@@ -16,7 +16,7 @@ export interface Side extends LintContext {
   readonly deployment: Deployment;
 }
 
-export interface Comparison {
+export interface RolloutComparison {
   readonly old: Side;
   readonly next: Side;
   /** The items that are not checked in one of the versions, with the value that they have there. */
@@ -60,7 +60,7 @@ export function whyApplicationVariable(
   name: string,
   before: string | undefined,
   after: string | undefined,
-  { next }: Comparison,
+  { next }: RolloutComparison,
 ): string | null {
   const partsOf = (text = ''): { database: string; user: string } => {
     const url = /^(?:redis|valkey|sentinel)[\w+-]*:\/\/(?:([^:@]*):[^@]*@)?.*?(?:\/(\d+))?(?:[?#].*)?$/.exec(

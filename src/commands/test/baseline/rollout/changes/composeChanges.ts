@@ -8,14 +8,14 @@ import type { ComposeService } from '../../../../../input/compose/composeProject
 import type { NodeOrigin } from '../../../../../input/compose/containerNodes.ts';
 import { mayChangeRedis } from '../../../../../input/compose/jobCommands.ts';
 import { serviceArgs } from '../../../../../input/compose/serviceArgs.ts';
-import { type Field, field } from '../../../../../input/kubernetes/fields.ts';
+import { field, type ManifestField } from '../../../../../input/kubernetes/fields.ts';
 import { isInside } from '../../../../../platforms/containers/containerFiles.ts';
 import { toPlain } from '../../../../../util/parsing/yamlTree.ts';
 import { hashedValueOf } from '../composeReplacement.ts';
 import {
-  type Comparison,
   changeOf,
   REASONS,
+  type RolloutComparison,
   type UncheckedChange,
   whyApplicationVariable,
 } from './comparison.ts';
@@ -42,7 +42,7 @@ function tableKeysOf({ keys }: TreeEdit): readonly string[] {
 function keyChange(
   keys: readonly string[],
   { before, after, at }: TreeEdit,
-  { old, next, uncheckedItems }: Comparison,
+  { old, next, uncheckedItems }: RolloutComparison,
 ): UncheckedChange[] {
   // Loading has resolved it against the folder of each version.
   if (
@@ -82,10 +82,14 @@ function userOf({ server, instance, image }: NodeOrigin): string {
   return server.isRoot ? 'root' : user.replace(/^(?:|0|root|redis|valkey)$/, '999');
 }
 
-const labelsOf = (definition: Field): string =>
+const labelsOf = (definition: ManifestField): string =>
   String(hashedValueOf('labels', Object(definition && toPlain(definition)).labels));
 
-function nodeServiceChanges(old: NodeOrigin, next: NodeOrigin, comparison: Comparison): UncheckedChange[] {
+function nodeServiceChanges(
+  old: NodeOrigin,
+  next: NodeOrigin,
+  comparison: RolloutComparison,
+): UncheckedChange[] {
   const [before, after] = [old.instance.service, next.instance.service];
   const placeOf = (key: string): TreeEdit['at'] =>
     (field(after.yaml, key) ?? field(before.yaml, key) ?? after).at;
@@ -115,7 +119,7 @@ const writableStoresOf = ({ mounts, volumes }: ComposeService): string[] =>
   mounts.flatMap(({ source, target, readOnly }) => (readOnly ? [] : (source ?? volumes.get(target) ?? [])));
 
 /** Whether a service without a node sends commands to one, or can write its files. */
-function isJob(service: ComposeService, { next, uncheckedItems }: Comparison): boolean {
+function isJob(service: ComposeService, { next, uncheckedItems }: RolloutComparison): boolean {
   const stores = [...next.compose!.origins.values()].flatMap(({ instance }) =>
     writableStoresOf(instance.service),
   );
@@ -130,7 +134,7 @@ function isJob(service: ComposeService, { next, uncheckedItems }: Comparison): b
   );
 }
 
-function serviceChanges(after: ComposeService, comparison: Comparison): UncheckedChange[] {
+function serviceChanges(after: ComposeService, comparison: RolloutComparison): UncheckedChange[] {
   const { old, next, uncheckedItems } = comparison;
   const before = old.compose!.project.services.find(({ name }) => name === after.name);
   const [former, origin] = [old, next].map(({ compose }) =>
@@ -165,7 +169,7 @@ function serviceChanges(after: ComposeService, comparison: Comparison): Unchecke
   return [...keys, ...variables, ...serviceFileChanges(before, after, runsJob, comparison)];
 }
 
-export function composeChanges(comparison: Comparison): UncheckedChange[] {
+export function composeChanges(comparison: RolloutComparison): UncheckedChange[] {
   const { old, next } = comparison;
   return old.compose && next.compose
     ? next.compose.project.services.flatMap((service) => serviceChanges(service, comparison))

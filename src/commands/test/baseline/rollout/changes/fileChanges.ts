@@ -6,13 +6,13 @@ import type { ComposeService } from '../../../../../input/compose/composeProject
 import { buildsOf, imageOf } from '../../../../../input/compose/serviceImages.ts';
 import { findDockerfile } from '../../../../../platforms/containers/images/dockerfile.ts';
 import {
-  type Instruction,
+  type DockerfileInstruction,
   parseDockerfile,
 } from '../../../../../platforms/containers/images/dockerfileSyntax.ts';
 import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readBytes } from '../../../../../util/parsing/readFiles.ts';
-import { type Comparison, changeOf, REASONS, type Side, type UncheckedChange } from './comparison.ts';
+import { changeOf, REASONS, type RolloutComparison, type Side, type UncheckedChange } from './comparison.ts';
 import { withoutComments } from './treeEdits.ts';
 
 interface UsedFile {
@@ -46,9 +46,9 @@ function editedFiles(olds: readonly UsedFile[], nexts: readonly UsedFile[]): Use
   return [...edited, ...removed];
 }
 
-type Candidate = readonly [name: string, read: () => UsedFile];
+type FileCandidate = readonly [name: string, read: () => UsedFile];
 
-function filesBelow(path: string, name: string, depth = 0): Candidate[] {
+function filesBelow(path: string, name: string, depth = 0): FileCandidate[] {
   if (pathKind(path) === 'file') return [[name, () => fileAt(path, name)]];
   const names =
     depth < MAX_DEPTH && !/^(?:\/(?:proc|sys|dev)?|.*[\\/](?:\.git|node_modules))$/.test(path)
@@ -61,7 +61,7 @@ function filesBelow(path: string, name: string, depth = 0): Candidate[] {
 function usedFilesOf(service: ComposeService, { compose }: Side, further: readonly string[]): UsedFile[] {
   const image = imageOf(service, buildsOf(compose!.project), []);
   const candidates = new Set([
-    ...service.mounts.flatMap(({ source, target, content, at }): Candidate[] => {
+    ...service.mounts.flatMap(({ source, target, content, at }): FileCandidate[] => {
       const name = posix.basename(target);
       if (content !== null) return [[name, () => ({ name, text: content, at })]];
       return source === null ? [] : filesBelow(source, name);
@@ -96,7 +96,7 @@ const KNOWN_INSTRUCTION =
 const KNOWN_BUILD_COMMAND =
   /^\s*(?:(?:apk|apt|apt-get|set|echo|printf|sed|cat|cp|mv|rm|ln|touch|mkdir|chmod|chown)\s|$)/;
 
-function isKnown({ name, text, flags }: Instruction): boolean {
+function isKnown({ name, text, flags }: DockerfileInstruction): boolean {
   if (name === 'RUN') return text.split(/&&|;/).every((command) => KNOWN_BUILD_COMMAND.test(command));
   return name === 'COPY' || name === 'ADD'
     ? !flags.has('from') && !text.includes('://')
@@ -120,7 +120,7 @@ export function serviceFileChanges(
   before: ComposeService,
   after: ComposeService,
   isJob: boolean,
-  { old, next, opaqueFiles, uncheckedItems }: Comparison,
+  { old, next, opaqueFiles, uncheckedItems }: RolloutComparison,
 ): UncheckedChange[] {
   const origins = [old, next].flatMap(({ compose }) => [...compose!.origins.values()]);
   const read = new Set(origins.flatMap(({ server }) => [...server.files.read].map((file) => resolve(file))));
@@ -145,7 +145,7 @@ export function serviceFileChanges(
 }
 
 /** The path on a host is not that in the repository, so the files beside the config are matched by name. */
-export function hostFileChanges({ old, next, opaqueFiles }: Comparison): UncheckedChange[] {
+export function hostFileChanges({ old, next, opaqueFiles }: RolloutComparison): UncheckedChange[] {
   const names = opaqueFiles.map((path) => posix.basename(path));
   const filesIn = ({ deployment: { redis, sentinels } }: Side): UsedFile[] =>
     [...new Set([...redis, ...sentinels].map(({ at }) => dirname(at.file)))]

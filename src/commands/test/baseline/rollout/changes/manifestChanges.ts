@@ -7,10 +7,10 @@ import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { API_FIELDS } from '../../../../../input/kubernetes/apiFields.ts';
 import { coverageKeyOf, FIELD_COVERAGE } from '../../../../../input/kubernetes/fieldCoverage.ts';
 import {
-  type Field,
   field,
   isTrueAt,
   listAt,
+  type ManifestField,
   scalarsBelow,
   textAt,
 } from '../../../../../input/kubernetes/fields.ts';
@@ -18,9 +18,9 @@ import type { KubernetesObject } from '../../../../../input/kubernetes/objects.t
 import { sourcesBelow } from '../../../../../input/kubernetes/otherObjects.ts';
 import { parseMilliQuantity } from '../../../../../input/kubernetes/resources.ts';
 import {
-  type Comparison,
   changeOf,
   REASONS,
+  type RolloutComparison,
   type Side,
   type UncheckedChange,
   whyApplicationVariable,
@@ -98,7 +98,7 @@ const DEMANDING_VALUES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Whether the API server refuses a workload for fields that are harmless alone. */
-function hasConflict({ path, items: [container] }: TreeEdit, root: Field): boolean {
+function hasConflict({ path, items: [container] }: TreeEdit, root: ManifestField): boolean {
   if (/^spec\.(?:progressDeadline|minReady)Seconds$/.test(path))
     return (
       Number(textAt(root, 'spec', 'progressDeadlineSeconds')) <=
@@ -116,7 +116,7 @@ function hasConflict({ path, items: [container] }: TreeEdit, root: Field): boole
 /** For manifests and Helm values alike: fields that a new cluster can do without, but a running one may rely on. */
 export function whyReliedOn(
   { path, keys, items: [item], before, after = '' }: TreeEdit,
-  oldRoot: Field,
+  oldRoot: ManifestField,
 ): string | null {
   const demanding = DEMANDING_VALUES.find(([pattern]) => pattern.test(`${path}=${after}`));
   if (demanding) return demanding[1];
@@ -138,7 +138,7 @@ export function whyReliedOn(
   return /\.(?:imageP|p)ullSecrets\b/.test(path) ? 'a new pod may be unable to pull its image' : null;
 }
 
-function whyField(kind: string, { keys }: TreeEdit, { uncheckedItems }: Comparison): string | null {
+function whyField(kind: string, { keys }: TreeEdit, { uncheckedItems }: RolloutComparison): string | null {
   let type = kind;
   for (const name of keys) {
     const known = API_FIELDS.get(type)?.get(name);
@@ -154,7 +154,7 @@ function whyField(kind: string, { keys }: TreeEdit, { uncheckedItems }: Comparis
 }
 
 /** A service account that the files lack may have any role. */
-const mayUseApi = ({ old, uncheckedItems }: Comparison): boolean =>
+const mayUseApi = ({ old, uncheckedItems }: RolloutComparison): boolean =>
   [SCRIPT_ITEM, 'serviceAccountName'].some((item) => uncheckedItems.has(item)) ||
   old.draft.objects!.some(({ kind }) => kind.endsWith('RoleBinding'));
 
@@ -168,7 +168,7 @@ function hasContainer({ draft }: Side, name: string): boolean {
 function whyPodField(
   { kind, root }: KubernetesObject,
   edit: TreeEdit,
-  comparison: Comparison,
+  comparison: RolloutComparison,
 ): string | null {
   const { old, next, uncheckedItems } = comparison;
   const {
@@ -215,12 +215,12 @@ function whyPodField(
 }
 
 /** `used`: the pods depend on it. `unchecked`: it may act on them in a way that is not simulated. `route`: it leads to them. */
-type Role = 'workload' | 'route' | 'used' | 'unchecked';
+type ManifestRole = 'workload' | 'route' | 'used' | 'unchecked';
 
 function rolesOf({
   draft: { objects = [], kubernetes: own },
   deployment,
-}: Side): Map<KubernetesObject, Role> {
+}: Side): Map<KubernetesObject, ManifestRole> {
   const pods = [...podsOf(deployment).values()];
   const workloads = objects.filter(({ kind, name, namespace }) =>
     pods.some(
@@ -253,7 +253,7 @@ function rolesOf({
       scalarsBelow(field(root, 'spec')).some(({ text }) => own?.services.some(({ name }) => name === text)),
   );
   const sources = sourcesOf(workloads);
-  const as = (role: Role, all: readonly KubernetesObject[]): [KubernetesObject, Role][] =>
+  const as = (role: ManifestRole, all: readonly KubernetesObject[]): [KubernetesObject, ManifestRole][] =>
     all.map((each) => [each, role]);
   return new Map([
     ...as('unchecked', [...unchecked, ...sourcesOf(unchecked)]),
@@ -265,9 +265,9 @@ function rolesOf({
 
 function editChange(
   object: KubernetesObject,
-  role: Role | undefined,
+  role: ManifestRole | undefined,
   edit: TreeEdit,
-  comparison: Comparison,
+  comparison: RolloutComparison,
 ): UncheckedChange[] {
   const { kind, name, root } = object;
   const { path, keys, before, after, items, at } = edit;
@@ -311,7 +311,7 @@ function editChange(
 }
 
 /** No run drains two hosts at once. A budget may admit a first eviction, and more if the cluster grows. */
-export function budgetChanges({ old, next }: Comparison): UncheckedChange[] {
+export function budgetChanges({ old, next }: RolloutComparison): UncheckedChange[] {
   const evictionsOf = ({ pods, minAvailable }: DisruptionBudget): number => pods.length - minAvailable;
   const isAsStrict = (after: DisruptionBudget, before: DisruptionBudget): boolean =>
     evictionsOf(after) <= Math.max(1, evictionsOf(before)) ||
@@ -331,7 +331,7 @@ export function budgetChanges({ old, next }: Comparison): UncheckedChange[] {
     });
 }
 
-export function manifestChanges(comparison: Comparison): UncheckedChange[] {
+export function manifestChanges(comparison: RolloutComparison): UncheckedChange[] {
   const { old, next } = comparison;
   const [olds, nexts] = [old.draft.objects, next.draft.objects];
   if (olds === undefined || nexts === undefined) return [];

@@ -11,17 +11,16 @@ import {
 import { directiveValueIn } from '../../../../../domain/deployment/config/directiveRisks.ts';
 import { settingChangesOf } from '../../../../../domain/deployment/config/nodeSettings.ts';
 import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
-import { nodeIn, type RedisNode, type SentinelNode } from '../../../../../domain/deployment/deployment.ts';
+import { type DeploymentNode, nodeIn, type RedisNode } from '../../../../../domain/deployment/deployment.ts';
 import { platformOf } from '../../../../../domain/scenario/operations.ts';
-import { type Comparison, changeOf, REASONS, type Side, type UncheckedChange } from './comparison.ts';
+import { changeOf, REASONS, type RolloutComparison, type Side, type UncheckedChange } from './comparison.ts';
 import { isNeededByLogin, whyUser } from './userChanges.ts';
 
-type Node = RedisNode | SentinelNode;
-type Rule<Subject = RedisNode> = (
+type ChangeRule<Subject = RedisNode> = (
   before: string,
   after: string,
   node: Subject,
-  comparison: Comparison,
+  comparison: RolloutComparison,
 ) => string | null;
 
 const PUBSUB_GRANT = /^\+(?:@(?:all|pubsub|fast|slow)|s?publish|[ps]?subscribe)$/i;
@@ -44,11 +43,11 @@ const hasAllLines = (text: string, wanted: string): boolean =>
 const eventClassesOf = (flags: string): string[] =>
   flags.replace('A', () => 'g$lshzxetd').match(/[\w$]/g) ?? [];
 
-const harmless: Rule = () => null;
+const harmless: ChangeRule = () => null;
 
 /** A server encodes the data anew as it loads or changes it. A default that is not known counts as NaN. */
 const encodingRule =
-  (isAsCompact: (before: number, after: number) => boolean, byDefault = Number.NaN): Rule =>
+  (isAsCompact: (before: number, after: number) => boolean, byDefault = Number.NaN): ChangeRule =>
   (before, after, { config, memoryLimit }) =>
     (config.maxmemoryBytes === 0 && !memoryLimit) ||
     isAsCompact(Number(before || byDefault), Number(after || byDefault))
@@ -57,11 +56,13 @@ const encodingRule =
 
 const isRaised = (before: number, after: number): boolean => after >= before;
 
-const ruleFor = <Subject = RedisNode>(names: string, rule: Rule<Subject>): Record<string, Rule<Subject>> =>
-  Object.fromEntries(names.split(/\s+/).map((name) => [name, rule]));
+const ruleFor = <Subject = RedisNode>(
+  names: string,
+  rule: ChangeRule<Subject>,
+): Record<string, ChangeRule<Subject>> => Object.fromEntries(names.split(/\s+/).map((name) => [name, rule]));
 
 /** Those of `RULES` that hold for a Sentinel too. */
-const PROCESS_RULES: Readonly<Record<string, Rule<unknown>>> = {
+const PROCESS_RULES: Readonly<Record<string, ChangeRule<unknown>>> = {
   maxclients: unlessRaised,
   ...ruleFor('ignore-warnings tls-key-file-pass tls-client-key-file-pass', (before) =>
     before ? 'the server may not start without the former value' : null,
@@ -89,7 +90,7 @@ const PROCESS_RULES: Readonly<Record<string, Rule<unknown>>> = {
 };
 
 /** For the directives that are not simulated, and whose values are harmless in a new cluster. */
-const RULES: Readonly<Record<string, Rule>> = {
+const RULES: Readonly<Record<string, ChangeRule>> = {
   databases: (before, after) =>
     unlessRaised(before, after) && 'a server exits if its files have keys in a database that is gone',
   ...ruleFor(
@@ -168,7 +169,12 @@ const RULES: Readonly<Record<string, Rule>> = {
 
 export const OPAQUE_FILE_DIRECTIVE = /^(?:tls-.*-(?:file|dir)|loadmodule|.*-script)$/;
 
-function whyDirective(name: string, old: RedisNode, node: RedisNode, comparison: Comparison): string | null {
+function whyDirective(
+  name: string,
+  old: RedisNode,
+  node: RedisNode,
+  comparison: RolloutComparison,
+): string | null {
   const [before, after] = [directiveValueIn(old.config, name), directiveValueIn(node.config, name)];
   const isCovered =
     whyNotChecked(SERVER_DIRECTIVE_COVERAGE, name) === null && !OPAQUE_FILE_DIRECTIVE.test(name);
@@ -179,7 +185,7 @@ function whyDirective(name: string, old: RedisNode, node: RedisNode, comparison:
 }
 
 /** A user without a rule on channels gets those of `acl-pubsub-default`, whose default changed in 7.0. */
-function channelChanges(old: Node, node: Node): UncheckedChange[] {
+function channelChanges(old: DeploymentNode, node: DeploymentNode): UncheckedChange[] {
   const usesAllChannels = ({ isOn, permissions }: User): boolean =>
     isOn &&
     permissions.some(
@@ -216,7 +222,7 @@ function limitChanges(old: RedisNode, node: RedisNode): UncheckedChange[] {
 }
 
 /** The config of a Sentinel lacks the directives that are not simulated, so its lines are compared. */
-function sentinelChanges(name: string, comparison: Comparison): UncheckedChange[] {
+function sentinelChanges(name: string, comparison: RolloutComparison): UncheckedChange[] {
   const { old, next, uncheckedItems } = comparison;
   const [before, after] = [old, next].map(
     ({ draft }: Side) => draft.sentinels.find(({ node }) => node.name === name)?.places,
@@ -245,7 +251,7 @@ const USED_BY_APPLICATIONS = /^(?:user|requirepass|databases|loadmodule)$/;
 
 /** `isUnapplied` tells whether a node goes on with the former value of a setting. */
 export function nodeChanges(
-  comparison: Comparison,
+  comparison: RolloutComparison,
   isUnapplied: (node: string, setting: string) => boolean,
 ): UncheckedChange[] {
   const { redis, sentinels } = comparison.next.deployment;

@@ -14,7 +14,7 @@ import { type KubernetesObject, parseManifests } from '../../../../../input/kube
 import { memoize } from '../../../../../util/memoize.ts';
 import { unlessInputError } from '../../../../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../../../../util/parsing/problems.ts';
-import type { Comparison, UncheckedChange } from './comparison.ts';
+import type { RolloutComparison, UncheckedChange } from './comparison.ts';
 import { treeEditsOf } from './treeEdits.ts';
 
 export type Releases = readonly [old: ChartRelease, next: ChartRelease];
@@ -118,7 +118,7 @@ function variantChanges(releases: Releases): UncheckedChange[] {
 export const drawsPassword = ({ problems }: DeploymentDraft): boolean =>
   problems.some(({ notChecked }) => notChecked === DRAWN_PASSWORD);
 
-export function renderedChanges({ old, next }: Comparison): UncheckedChange[] {
+export function renderedChanges({ old, next }: RolloutComparison): UncheckedChange[] {
   if (old.draft.release === undefined || next.draft.release === undefined) return [];
   return variantChanges([old.draft.release, next.draft.release]);
 }

@@ -1,10 +1,10 @@
 /** The values that differ between two YAML trees, whatever their order, anchors and comments. */
 
-import { type Field, field, textAt } from '../../../../../input/kubernetes/fields.ts';
+import { field, type ManifestField, textAt } from '../../../../../input/kubernetes/fields.ts';
 import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 import { entriesOf, type YamlNode } from '../../../../../util/parsing/yamlTree.ts';
 
-interface Place {
+interface TreeLocation {
   /** The keys that lead to the value. */
   readonly keys: readonly string[];
   /** The list items on the way. */
@@ -13,14 +13,14 @@ interface Place {
   readonly at: Position;
 }
 
-export interface TreeEdit extends Place {
+export interface TreeEdit extends TreeLocation {
   /** The keys, joined with dots. */
   readonly path: string;
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-type Leaf = readonly [id: string, Place & { readonly text: string; readonly type: string }];
+type Leaf = readonly [id: string, TreeLocation & { readonly text: string; readonly type: string }];
 
 const ITEM_KEYS = ['mountPath', 'target', 'name', 'key'];
 const ORDERED_LIST = /^(?:command|args|entrypoint|test)$/;
@@ -29,10 +29,10 @@ const MAY_BE_EMPTY =
   /(?:^|\.)(?:storageClassName$|(?:labels|matchLabels|annotations|nodeSelector|selector)\.)/;
 
 export function leavesOf(
-  given: Field,
+  given: ManifestField,
   id = '',
-  keys: Place['keys'] = [],
-  items: Place['items'] = [],
+  keys: TreeLocation['keys'] = [],
+  items: TreeLocation['items'] = [],
 ): Leaf[] {
   const node = field(given);
   if (node === undefined) return [];
@@ -59,7 +59,11 @@ export const withoutComments = (text = ''): string =>
   text.replace(/^[ \t]*(?:#(?!!).*)?(?:\n|$)/gm, '').trimEnd();
 
 /** With `comparesTypes`, `false` differs from `"false"`, as it does in a template. */
-export function treeEditsOf(old: Field, next: Field, { comparesTypes = false } = {}): TreeEdit[] {
+export function treeEditsOf(
+  old: ManifestField,
+  next: ManifestField,
+  { comparesTypes = false } = {},
+): TreeEdit[] {
   const [olds, nexts] = [new Map(leavesOf(old)), new Map(leavesOf(next))];
   return [...new Set([...nexts.keys(), ...olds.keys()])].flatMap((id) => {
     const { keys, items, at, text } = (nexts.get(id) ?? olds.get(id))!;

@@ -3,14 +3,12 @@
 import { DEFAULT_USER, type Permissions, type User } from '../../../../../../models/acl/user.ts';
 import type { Credentials } from '../../../../../../models/client/libraries/credentials.ts';
 import { mayWrite, passwordsOf } from '../../../../../domain/deployment/credentials.ts';
-import type { RedisNode, SentinelNode } from '../../../../../domain/deployment/deployment.ts';
+import type { DeploymentNode } from '../../../../../domain/deployment/deployment.ts';
 import { acceptedLogin } from '../../../../../domain/logins/applicationLogins.ts';
 import { lackingRules, userOn } from '../../../../../domain/logins/loginCorrection.ts';
 import { applicationWiringsOf } from '../../../../../lint/applicationWirings.ts';
 import { PEER_COMMANDS, replicaCommands, sentinelCommandsOf } from '../../../../../lint/requiredCommands.ts';
-import type { Comparison } from './comparison.ts';
-
-type Node = RedisNode | SentinelNode;
+import type { RolloutComparison } from './comparison.ts';
 
 /** A later rule overrides an earlier one, so a denial may not move behind a grant that it preceded. */
 function keepsCommands({ commands: before }: Permissions, { commands: after }: Permissions): boolean {
@@ -51,7 +49,7 @@ const keepsPasswords = (before: User, after: User): boolean =>
 const FORMER_LOGIN = 'an application may still need the former login or permissions';
 
 /** The rollout tries the password of the default user, but the simulated client sends few commands. */
-export function whyUser(name: string, old: Node, node: Node): string | null {
+export function whyUser(name: string, old: DeploymentNode, node: DeploymentNode): string | null {
   const [before, after] = [userOn(old, name), userOn(node, name)];
   if (!before?.isOn) return null;
   if (!after?.isOn) return FORMER_LOGIN;
@@ -64,10 +62,10 @@ export function whyUser(name: string, old: Node, node: Node): string | null {
   return isKept(keepsAll) ? null : FORMER_LOGIN;
 }
 
-type Login = Credentials & { readonly needs?: Parameters<typeof lackingRules>[1] };
+type RequiredLogin = Credentials & { readonly needs?: Parameters<typeof lackingRules>[1] };
 
 /** The logins that the nodes and applications of the next version send to this node. */
-function loginsTo(node: Node, { next }: Comparison): Login[] {
+function loginsTo(node: DeploymentNode, { next }: RolloutComparison): RequiredLogin[] {
   const { redis, sentinels } = next.deployment;
   const wirings = applicationWiringsOf(next);
   if (node.kind === 'sentinel')
@@ -97,7 +95,12 @@ function loginsTo(node: Node, { next }: Comparison): Login[] {
 }
 
 /** Whether a node that keeps the former user fails a login of the next version, or keeps a password that is to go. */
-export function isNeededByLogin(name: string, old: Node, node: Node, comparison: Comparison): boolean {
+export function isNeededByLogin(
+  name: string,
+  old: DeploymentNode,
+  node: DeploymentNode,
+  comparison: RolloutComparison,
+): boolean {
   const [before, after] = [userOn(old, name), userOn(node, name)];
   if (after === undefined) return false;
   if (before?.isOn && !keepsPasswords(before, after)) return true;
