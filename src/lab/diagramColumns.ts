@@ -1,6 +1,8 @@
 /** Assigns nodes to the columns of the diagram, so that each site, host and pod covers adjacent columns. */
+
+import { nodeNamesOf } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
-import { failureDomainsOf, nodeNamesOf, type SelectableDomain } from './failureDomains.ts';
+import { failureDomainsOf, type SelectableDomain } from './failureDomains.ts';
 
 /** The names in one column. The client is one that runs on the column's host. */
 type HostColumn = Readonly<Record<'sentinel' | 'server' | 'client', string | undefined>>;

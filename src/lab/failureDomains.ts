@@ -1,6 +1,6 @@
 /** The sites, hosts and pods of a run: how they nest, their state over time, and the actions that hit them. */
 
-import type { Deployment } from '../domain/deployment/deployment.ts';
+import { type Deployment, nodeNamesOf } from '../domain/deployment/deployment.ts';
 import { placementOf } from '../domain/deployment/placement.ts';
 import { podsOf } from '../domain/deployment/platforms/pods.ts';
 import { describeAction, isFault, isRepair, meaningOf } from '../domain/runResult/actions/classifyActions.ts';
@@ -33,10 +33,6 @@ export function failureDomainsOf(deployment: Deployment): SelectableDomain[] {
   return [...withKind('site', sites), ...withKind('host', hosts), ...withKind('pod', pods)].filter(
     ({ nodes }) => nodes.length > 0,
   );
-}
-
-export function nodeNamesOf({ redis, sentinels }: Deployment): string[] {
-  return [...redis, ...sentinels].map(({ name }) => name);
 }
 
 /** `site east`, but `host-1` for a name that says what it is. */

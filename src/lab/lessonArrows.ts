@@ -1,10 +1,10 @@
 /** Reads which messages a step plays: from its `arrows` lines, or else from its text. */
 
+import { nodeNamesOf } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { MESSAGE_TOPICS, type MessageTopic } from '../explain/trace/messageLabels.ts';
 import { addWarning, type Problems } from '../util/parsing/problems.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
-import { nodeNamesOf } from './failureDomains.ts';
 import type { KeyLine } from './lessonBody.ts';
 import type { MessageSelector } from './lessonSteps.ts';
 import { plainTextOf, type RichText } from './richText.ts';

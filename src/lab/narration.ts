@@ -1,12 +1,13 @@
 /** Turns the explanation of a run into the lab's narration: a chronological list of steps. */
 
+import { nodeNamesOf } from '../domain/deployment/deployment.ts';
 import { describeAction, isFault, isRepair } from '../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../domain/runResult/runDocument.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { actionStep } from '../explain/downDetectionSteps.ts';
 import { type Explanation, type Step, step, stepSentence } from '../explain/explanation.ts';
 import { formatList } from '../util/text/format.ts';
-import { describeDomainAction, nodeNamesOf } from './failureDomains.ts';
+import { describeDomainAction } from './failureDomains.ts';
 import type { MessageSelector } from './lessonSteps.ts';
 
 export interface NarratedSentence {

@@ -1,9 +1,9 @@
 /** Reads the lists of nodes, messages and panels in a lesson. */
 
+import { nodeNamesOf } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { addWarning, type Problems } from '../util/parsing/problems.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
-import { nodeNamesOf } from './failureDomains.ts';
 import type { KeyLine } from './lessonBody.ts';
 import { MESSAGE_GROUPS, PANELS, type PartKey, type VisibleParts } from './visibleParts.ts';
 

@@ -4,7 +4,7 @@ import type { NodeOrigin } from '../input/compose/readNodes.ts';
 import { serviceArgs } from '../input/compose/serviceArgs.ts';
 import { hostPath, isInside, type Mount, mountOf } from '../platforms/containers/containerFiles.ts';
 import { isSentinelCommand } from '../platforms/containers/serverCommandLine.ts';
-import { isWorldWritable, pathKind, readText } from '../util/parsing/readFiles.ts';
+import { isWorldWritable, pathKind, textOrEmpty } from '../util/parsing/readFiles.ts';
 
 /** Matches a chmod that grants write access to all users, such as `chmod -R 777` or `chmod a+w`. */
 const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
@@ -13,10 +13,7 @@ const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[
 export function changesOwners({ image, instance, server }: NodeOrigin): boolean {
   const { build } = instance.service;
   const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
-  const texts = [...dockerfile, ...server.files.read].map((file) => {
-    const opened = readText(file);
-    return 'text' in opened ? opened.text : '';
-  });
+  const texts = [...dockerfile, ...server.files.read].map(textOrEmpty);
   if (image.steps.some((step) => step.do === 'copy' && step.owner !== undefined)) return true;
   const scripts = image.steps.map((step) => (step.do === 'run' ? step.script : ''));
   const all = [...texts, ...scripts, ...serviceArgs(instance.service)];

@@ -1,10 +1,10 @@
 /** Finds the file that mentions Sentinel where no cluster could be simulated, and adds the way out to a refusal. */
 
-import { dirname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { COPY_HINT, hasWayOut } from '../input/waysOut.ts';
 import { type Diagnostic, InputError, type Position, positionAt } from '../util/parsing/diagnostic.ts';
 import { addError, addNote, hasErrors, type Problems, UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
-import { pathKind, readText } from '../util/parsing/readFiles.ts';
+import { folderOf, pathKind, readText } from '../util/parsing/readFiles.ts';
 import { isWithin } from '../util/paths.ts';
 import { listRepository } from './repositoryFiles.ts';
 
@@ -61,7 +61,6 @@ export function withWayOut(error: InputError, targets: readonly string[]): Input
     .map(({ at }) => at.file)
     .filter((path) => pathKind(path) !== 'missing');
   if (refused.length === 0 || diagnostics.some(hasWayOut)) return error;
-  const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
   const path = refused[0]!;
   // A limit may also be in another input, such as the second one of `compare`.
   const isInTarget = (target: string): boolean =>

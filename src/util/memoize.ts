@@ -24,15 +24,16 @@ export function memoize<Input extends object, Result>(
   };
 }
 
-const MAX_TEXTS = 500;
-
 /** Caches results by a text. A full cache starts anew, which bounds its memory. */
-export function memoizeText<Result>(compute: (text: string) => Result): (text: string) => Result {
+export function memoizeText<Result>(
+  compute: (text: string) => Result,
+  maxTexts = 500,
+): (text: string) => Result {
   const cache = new Map<string, Result>();
   return (text) => {
     let result = cache.get(text);
     if (result === undefined) {
-      if (cache.size >= MAX_TEXTS) cache.clear();
+      if (cache.size >= maxTexts) cache.clear();
       result = compute(text);
       cache.set(text, result);
     }

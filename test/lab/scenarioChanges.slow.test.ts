@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeNamesOf } from '../../src/lab/failureDomains.ts';
+import { nodeNamesOf } from '../../src/domain/deployment/deployment.ts';
 import { applyChanges } from '../../src/lab/scenarioChanges.ts';
 import { prepare } from '../../src/load/prepare.ts';
 

@@ -3,7 +3,7 @@ import { withDefaultPassword } from '../../acl/userLine.ts';
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { textMap } from '../../replies.ts';
-import { startRewrite } from '../child.ts';
+import { beginInitialRewrite } from '../child.ts';
 import { changeHz } from '../clock.ts';
 import { cloneRedisConfig, type RedisConfig } from '../config/config.ts';
 import {
@@ -13,7 +13,7 @@ import {
   lacksDirective,
   setDirective,
 } from '../config/directives.ts';
-import { setRewriteMark, stopAof, waitForRewrite } from '../persistence/aof.ts';
+import { setRewriteMark, stopAof } from '../persistence/aof.ts';
 import { LOADING } from '../refuse.ts';
 import { refreshGoodReplicas } from '../replication/replicas.ts';
 import type { RedisState } from '../state.ts';
@@ -77,7 +77,7 @@ function applyChanges(state: RedisState, host: Host, before: RedisConfig): void 
   const now = state.config;
   state.roomBytes = -1;
   if (now.hz !== before.hz) changeHz(state, host, before.hz);
-  if (now.appendonly && !before.appendonly) startAof(state, host);
+  if (now.appendonly && !before.appendonly) beginInitialRewrite(state, host);
   if (!now.appendonly && before.appendonly) stopAof(state, host);
   if (
     now.minReplicasToWrite !== before.minReplicasToWrite ||
@@ -93,11 +93,4 @@ function applyChanges(state: RedisState, host: Host, before: RedisConfig): void 
   }
   setRewriteMark(state);
   state.rescheduleNeeded = true;
-}
-
-/** Turns the AOF on at run time. It is durable once the first rewrite is done. */
-function startAof(state: RedisState, host: Host): void {
-  waitForRewrite(state);
-  if (state.child === null) startRewrite(state, host);
-  else state.persistence.rewriteScheduled = true;
 }

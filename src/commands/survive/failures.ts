@@ -13,6 +13,7 @@ import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podFaults.
 import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
 import type { StudyFaultKind } from '../../experiment/faults/yearlyRates.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { pairsOf } from '../../util/combinations.ts';
 
 /** On Kubernetes a `process` is a container, and a `machine` a Kubernetes node. */
 export type ComponentKind = 'process' | 'machine' | 'link' | 'site' | 'pod' | 'workload';
@@ -92,12 +93,6 @@ function buildTopology(deployment: Deployment): Topology {
     hostGroupNames: new Map(boxes.map(([name, nodes]) => [nodeSetKey(nodes), name])),
     sites: placementOf(deployment).sites.map(({ nodes }) => nodes),
   };
-}
-
-function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
-  return items.flatMap((one, index) =>
-    items.slice(index + 1).map((other): readonly [Item, Item] => [one, other]),
-  );
 }
 
 export function machineName({ hostGroupNames, deployment }: Topology, nodes: MachineNodes): string {

@@ -5,7 +5,11 @@ import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
-import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
+import {
+  lineOfSetting,
+  settingsOfNode,
+  withNodeSettings,
+} from '../../domain/deployment/config/nodeSettings.ts';
 import type {
   Deployment,
   DeploymentNode,
@@ -21,7 +25,6 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { LintContext } from '../../lint/lintContext.ts';
 import { replicaMonitorsOf } from '../../lint/rules/replicaMonitored.ts';
 import { defectOf, type LintFinding } from '../../lint/runRules.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatBytes, formatList, withoutFullStop } from '../../util/text/format.ts';
@@ -35,9 +38,6 @@ function partOf(id: IdealWorld['id'], { cause, at, text, apply, ...ideal }: Deta
 }
 
 const nodesOf = ({ redis, sentinels }: Deployment): DeploymentNode[] => [...redis, ...sentinels];
-
-const positionOf = (node: DeploymentNode, setting: string): Position =>
-  node.lines?.get(placeKeyOf(setting)) ?? node.at;
 
 const onServers =
   (change: (node: RedisNode) => RedisNode) =>
@@ -111,7 +111,7 @@ function tmpfs({ redis }: Deployment): Remedy[] {
 function memory(deployment: Deployment): Remedy[] {
   const maxmemoryOf = (node: RedisNode) =>
     node.config.maxmemoryBytes > 0
-      ? { bytes: node.config.maxmemoryBytes, at: positionOf(node, 'maxmemory') }
+      ? { bytes: node.config.maxmemoryBytes, at: lineOfSetting(node, 'maxmemory') }
       : undefined;
   return [
     ...smallestLimit(deployment, ({ memoryLimit }) => memoryLimit).map(({ name, bytes, at }) =>
@@ -177,7 +177,7 @@ function links(deployment: Deployment): Remedy[] {
         partOf('links', {
           ...common,
           cause: `${node.name} listens only on its loopback address`,
-          at: positionOf(node, 'bind'),
+          at: lineOfSetting(node, 'bind'),
           text: 'Bind every node to an address that the others can reach',
           apply: (each) =>
             onNodes(each, (one) => ({ ...one, config: { ...one.config, bind: defaultRedisConfig().bind } })),
@@ -208,7 +208,7 @@ function logins(deployment: Deployment): Remedy[] {
   return [...users, ...settings].slice(0, 1).map(({ node, name }) =>
     partOf('logins', {
       cause: 'a node is refused a login or a permission',
-      at: positionOf(node, name),
+      at: lineOfSetting(node, name),
       text: withoutFullStop(denialAdvice()),
       condition: 'without passwords and ACLs',
       rules: [

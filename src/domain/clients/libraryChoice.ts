@@ -2,6 +2,7 @@
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { compareVersions, matchesVersion } from '../../../models/client/libraries/versions.ts';
+import { isRecord } from '../../util/parsing/options.ts';
 import type { UsedLibrary } from '../deployment/deployment.ts';
 import type { LibraryPlan } from './libraryPlan.ts';
 import type { Framework, LibraryOptionValues } from './libraryProfile.ts';
@@ -101,9 +102,6 @@ export function clientArgumentOf(library: LibraryPlan): string {
   return hasDefaultOptions(library) ? name : `${name} ${JSON.stringify(library.options)}`;
 }
 
-const isGroup = (value: unknown): value is LibraryOptionValues =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Deep-merges two sets of options. Values in `overrides` win. */
 export function mergeOptions(
   options: LibraryOptionValues,
@@ -111,7 +109,7 @@ export function mergeOptions(
 ): LibraryOptionValues {
   const entries = Object.entries(overrides).map(([name, value]) => {
     const before = options[name];
-    return [name, isGroup(before) && isGroup(value) ? mergeOptions(before, value) : value];
+    return [name, isRecord(before) && isRecord(value) ? mergeOptions(before, value) : value];
   });
   return { ...options, ...Object.fromEntries(entries) };
 }
@@ -120,7 +118,7 @@ export function mergeOptions(
 export function isSameOptions(one: LibraryOptionValues, other: LibraryOptionValues): boolean {
   return Object.keys({ ...one, ...other }).every((name) => {
     const [first, second] = [one[name], other[name]];
-    return isGroup(first) && isGroup(second)
+    return isRecord(first) && isRecord(second)
       ? isSameOptions(first, second)
       : JSON.stringify(first) === JSON.stringify(second);
   });

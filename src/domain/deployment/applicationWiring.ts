@@ -1,6 +1,7 @@
 /** How an application reaches the cluster, as far as the files state it. It holds passwords, so it is never stored. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { percentDecoded } from '../../util/text/passwordSyntax.ts';
 
 /** The id with which `allow` accepts an application that cannot write. */
 export const APPLICATION_RULE = 'client-not-following';
@@ -59,19 +60,11 @@ export const isStandIn = (value: string): boolean => /value-of-/.test(value);
 const isKnown = ({ value }: { readonly value: string }): boolean =>
   value !== '' && !/\$[({]/.test(value) && !isStandIn(value);
 
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
 /** The user and the password in a URL or in a connection string, as variables. */
 function partsOf(variable: Variable): { users: Variable[]; passwords: Variable[] } {
   const url = URL_LOGIN.exec(variable.value);
   const [user, password] = url
-    ? [url[1], url[2]].map((each) => each && decoded(each))
+    ? [url[1], url[2]].map((each) => each && percentDecoded(each))
     : OPTION_LOGIN.map((pattern) => pattern.exec(variable.value)?.[1]);
   return {
     users: user ? [{ ...variable, value: user, isDoubtful: false }] : [],

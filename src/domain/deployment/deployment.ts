@@ -301,10 +301,11 @@ export interface Deployment {
 export const isTopology = ({ redis }: Pick<Deployment, 'redis'>): boolean =>
   redis.every(({ lines }) => lines === undefined);
 
-export const nodeIn = (
-  { redis, sentinels }: Deployment,
-  node: string,
-): RedisNode | SentinelNode | undefined => [...redis, ...sentinels].find(({ name }) => name === node);
+export const nodeIn = ({ redis, sentinels }: Deployment, node: string): DeploymentNode | undefined =>
+  [...redis, ...sentinels].find(({ name }) => name === node);
+
+export const nodeNamesOf = ({ redis, sentinels }: Deployment): string[] =>
+  [...redis, ...sentinels].map(({ name }) => name);
 
 /** The maximum of a setting over all masters of all Sentinels, in ms; 0 if no master is monitored. */
 export function maxMasterSetting(

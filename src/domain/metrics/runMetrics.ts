@@ -1,6 +1,7 @@
 /** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
 import { isPodEvent } from '../../../models/events.ts';
+import { sum } from '../../util/sum.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
 import { isPowerLoss } from '../scenario/actionTable.ts';
@@ -93,7 +94,7 @@ export function runMetricsOf(run: RunDocument): RunMetrics {
     needless: countFalseFailovers(run),
     twoMasters: splitBrainMs(run),
     lost: lostWritesOf(clients),
-    refused: clients.length === 0 ? null : sumOf(refusals),
+    refused: clients.length === 0 ? null : sum(refusals),
   };
 }
 
@@ -116,10 +117,6 @@ export function lostWritesOf(clients: readonly RunClient[]): number | null {
     return null;
   if (clients.every(({ lost }) => lost === null)) return null;
   return countedLossOf(clients);
-}
-
-function sumOf(counts: readonly number[]): number {
-  return counts.reduce((sum, count) => sum + count, 0);
 }
 
 /** Sums counts by name over clients or runs, such as refusals by kind or lost writes by reason. */

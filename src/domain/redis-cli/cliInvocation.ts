@@ -3,8 +3,9 @@
  */
 import type { CliRequest } from '../../../models/client/redisCli.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
+import { textAsBytes } from '../../util/text/rawBytes.ts';
 import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
-import { bytesAsText, commandAsBytes, textAsBytes } from '../resp/byteStrings.ts';
+import { bytesAsText, commandAsBytes } from '../resp/byteStrings.ts';
 import { type CliOptions, parseCli } from './cliOptions.ts';
 
 /**

@@ -4,19 +4,12 @@
  */
 import type { Message, Reply } from '../../../models/commands.ts';
 import { decodeVerbatim } from '../../util/parsing/decodeText.ts';
-import { encodeVerbatim } from '../../util/text/rawBytes.ts';
+import { NOT_ASCII, textAsBytes } from '../../util/text/rawBytes.ts';
 
 /** Commands whose words the models compare with text from configuration files and scenarios. */
 const TEXT_COMMANDS =
   /^(acl|auth|client|config|failover|hello|info|pubsub|replicaof|role|sentinel|slaveof|slowlog|s?publish|[ps]?(un)?subscribe)$/i;
-const NOT_ASCII = /\P{ASCII}/u;
 const NOT_BYTES = /[\u0100-\uffff]/;
-
-export function textAsBytes(text: string): string {
-  return NOT_ASCII.test(text)
-    ? Array.from(encodeVerbatim(text), (byte) => String.fromCharCode(byte)).join('')
-    : text;
-}
 
 /** The keys of built-in clients are text already. */
 export function bytesAsText(bytes: string): string {

@@ -2,6 +2,9 @@
  * Parsers for the payloads of Sentinel events (S-EVENT-2). Results are cached, because messages recur within
  * and across runs.
  */
+import { memoizeText } from '../../util/memoize.ts';
+
+const MAX_CACHED_MESSAGES = 5000;
 
 /**
  * The payload `<type> <name> <host> <port>[ @ <master-name> <master-host> <master-port>]`, plus any further
@@ -33,14 +36,14 @@ const EMPTY_INSTANCE: InstancePayload = {
   rest: [],
 };
 
-export const parseInstance = cachedParser((message): InstancePayload => {
+export const parseInstance = memoizeText((message): InstancePayload => {
   const [type, name = '', host = '', port, ...more] = message.split(' ');
   if ((type !== 'master' && type !== 'slave' && type !== 'sentinel') || !isPort(port)) return EMPTY_INSTANCE;
   const instance: InstancePayload = { ...EMPTY_INSTANCE, type, name, host, port, rest: more };
   if (type === 'master') return { ...instance, master: name, masterHost: host, masterPort: port };
   const [at, master = '', masterHost = '', masterPort, ...rest] = more;
   return at === '@' && isPort(masterPort) ? { ...instance, master, masterHost, masterPort, rest } : instance;
-});
+}, MAX_CACHED_MESSAGES);
 
 /**
  * The payload `<master-name> <old-host> <old-port> <new-host> <new-port>`. All fields are empty if the
@@ -54,27 +57,28 @@ export interface SwitchPayload {
   readonly toPort: string;
 }
 
-export const parseSwitch = cachedParser((message): SwitchPayload => {
+export const parseSwitch = memoizeText((message): SwitchPayload => {
   const [master = '', from = '', fromPort, to = '', toPort] = message.split(' ');
   if (!isPort(fromPort) || !isPort(toPort)) return { master: '', from: '', fromPort: '', to: '', toPort: '' };
   return { master, from, fromPort, to, toPort };
-});
+}, MAX_CACHED_MESSAGES);
 
 /** Parses the payload `<candidate> <epoch>` of a vote. */
-export const parseVote = cachedParser((message): { readonly candidate: string; readonly epoch: number } => {
+export const parseVote = memoizeText((message): { readonly candidate: string; readonly epoch: number } => {
   const [candidate = '', epoch = 0] = message.split(' ');
   return { candidate, epoch: Number(epoch) };
-});
+}, MAX_CACHED_MESSAGES);
 
 /**
  * Parses the `#quorum 2/2` suffix of a `+odown`: how many Sentinels agree and how many are needed. Null if it
  * is absent.
  */
-export const parseQuorum = cachedParser(
+export const parseQuorum = memoizeText(
   (message): { readonly agree: number; readonly needed: number } | null => {
     const [, agree, needed] = /#quorum (\d+)\/(\d+)/.exec(message) ?? [];
     return needed === undefined ? null : { agree: Number(agree), needed: Number(needed) };
   },
+  MAX_CACHED_MESSAGES,
 );
 
 /**
@@ -88,21 +92,6 @@ export function parseDelay(message: string): number | null {
 
 function isPort(word: string | undefined): word is string {
   return word !== undefined && /^\d{1,5}$/.test(word);
-}
-
-const MAX_CACHE_SIZE = 5000;
-
-function cachedParser<Payload>(parse: (message: string) => Payload): (message: string) => Payload {
-  const cache = new Map<string, Payload>();
-  return (message) => {
-    let payload = cache.get(message);
-    if (payload === undefined) {
-      if (cache.size >= MAX_CACHE_SIZE) cache.clear();
-      payload = parse(message);
-      cache.set(message, payload);
-    }
-    return payload;
-  };
 }
 
 /** Whether a name can be used in event messages: it must be a single word. */

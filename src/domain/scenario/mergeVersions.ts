@@ -1,7 +1,7 @@
 /** Gives one version of a deployment the nodes that only another has, so that one world can hold both. */
 
 import { machineOf } from '../deployment/addressResolution.ts';
-import type { Deployment, NodeGroups, Wiring } from '../deployment/deployment.ts';
+import { type Deployment, type NodeGroups, nodeNamesOf, type Wiring } from '../deployment/deployment.ts';
 import type { ContainerSetup } from '../deployment/platforms/containerSetup.ts';
 import { mergePods } from './nextVersion.ts';
 
@@ -10,9 +10,7 @@ type IsExtra = (name: string) => boolean;
 
 /** The nodes of `deployment` that `other` lacks. */
 export function nodesOnlyIn(deployment: Deployment, other: Deployment): string[] {
-  const namesOf = ({ redis, sentinels }: Deployment): string[] =>
-    [...redis, ...sentinels].map(({ name }) => name);
-  return namesOf(deployment).filter((name) => !namesOf(other).includes(name));
+  return nodeNamesOf(deployment).filter((name) => !nodeNamesOf(other).includes(name));
 }
 
 function mergeMaps<Key, Value>(

@@ -1,6 +1,7 @@
 /** The limits on one run: its duration, its clients, and the product of the two. */
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
+import { sum } from '../../util/sum.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { lineOf } from '../deployment/config/settingOrigin.ts';
@@ -24,7 +25,6 @@ export interface ExceededLimit {
 
 const atMost = (limit: number, things: string) =>
   `at most ${formatNumber(limit)} ${things} (the limit of sentinelsim)`;
-const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
 
 function exceededTime(key: string, subject: string, us: number, hint: string): ExceededLimit | null {
   if (us <= LIMITS.simulatedDays * DAY_US) return null;

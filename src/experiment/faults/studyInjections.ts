@@ -9,6 +9,7 @@ import { ACTION_DESCRIPTIONS } from '../../domain/runResult/actions/actionDescri
 import { ASSUMED_LOSS_PERCENT } from '../../domain/scenario/faultTable.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { pairsOf } from '../../util/combinations.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import {
   containerCrash,
@@ -59,9 +60,6 @@ export type AffectedMachines = readonly MachineNodes[];
  * separately.
  */
 export type TargetGroup = 'master' | 'others';
-
-const pairsOf = (machines: readonly MachineNodes[]) =>
-  machines.flatMap((one, index) => machines.slice(index + 1).map((other) => [one, other]));
 
 const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => readonly AffectedMachines[]>> =
   {

@@ -3,6 +3,7 @@
  * are those of its plugins `podtopologyspread` and `interpodaffinity` (`Filter` in filtering.go), on the final placement.
  */
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { sum } from '../../util/sum.ts';
 
 export interface ZoneRule {
   readonly kind: 'spread' | 'anti-affinity' | 'affinity';
@@ -25,8 +26,6 @@ export interface ZonedWorkload {
 export type PodCounts = readonly (readonly number[])[];
 
 const MAX_PLACEMENTS = 200_000;
-
-const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
 
 function isRuleMet(
   rule: ZoneRule,

@@ -1,9 +1,9 @@
 /** Partitions a group of nodes and clients from the rest, and heals such partitions. */
 
 import { signal } from '@preact/signals';
+import { nodeNamesOf } from '../../domain/deployment/deployment.ts';
 import { machineNamesOf } from '../../simulation/run/machineLayout.ts';
 import { formatTime } from '../../util/text/format.ts';
-import { nodeNamesOf } from '../failureDomains.ts';
 import { FAULT_DURATION_US, itemRenderer, type MenuAction } from './actionItems.tsx';
 import { openPopover } from './Popover.tsx';
 import { now } from './playback.ts';

@@ -24,7 +24,6 @@ import { inClusterEndpoint } from '../../domain/deployment/platforms/pods.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { moduleSpecOf } from '../../domain/deployment/versions/addedModules.ts';
 import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions/versions.ts';
-import { textAsBytes } from '../../domain/resp/byteStrings.ts';
 import {
   sentinelCredentialsOf,
   sentinelsOf,
@@ -39,6 +38,7 @@ import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { textAsBytes } from '../../util/text/rawBytes.ts';
 import { followVersions } from './currentDeployment.ts';
 import { addressPlanOf } from './dynamicAddresses.ts';
 import { clientProcessNames, hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';

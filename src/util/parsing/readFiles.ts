@@ -187,6 +187,17 @@ export function readText(file: string, maxBytes: number = LIMITS.configFileBytes
   return damage === null ? { file, text } : { ...damage, isRefused: true };
 }
 
+/** Like {@link readText}, where the reason for a failure does not matter. */
+export function textOrNull(file: string): string | null {
+  const opened = readText(file);
+  return 'text' in opened ? opened.text : null;
+}
+
+export const textOrEmpty = (file: string): string => textOrNull(file) ?? '';
+
+/** A folder itself, or the folder of a file. */
+export const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
+
 /**
  * Like {@link readText}, for a file without which nothing can be done.
  * @throws InputError if the file cannot be read. `expected` says what kind of file is needed.

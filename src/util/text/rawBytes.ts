@@ -16,3 +16,11 @@ export function encodeVerbatim(text: string): Uint8Array {
   }
   return bytes.slice(0, length);
 }
+
+export const NOT_ASCII = /[\u0080-\uffff]/;
+
+/** Encodes as UTF-8, with one character for each byte. */
+export function textAsBytes(text: string): string {
+  if (!NOT_ASCII.test(text)) return text;
+  return Array.from(encodeVerbatim(text), (byte) => String.fromCharCode(byte)).join('');
+}

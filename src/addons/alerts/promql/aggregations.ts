@@ -2,9 +2,11 @@
  * PromQL aggregation operators such as `sum by (…)`: they return one value per group of series, or the top or
  * bottom k series of each group.
  */
+
+import { sum } from '../../../util/sum.ts';
 import type { Aggregation } from './expression.ts';
 import { labelsKey, NAME_LABEL, omitLabels, pickLabels, type SeriesLabels } from './labels.ts';
-import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
+import { average, maximum, minimum, quantile, variance } from './statistics.ts';
 import type { MetricSample, Vector } from './vector.ts';
 
 const REDUCERS: Readonly<Record<string, (values: readonly number[], parameter: number) => number>> = {

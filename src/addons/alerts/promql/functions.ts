@@ -1,9 +1,11 @@
 /** The supported PromQL functions: their signatures and implementations. */
+
+import { sum } from '../../../util/sum.ts';
 import type { PromqlCall, PromqlExpression, PromqlType, Selector } from './expression.ts';
 import { dropMetricName, NAME_LABEL, type SeriesLabels } from './labels.ts';
 import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';
 import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './seriesStore.ts';
-import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
+import { average, maximum, minimum, quantile, variance } from './statistics.ts';
 import type { MetricSample, Vector } from './vector.ts';
 
 /** The context of one rule evaluation. `atMs` is relative to time zero of the run. */

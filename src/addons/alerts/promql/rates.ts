@@ -1,4 +1,6 @@
 /** The math behind `rate`, `increase`, `delta` and related functions: how a series changed within a range. */
+
+import { sum } from '../../../util/sum.ts';
 import type { Samples } from './seriesStore.ts';
 
 /**
@@ -58,7 +60,6 @@ export function linearRegression(
   if (values.length < 2) return null;
   const n = values.length;
   const xs = times.map((time) => (time - atMs) / 1000);
-  const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
   const [x, y] = [sum(xs), sum(values)];
   const covariance = sum(xs.map((each, index) => each * values[index]!)) - (x * y) / n;
   const variance = sum(xs.map((each) => each * each)) - (x * x) / n;

@@ -1,6 +1,5 @@
 /** Summary statistics, computed as Prometheus computes them. */
-
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+import { sum } from '../../../util/sum.ts';
 
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 

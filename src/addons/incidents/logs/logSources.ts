@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import type { LoggedEvent } from '../../../domain/runResult/cutEvents.ts';
 import { EventCompleter } from '../../../domain/runResult/cutEvents.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { sum } from '../../../util/sum.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { isMixed } from './contradictions.ts';
 import { DEFAULT_YEAR } from './formats/prefix.ts';
@@ -111,8 +112,6 @@ export function parseLogs(files: readonly LogFile[], isWanted: (localMs: number)
     ]),
   };
 }
-
-const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
 /** The number of lines in the input. */
 export function lineCount(lines: readonly UnrecognisedLine[]): number {

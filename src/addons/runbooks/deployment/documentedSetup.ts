@@ -5,16 +5,11 @@ import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { listRepository } from '../../../load/repositoryFiles.ts';
 import { lazy } from '../../../util/memoize.ts';
-import { readText } from '../../../util/parsing/readFiles.ts';
+import { textOrNull } from '../../../util/parsing/readFiles.ts';
 import { escapeRegExp } from '../../../util/text/escapeRegExp.ts';
 import { type DeploymentChoice, folderOf } from './findDeployment.ts';
 
 const ENV_TEMPLATES = ['.env.example', '.env.sample', '.env.template', '.env.dist', 'env.example'];
-
-function textOrNull(path: string): string | null {
-  const opened = readText(path);
-  return 'text' in opened ? opened.text : null;
-}
 
 /**
  * Returns the project name that the document uses: that of `-p`, or else the prefix of its container names,

@@ -8,7 +8,7 @@ import {
 } from '../../../input/compose/parser/findFiles.ts';
 import { findDeployments } from '../../../load/findDeployments.ts';
 import type { FoundDeployment } from '../../../load/foundDeployment.ts';
-import { listFolder, pathKind, readText } from '../../../util/parsing/readFiles.ts';
+import { listFolder, pathKind, textOrEmpty } from '../../../util/parsing/readFiles.ts';
 import type { Runbook } from '../parser/runbook.ts';
 
 export interface DeploymentChoice {
@@ -38,11 +38,6 @@ function parentsOf(folder: string): string[] {
   return parents;
 }
 
-function textOf(path: string): string {
-  const opened = readText(path);
-  return 'text' in opened ? opened.text : '';
-}
-
 /** Where the document first names a deployment's file or folder. Infinity if it does not. */
 function firstMentionOf({ path, overrides }: FoundDeployment, text: string, top: string): number {
   const names = [path, ...overrides].flatMap((file) => {
@@ -57,7 +52,7 @@ function firstMentionOf({ path, overrides }: FoundDeployment, text: string, top:
 
 /** How many of the services and containers of a deployment the document names. */
 function countNamesIn({ path }: FoundDeployment, words: ReadonlySet<string>): number {
-  const names = textOf(path).matchAll(/^ {2}([\w.-]+):\s*$|container_name:\s*["']?([\w.-]+)/gm);
+  const names = textOrEmpty(path).matchAll(/^ {2}([\w.-]+):\s*$|container_name:\s*["']?([\w.-]+)/gm);
   return new Set(
     [...names].map(([, service, container]) => service ?? container).filter((name) => words.has(name!)),
   ).size;
@@ -111,7 +106,7 @@ export function findDeploymentFor({ file, text }: Runbook, options: LoadOptions)
   const defaultFile = findDefaultComposeFile(folder);
   const isObvious =
     defaultFile !== undefined &&
-    /sentinel/i.test(textOf(defaultFile)) &&
+    /sentinel/i.test(textOrEmpty(defaultFile)) &&
     !/compose.*\s(?:-f|--file)\b/.test(text);
   if (isObvious || options.hosts !== undefined) return { path: folder, options };
   for (const top of [folder, ...parentsOf(folder).filter(isProjectFolder)]) {

@@ -5,7 +5,12 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { findProjectFiles } from '../../../input/compose/parser/findFiles.ts';
 import { readDeploymentSource } from '../../../load/loadDeployment.ts';
 import { prepare } from '../../../load/prepare.ts';
-import { type Diagnostic, InputError, unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import {
+  type Diagnostic,
+  InputError,
+  readOrError,
+  unlessInputError,
+} from '../../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import {
   currentFileOverrides,
@@ -110,15 +115,6 @@ function isComposeProject(path: string): boolean {
   return 'text' in opened && /^\s*(?:image|build):/m.test(opened.text);
 }
 
-function errorsOf(load: () => PreparedRun): PreparedRun | InputError {
-  try {
-    return load();
-  } catch (error) {
-    if (error instanceof InputError) return error;
-    throw error;
-  }
-}
-
 /** @throws InputError if there is no deployment at the path, or an option is invalid. */
 export function loadForRehearsal(
   { path, options: given }: DeploymentChoice,
@@ -127,8 +123,8 @@ export function loadForRehearsal(
   const files = new Map([...currentFileOverrides(), ...ownFiles]);
   const options = { ...given, sentinelsOptional: true } as const;
   const first = withFileOverrides(files, () => {
-    const all = errorsOf(() => prepare(path, { ...options, keepsUnmonitored: true }));
-    return all instanceof InputError ? errorsOf(() => prepare(path, options)) : all;
+    const all = readOrError(() => prepare(path, { ...options, keepsUnmonitored: true }));
+    return all instanceof InputError ? readOrError(() => prepare(path, options)) : all;
   });
   const errors =
     first instanceof InputError ? first.diagnostics.filter(({ severity }) => severity === 'error') : [];

@@ -1,5 +1,6 @@
 /** The settings that a goal may change, their round values, and the checks that each can help. */
 
+import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { LibraryOptionValues } from '../../../domain/clients/libraryProfile.ts';
 import { adviceFor, recommendedFirst } from '../../../domain/clients/optionFixes.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
@@ -90,7 +91,6 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
   const hasMinReplicas = configs.every((each) => each.minReplicasToWrite > 0);
   const lagSec = Math.max(...numbersOf('min-replicas-max-lag')) || LAGS_SEC.at(-1)!;
   const sentinels = scenario.deployment.sentinels.length;
-  const majorityOf = (count: number) => Math.floor(count / 2) + 1;
   const client = clientTunable(scenario);
   return [
     ...(client.isUnordered ? [client] : []),
@@ -138,7 +138,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     numeric('repl-timeout', [60, 120, 300], { raise: ['fullResyncs', 'comes-back'] }),
     numeric('failover-timeout', inMs([5, 10, 20, 30, 60]), { lower: ['downtime', 'failover', 'inSync'] }),
     numeric('parallel-syncs', configs.length > 3 ? [configs.length - 2] : [], { raise: ['inSync'] }),
-    numeric('quorum', [...new Set([majorityOf(sentinels), Math.max(majorityOf(sentinels), sentinels - 1)])], {
+    numeric('quorum', [...new Set([majority(sentinels), Math.max(majority(sentinels), sentinels - 1)])], {
       raise: ['failovers'],
       lower: OUTAGES,
     }),
@@ -156,7 +156,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     numeric('sentinels', [3, 5], {
       raise: OUTAGES,
       isLastResort: true,
-      changesOf: (count) => [...unlessSet('sentinels', count), ...unlessSet('quorum', majorityOf(count))],
+      changesOf: (count) => [...unlessSet('sentinels', count), ...unlessSet('quorum', majority(count))],
     }),
     numeric('min-replicas-to-write', [0, 1], { lower: ['downtime', 'writes-go-on'], isLastResort: true }),
   ];

@@ -1,6 +1,7 @@
 /** Confidence intervals for yearly figures, estimated from small samples that are weighted by fault rates. */
 
 import { normalQuantile } from '../../../experiment/faults/durationDistributions.ts';
+import { sum } from '../../../util/sum.ts';
 import type { Estimate } from '../shared/studyResult.ts';
 
 /**
@@ -47,8 +48,6 @@ export function studentQuantile(upperTail: number, degreesOfFreedom: number): nu
   ];
   return terms.reduce((sum, term, power) => sum + term / degreesOfFreedom ** power, 0);
 }
-
-const sum = (values: readonly number[]) => values.reduce((total, each) => total + each, 0);
 
 /**
  * The lower and upper error margin of the mean of a non-negative quantity. A small sample tends to miss rare

@@ -2,17 +2,12 @@
 
 import { scryptSync } from 'node:crypto';
 import { ACCEPT_COMMENT } from '../../../domain/deployment/allowedRules.ts';
-import { readText } from '../../../util/parsing/readFiles.ts';
+import { textOrEmpty } from '../../../util/parsing/readFiles.ts';
 import type { ChangedLines } from './changedLines.ts';
 
 export interface Acceptance {
   readonly id: string;
   readonly isAccepted: boolean;
-}
-
-function textOf(file: string): string {
-  const opened = readText(file);
-  return 'text' in opened ? opened.text : '';
 }
 
 const withoutComments = (text: string): string =>
@@ -31,7 +26,7 @@ export function acceptanceOf(
   changedLines: readonly ChangedLines[],
   given: readonly string[] = [],
 ): Acceptance {
-  const texts = files.map((pair) => pair.map(textOf));
+  const texts = files.map((pair) => pair.map(textOrEmpty));
   const edited = texts.map((pair) => pair.map(withoutComments)).filter(([now, old]) => now !== old);
   const content = JSON.stringify([edited.sort(), changedLines.map(({ text }) => text).sort()]);
   // The files may hold passwords, which a fast hash would let a reader of the report guess.

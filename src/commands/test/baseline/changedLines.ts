@@ -1,13 +1,13 @@
 /** What differs between the files of two deployments. */
 
-import { dirname, join, relative, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { linesText } from '../../../cli/positionText.ts';
 import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
 import { textAt } from '../../../input/kubernetes/fields.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
+import { folderOf, pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { readGoYaml } from '../../../util/parsing/yamlTree.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { leavesOf } from './rollout/changes/treeEdits.ts';
@@ -28,8 +28,6 @@ export const changedText = ({ text, at }: ChangedLines): string =>
 
 /** The values of these settings, and the text of other lines, may be secret. */
 const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
-
-export const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
 
 /** The file that has the same place in the baseline as `file` has in the target. */
 export function counterpartOf(file: string, target: string, baseline: string): string {

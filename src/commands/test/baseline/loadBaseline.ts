@@ -9,6 +9,7 @@ import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { resolveExample } from '../../../util/parsing/examples.ts';
 import {
   currentFileOverrides,
+  folderOf,
   pathKind,
   readText,
   setFileOverrides,
@@ -16,7 +17,7 @@ import {
 } from '../../../util/parsing/readFiles.ts';
 import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
 import type { TestRequest } from '../arguments.ts';
-import { counterpartOf, folderOf } from './changedLines.ts';
+import { counterpartOf } from './changedLines.ts';
 import { type Checkout, checkOutMergeBase } from './gitRevision.ts';
 
 export interface LoadedTarget {

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { diffArrays } from 'diff';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { readText } from '../../../util/parsing/readFiles.ts';
+import { textOrEmpty } from '../../../util/parsing/readFiles.ts';
 import { entriesOf, readGoYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { looksRandom, wordsOf } from '../../../util/text/randomTokens.ts';
@@ -35,14 +35,9 @@ function addKeys(node: YamlNode, path: string, names: Map<number, string>): void
   }
 }
 
-function textOf(file: string): string {
-  const opened = readText(file);
-  return 'text' in opened ? opened.text : '';
-}
-
 /** Without comments. */
 function linesOf(file: string): EditedLine[] {
-  const whole = textOf(file);
+  const whole = textOrEmpty(file);
   const isYaml = !TEMPLATE.test(file) && /^[\w-]+:|^- /m.test(whole);
   const keys = new Map<number, string>();
   if (isYaml) for (const root of readGoYaml(whole, file, [])) addKeys(root, '', keys);
@@ -57,7 +52,7 @@ function linesOf(file: string): EditedLine[] {
 }
 
 function editsOf(file: string, former: string): ChangedLines[] {
-  if (textOf(file) === textOf(former)) return [];
+  if (textOrEmpty(file) === textOrEmpty(former)) return [];
   const [olds, lines] = [linesOf(former), linesOf(file)];
   const parts = diffArrays(olds, lines, {
     comparator: (a, b) => a.text === b.text,

@@ -3,11 +3,12 @@
 import { resolve } from 'node:path';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../lint/applicationWirings.ts';
+import { folderOf } from '../../../util/parsing/readFiles.ts';
 import { toPlain } from '../../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { unprovenFindingsOf } from '../../../verdict/check/findings.ts';
 import { filesOf } from '../../../verdict/filesOf.ts';
-import { type ChangedLines, folderOf } from './changedLines.ts';
+import type { ChangedLines } from './changedLines.ts';
 import { isRenamedProject } from './rollout/composeReplacement.ts';
 import { keepsNoData } from './rollout/dataFiles.ts';
 import { rolloutPlanOf } from './rollout/rolloutPlan.ts';

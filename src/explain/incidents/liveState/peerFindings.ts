@@ -1,5 +1,6 @@
 /** What one Sentinel's list of the other Sentinels shows. */
 
+import { majority } from '../../../../models/sentinel/quorum.ts';
 import { staleSentinels } from '../../../domain/causes/sentinelCauses.ts';
 import { type Fields, type LiveState, numberIn } from '../../../domain/liveState/liveState.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -16,8 +17,6 @@ import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { certainCause, type SentinelMasterView, type StateFinding, shownBy } from './stateFinding.ts';
-
-export const majorityOf = (voters: number) => Math.floor(voters / 2) + 1;
 
 const isAlive = (entry: Fields) => answersWithErrors(entry) || sendsHello(entry);
 
@@ -56,8 +55,8 @@ function votesOf({ master, sentinels, isCutOff, argument }: SentinelMasterView) 
   const known = listed + 1;
   const usable = known - (sentinels ?? []).filter(isDown).length;
   const quorum = numberIn(master, 'quorum');
-  const needed = Math.max(majorityOf(known), quorum ?? 0);
-  const count = `${others === null ? 'By this list, and with' : 'With'} itself it counts ${known} Sentinels and reaches ${usable}. A failover needs ${needed} votes (${needed > majorityOf(known) ? 'the quorum' : `the majority of ${known}`})`;
+  const needed = Math.max(majority(known), quorum ?? 0);
+  const count = `${others === null ? 'By this list, and with' : 'With'} itself it counts ${known} Sentinels and reaches ${usable}. A failover needs ${needed} votes (${needed > majority(known) ? 'the quorum' : `the majority of ${known}`})`;
   const margin =
     usable < needed ? ', so it cannot lead one' : usable === needed ? ', so no other Sentinel may fail' : '';
   const isOpen = quorum === null && usable >= needed;

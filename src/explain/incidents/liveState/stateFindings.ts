@@ -1,5 +1,6 @@
 /** The analysis of what nodes say about themselves. Pasted replies and snapshots share it. */
 
+import { majority } from '../../../../models/sentinel/quorum.ts';
 import { masterMarkedDown } from '../../../domain/causes/clientCauses.ts';
 import type { AclDenial, SlowLogEntry } from '../../../domain/liveState/liveState.ts';
 import {
@@ -24,7 +25,7 @@ import { ask, type DraftFinding, type OpenPoint } from '../diagnosis/requests.ts
 import { clientFindings } from './clientFindings.ts';
 import { errorFindings } from './errorFindings.ts';
 import { masterFindings } from './masterFindings.ts';
-import { majorityOf, peerFindings } from './peerFindings.ts';
+import { peerFindings } from './peerFindings.ts';
 import { remarkFindings } from './remarkFindings.ts';
 import { replicaFindings } from './replicaFindings.ts';
 import { serverFindings } from './serverFindings.ts';
@@ -134,7 +135,7 @@ function viewText({ label, master, replicas, sentinels, quorumCheck, isCutOff }:
       ? [`the other Sentinels ${listText(sentinels, others)}`]
       : others === null
         ? []
-        : [`${pluralize(others + 1, 'Sentinel')} with itself (majority ${majorityOf(others + 1)})`]),
+        : [`${pluralize(others + 1, 'Sentinel')} with itself (majority ${majority(others + 1)})`]),
     ...(master?.quorum === undefined ? [] : [`quorum ${master.quorum}`]),
     ...(quorumCheck === null ? [] : [`CKQUORUM ${quorumCheck.replace(/(?<=Sentinels)\..*/, '')}`]),
   ];

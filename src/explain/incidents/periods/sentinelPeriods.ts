@@ -1,5 +1,6 @@
 /** The periods in which Sentinels mark each other as down, or cannot reach their quorum. */
 
+import { majority } from '../../../../models/sentinel/quorum.ts';
 import { nodeUnreachable } from '../../../domain/causes/accessCauses.ts';
 import { tooFewSentinels } from '../../../domain/causes/sentinelCauses.ts';
 import { groupBy } from '../../../util/sorted.ts';
@@ -9,7 +10,6 @@ import { sentence } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import { USUAL_SENTINELS } from '../diagnosis/viewFacts.ts';
 import { type LoggedSpan, spansOf } from '../history/history.ts';
-import { majorityOf } from '../liveState/peerFindings.ts';
 import {
   lengthOf,
   MIN_PERIOD_MS,
@@ -80,7 +80,7 @@ function withoutQuorum(
     const [quorum] = spansOf(now, 'quorum');
     const down = now.filter(({ event }) => event!.type === 'sentinel');
     if (quorum === undefined || (down.length === 0 && count < USUAL_SENTINELS)) return [];
-    return count - down.length < Math.max(Number(quorum.value), majorityOf(count)) ? [quorum, ...down] : [];
+    return count - down.length < Math.max(Number(quorum.value), majority(count)) ? [quorum, ...down] : [];
   };
   return periodsOf(spans, select).flatMap((period) => {
     const isWithin = ({ line }: Pick<LoggedSpan, 'line'>) => line.t > period.fromT && line.t < period.toT;

@@ -11,10 +11,9 @@ import { dataPathOf } from '../../../../input/compose/serverToNode.ts';
 import { scalarsAt } from '../../../../input/kubernetes/fields.ts';
 import { isInside, mountOf } from '../../../../platforms/containers/containerFiles.ts';
 import { imageVolumesOf } from '../../../../platforms/containers/images/image.ts';
-import { readText } from '../../../../util/parsing/readFiles.ts';
+import { folderOf, textOrNull } from '../../../../util/parsing/readFiles.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
 import { filesOf } from '../../../../verdict/filesOf.ts';
-import { folderOf } from '../changedLines.ts';
 import type { Version } from './versions.ts';
 
 interface ComposeNode {
@@ -61,11 +60,6 @@ export function isRenamedProject(old: Version, next: Version): boolean {
 const IGNORED_KEY = /^(?:build|depends_on|env_file|profiles|pull_policy|scale|volumes|x-.*)$/;
 const WRITTEN_BY_DOCKER = ['/etc/hostname', '/etc/hosts'];
 
-function textOf(file: string): string | null {
-  const opened = readText(file);
-  return 'text' in opened ? opened.text : null;
-}
-
 /** Compose hashes a service as it has parsed it, and without the number of its containers. */
 export function hashedValueOf(key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
@@ -101,7 +95,7 @@ function definitionOf({ origin: { instance, image, container, server } }: Compos
     .filter(([path]) => !WRITTEN_BY_DOCKER.includes(path))
     .map(([path, entry]) =>
       entry.kind === 'file' && entry.origin !== null
-        ? [path, server.files.read.has(entry.origin) && textOf(entry.origin)]
+        ? [path, server.files.read.has(entry.origin) && textOrNull(entry.origin)]
         : [path, entry],
     );
   return JSON.stringify([
@@ -200,7 +194,7 @@ function mountedFilesOf({ origin: { server } }: ComposeNode): string[] {
 function mountedTextOf({ origin: { server } }: ComposeNode, path: string): string | null {
   const mount = mountOf(server.files, path);
   return mount?.source
-    ? textOf(resolve(mount.source, posix.relative(mount.target, path)))
+    ? textOrNull(resolve(mount.source, posix.relative(mount.target, path)))
     : (mount?.content ?? null);
 }
 

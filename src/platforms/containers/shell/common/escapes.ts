@@ -1,14 +1,6 @@
 /** Backslash escapes, and text as bytes. */
 import { decodeVerbatim } from '../../../../util/parsing/decodeText.ts';
-import { encodeVerbatim } from '../../../../util/text/rawBytes.ts';
-
-const NOT_ASCII = /[\u0080-\uffff]/;
-
-/** One character for each byte. */
-export const toBytes = (text: string): string =>
-  NOT_ASCII.test(text)
-    ? Array.from(encodeVerbatim(text), (byte) => String.fromCharCode(byte)).join('')
-    : text;
+import { NOT_ASCII, textAsBytes } from '../../../../util/text/rawBytes.ts';
 
 export const fromBytes = (bytes: string): string =>
   NOT_ASCII.test(bytes) ? decodeVerbatim(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0))) : bytes;
@@ -23,5 +15,5 @@ export function escapedCharacter(code: string): string {
 /** Replaces the escapes that `known` matches. */
 export function withoutEscapes(text: string, known: RegExp): string {
   if (!text.includes('\\')) return text;
-  return fromBytes(toBytes(text).replace(known, (found) => escapedCharacter(found.slice(1))));
+  return fromBytes(textAsBytes(text).replace(known, (found) => escapedCharacter(found.slice(1))));
 }

@@ -1,5 +1,6 @@
 /** What the `printf` of the shell and of awk share. */
-import { toBytes } from './escapes.ts';
+
+import { textAsBytes } from '../../../../util/text/rawBytes.ts';
 import { checkLength } from './streams.ts';
 
 /** C rounds an exact half to the even digit. */
@@ -14,7 +15,7 @@ export const CONVERSION = /%([-+ 0]*)(\d+|\*)?(?:\.(\*|\d*))?l?(.?)|[^%]+/gs;
 export function padded(text: string, flags: string, width: number, isNumber: boolean): string {
   checkLength(Math.abs(width));
   const signed = isNumber && text[0] !== '-' ? (/[+ ]/.exec(flags)?.[0] ?? '') + text : text;
-  const fill = Math.max(0, Math.abs(width) - toBytes(signed).length);
+  const fill = Math.max(0, Math.abs(width) - textAsBytes(signed).length);
   if (flags.includes('-') || width < 0) return signed + ' '.repeat(fill);
   return isNumber && flags.includes('0') ? signed.replace(/\b/, '0'.repeat(fill)) : ' '.repeat(fill) + signed;
 }

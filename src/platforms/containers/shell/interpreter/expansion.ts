@@ -1,6 +1,6 @@
 /** Expands parameters, substitutions and arithmetic in words. */
 
-import { toBytes } from '../common/escapes.ts';
+import { textAsBytes } from '../../../../util/text/rawBytes.ts';
 import { LimitedRegex } from '../common/limitedRegex.ts';
 import { escapeGlob, globRegex } from '../common/patterns.ts';
 import {
@@ -249,7 +249,7 @@ async function expandValue(
 
 /** Beyond ASCII, the locale decides between bytes and characters. */
 const lengthOf = (text: string) =>
-  toBytes(text) === text ? text.length : refuse('the length of a text beyond ASCII');
+  textAsBytes(text) === text ? text.length : refuse('the length of a text beyond ASCII');
 
 async function slice(
   shell: Shell,

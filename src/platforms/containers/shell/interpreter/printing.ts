@@ -1,6 +1,7 @@
 /** `echo` and `printf`. */
 
-import { fromBytes, toBytes, withoutEscapes } from '../common/escapes.ts';
+import { textAsBytes } from '../../../../util/text/rawBytes.ts';
+import { fromBytes, withoutEscapes } from '../common/escapes.ts';
 import { CONVERSION, fixed, padded } from '../common/formats.ts';
 import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
@@ -57,7 +58,7 @@ export const printf: Builtin = (args, shell) => {
   };
   const convert = (kind: string, precision?: number, word?: string): string => {
     if (kind === 's' || kind === 'c')
-      return fromBytes(toBytes(word ?? '').slice(0, kind === 'c' ? 1 : precision));
+      return fromBytes(textAsBytes(word ?? '').slice(0, kind === 'c' ? 1 : precision));
     if (kind === 'b') return unescaped(shell, word ?? '', 'argument').slice(0, precision);
     if (kind === 'q' && shell.isBash) return quoted(word ?? '');
     if (kind === 'f' && /^-?\d*\.?\d+$/.test(word ?? '0')) return fixed(Number(word ?? 0), precision ?? 6);

@@ -2,7 +2,7 @@
 
 import type { CommandName, IFileSystem } from 'just-bash/browser';
 import { lazy } from '../../../../util/memoize.ts';
-import { toBytes } from '../common/escapes.ts';
+import { textAsBytes } from '../../../../util/text/rawBytes.ts';
 import { takesValue } from '../common/optionTable.ts';
 import { refuse } from '../common/shellErrors.ts';
 import type { ExecResult } from '../execResult.ts';
@@ -48,7 +48,7 @@ export async function runLibrary(
     args: [...args],
     env,
     replaceEnv: true,
-    stdin: toBytes(stdin),
+    stdin: textAsBytes(stdin),
     stdinKind: 'bytes',
   });
   if (stderr !== '' && !FILE_ERROR.test(stderr)) refuse(`this form of ${name}`);

@@ -1,6 +1,7 @@
 /** Small filters, for which just-bash's versions differ from the real ones. */
 
-import { escapedCharacter, fromBytes, toBytes, withoutEscapes } from '../common/escapes.ts';
+import { textAsBytes } from '../../../../util/text/rawBytes.ts';
+import { escapedCharacter, fromBytes, withoutEscapes } from '../common/escapes.ts';
 import { globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
 import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
@@ -25,7 +26,7 @@ const filter =
     if (rest.length > maxFiles) refuse(`${context.name} with several files`);
     const [inputs, errors] = await readInputs(rest, context);
     const edited = inputs.map(({ text }) =>
-      fromBytes(edit(toBytes(text), values, isBusybox(process, context.name))),
+      fromBytes(edit(textAsBytes(text), values, isBusybox(process, context.name))),
     );
     return execResult(edited.join(''), Number(errors !== ''), errors);
   };
@@ -55,7 +56,7 @@ export const headOrTail: OptionTool = async ({ values, rest }, context, { stream
   const [inputs, errors] = await readInputs(rest, context);
   const hasTitles = values.has('v') || (rest.length > 1 && !values.has('q'));
   const parts = inputs.map(({ path, text }) => {
-    const items = values.has('c') ? [...toBytes(text)] : withEnds(toBytes(text));
+    const items = values.has('c') ? [...textAsBytes(text)] : withEnds(textAsBytes(text));
     const start = Math.max(0, size[0] === '+' ? count - 1 : items.length - Math.abs(count));
     // `head` leaves the rest of a file, but not of a pipe, to the next command.
     if (context.name === 'head' && path === '-' && streams[0]?.path)
@@ -106,7 +107,7 @@ const ALL_BYTES = Array.from({ length: 256 }, (_, code) => String.fromCharCode(c
 function charactersOf(set: string): string {
   if (/\[(?:=.=|.+\*\d*)\]|\\[^0-7abfnrtv\\"'-]/.test(set.replaceAll('\\\\', ''))) refuse('this set of tr');
   const plain = (item: string) => (item.length > 1 ? escapedCharacter(item.slice(1)) : item);
-  return toBytes(set).replace(
+  return textAsBytes(set).replace(
     /\[:\w+:\]|(\\[0-7]{1,3}|\\?.)(?:-(\\[0-7]{1,3}|\\?.))?/gs,
     (found, from?: string, to?: string) => {
       const regex = from === undefined ? globRegex(`[${found}]`) : null;
@@ -134,7 +135,7 @@ const tr: OptionTool = ({ values, rest }, context, process) => {
   if (to === '' && !deletes) throw new ShellCommandError('string2 must be non-empty');
   const from = values.has('c') ? ALL_BYTES.filter((byte) => !given.includes(byte)).join('') : given;
   let [output, previous] = ['', ''];
-  for (const byte of toBytes(context.stdin)) {
+  for (const byte of textAsBytes(context.stdin)) {
     const index = from.lastIndexOf(byte);
     if (deletes && index !== -1) continue;
     const next = index === -1 || to === undefined ? byte : (to[index] ?? to.at(-1)!);
