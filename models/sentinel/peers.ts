@@ -28,6 +28,7 @@ function forgetFormerOwner(state: SentinelState, host: Host, master: Instance, h
   if (former === null) return;
   announce(state, host, '+sentinel-invalid-addr', former);
   if (state.traits.keepsReplacedSentinels) {
+    // Redis keeps the record, and marks its address as invalid with port 0.
     setAddress(state, former, { ...former.address, port: 0 });
     propagateAddress(state, host, former);
     return;

@@ -2,7 +2,7 @@
 import { isNumeric } from '../../models/network/address.ts';
 import { releaseAddress, setAddress } from './addressTable.ts';
 import { silenceConnections } from './transport/networkChanges.ts';
-import type { Program, WorldPlan } from './worldPlan.ts';
+import { NO_PORT, type Program, type WorldPlan } from './worldPlan.ts';
 import type { Attachment, WorldState } from './worldState.ts';
 
 interface NetworkAccess {
@@ -10,7 +10,7 @@ interface NetworkAccess {
   readonly state: WorldState;
 }
 
-const keepsContainerUp = ({ port, isContainer }: Program) => port !== 0 || isContainer === true;
+const keepsContainerUp = ({ port, isContainer }: Program) => port !== NO_PORT || isContainer === true;
 
 /** True if the machine has servers or containers, and all of them are down. */
 export function areAllServersDown({ plan, state }: NetworkAccess, machine: number): boolean {
@@ -28,7 +28,9 @@ export function areAllServersDown({ plan, state }: NetworkAccess, machine: numbe
 function hasExited(world: NetworkAccess, machine: number): boolean {
   return (
     areAllServersDown(world, machine) &&
-    world.state.processes.some((each) => each.machine === machine && each.port !== 0 && each.incarnation > 0)
+    world.state.processes.some(
+      (each) => each.machine === machine && each.port !== NO_PORT && each.incarnation > 0,
+    )
   );
 }
 

@@ -19,7 +19,7 @@ import { queueMessages, queueStimulus, requeueUnread, WAKEUP_LATENCY_US } from '
 import { fitsOneRead } from './readLimit.ts';
 import type { TransportListener } from './transport/connectionEnds.ts';
 import { type WorldAccess, WorldHost } from './worldHost.ts';
-import type { Program } from './worldPlan.ts';
+import { NO_PORT, type Program } from './worldPlan.ts';
 import type { Process, Stimulus } from './worldState.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -42,7 +42,7 @@ export class EventLoops implements TransportListener {
     this.host = new WorldHost(world);
     this.behaviours = mapPacked(programs, ({ behaviour }) => behaviour);
     programs.forEach(({ machine, port, tls }, process) => {
-      if (port > 0) this.listeners.set(machine * PORTS + port, process);
+      if (port > NO_PORT) this.listeners.set(machine * PORTS + port, process);
       if (tls?.port) this.listeners.set(machine * PORTS + tls.port, process);
     });
   }

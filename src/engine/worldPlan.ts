@@ -6,11 +6,14 @@ import type { TlsSettings } from '../../models/tls.ts';
 import type { PodNetworkPlan } from './pods/podNetworkPlan.ts';
 import type { Routes } from './routes.ts';
 
+/** The port of a process that does not listen. Every machine refuses a connection to it. */
+export const NO_PORT = 0;
+
 /** The definition of a process: its behaviour, its machine and its start-up parameters. */
 export interface Program {
   readonly name: string;
   readonly machine: number;
-  /** The listening port, or 0 if the process does not listen. */
+  /** The listening port, or {@link NO_PORT}. */
   readonly port: number;
   readonly tls?: TlsSettings | undefined;
   readonly neverStarts?: true | undefined;

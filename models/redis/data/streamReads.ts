@@ -130,7 +130,8 @@ function readStream(
     advance(open, id);
     if (!needsAck) continue;
     const pending = pendingEntry(data, open.group, id, consumer);
-    replicateClaim(data, open, Object.assign(pending, { consumer, deliveredMs: data.nowMs, deliveries: 1 }));
+    Object.assign(pending, { consumer, deliveredMs: data.nowMs, deliveries: 1 });
+    replicateClaim(data, open, pending);
   }
   if (!needsAck) replicateLastId(data, open);
   return entriesReply(entries);

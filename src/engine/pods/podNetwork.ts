@@ -3,6 +3,7 @@ import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { below, bitsAt, bitsOf } from '../../../models/random.ts';
 import { releaseAddress, setAddress } from '../addressTable.ts';
 import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
+import { NO_PORT } from '../worldPlan.ts';
 import type { WorldState } from '../worldState.ts';
 import { ClusterDns } from './clusterDns.ts';
 import { type PodNetworkPlan, publishedMachines, type ServicePlan } from './podNetworkPlan.ts';
@@ -56,7 +57,7 @@ export class PodNetwork {
     if (targetPort === undefined) return { machine: DROPPED, port };
     const machines = publishedMachines(service, network);
     // Without endpoints the caller's own host rejects the connection, as for a port on which nothing listens.
-    if (machines.length === 0) return { machine: from, port: 0 };
+    if (machines.length === 0) return { machine: from, port: NO_PORT };
     const randomBits = bitsOf(
       state.seed,
       `service/${state.machines[from]!.name}/${state.connections.length}`,

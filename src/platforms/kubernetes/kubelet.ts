@@ -7,6 +7,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { releaseAddress } from '../../engine/addressTable.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
+import { NO_PORT } from '../../engine/worldPlan.ts';
 import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
 import { memoize } from '../../util/memoize.ts';
 import { type ContainerNotice, KUBELET } from '../runtime/containerRuntime.ts';
@@ -175,7 +176,7 @@ export class Kubelet implements Controller {
   /** Without pods, the timeline says when a process is killed. Here the kubelet decides, so it needs an event. */
   onProcessEnd(process: number, status: number | null): void {
     const context = this.#context;
-    if (status === KILLED_STATUS && context.world.plan.programs[process]!.port > 0)
+    if (status === KILLED_STATUS && context.world.plan.programs[process]!.port > NO_PORT)
       context.setTimer(context.nowUs, { kind: 'process-killed', process });
   }
 

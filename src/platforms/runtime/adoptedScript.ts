@@ -5,6 +5,7 @@
 import type { Controller } from '../../engine/controller.ts';
 import { copyState } from '../../engine/copyState.ts';
 import { World } from '../../engine/world.ts';
+import { NO_PORT } from '../../engine/worldPlan.ts';
 import { type ContainerRuntime, RUNTIME, runtimeOf } from './containerRuntime.ts';
 import { type ContainerScript, containerStateOf, runtimeStateOf } from './runtimeState.ts';
 
@@ -16,7 +17,7 @@ const SUPERVISING_AFTER_US = 15_000_000;
 /** A copy without clients, which may be users' code, and without controllers or scripts. */
 function quietCopyOf({ plan, state }: World): World {
   const isClient = (process: number) =>
-    plan.programs[process]!.port === 0 && !plan.programs[process]!.isContainer;
+    plan.programs[process]!.port === NO_PORT && !plan.programs[process]!.isContainer;
   const processes = state.processes.map((each, process) =>
     isClient(process) ? { ...each, state: null, disk: null } : each,
   );
@@ -43,7 +44,7 @@ export function findMainScript(
   copy.addController(RUNTIME, createRuntime);
   // The script may wait for a server that is down by now, such as the one in its own terminating pod.
   for (const [process, { port }] of copy.plan.programs.entries()) {
-    if (port === 0) continue;
+    if (port === NO_PORT) continue;
     copy.resume(process);
     copy.start(process);
   }

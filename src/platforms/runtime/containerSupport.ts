@@ -1,7 +1,7 @@
 /** Adds the container runtime to a world. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { World } from '../../engine/world.ts';
-import type { Program, WorldPlan } from '../../engine/worldPlan.ts';
+import { NO_PORT, type Program, type WorldPlan } from '../../engine/worldPlan.ts';
 import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
 import { agentBehaviour } from './agent.ts';
 import { agentNameOf, RUNTIME } from './containerRuntime.ts';
@@ -22,7 +22,7 @@ export function containerPrograms(
       {
         name,
         machine,
-        port: 0,
+        port: NO_PORT,
         behaviour: agentBehaviour,
         spec: null,
         bootUs: NO_TIME,

@@ -3,6 +3,7 @@
 import { type HostPort, isNumeric } from '../../../models/network/address.ts';
 import { isOpen, pathOf } from '../../../models/network/conditions.ts';
 import { listensOn } from '../../../models/tls.ts';
+import { NO_PORT } from '../../engine/worldPlan.ts';
 import { TOTAL_LOSS_PER_MILLION } from '../run/clientReach.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';
@@ -41,7 +42,7 @@ export function resolveName(cluster: Cluster, from: string, host: string): strin
 /** The node with this port on this machine, whether or not it runs. */
 export function listenerAt({ world }: Cluster, machine: number, port: number): string | undefined {
   return world.plan.programs.find(
-    (each) => each.machine === machine && each.port > 0 && listensOn(each, port),
+    (each) => each.machine === machine && each.port > NO_PORT && listensOn(each, port),
   )?.name;
 }
 

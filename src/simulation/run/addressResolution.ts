@@ -7,6 +7,7 @@ import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { containerAt } from '../../engine/addressTable.ts';
 import { NO_ROUTE, type Route } from '../../engine/routes.ts';
 import type { World } from '../../engine/world.ts';
+import { NO_PORT } from '../../engine/worldPlan.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
@@ -30,7 +31,7 @@ export function nodeAt(
     { host: container ? address : host, port },
     programs[cluster.processByName.get(from)!]!.machine,
   );
-  const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
+  const servers = programs.filter((program) => program.machine === route.machine && program.port > NO_PORT);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];
   return (only ?? servers.find((program) => listensOn(program, route.port)))?.name;

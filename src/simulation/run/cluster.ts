@@ -36,7 +36,7 @@ import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/sc
 import { serverMachineOf, storedValueBytesOf } from '../../domain/scenario/snapshotCosts.ts';
 import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
-import type { Program } from '../../engine/worldPlan.ts';
+import { NO_PORT, type Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
 import { textAsBytes } from '../../util/text/rawBytes.ts';
 import { followVersions } from './currentDeployment.ts';
@@ -372,7 +372,7 @@ function addOperators(
   const host = machines.findIndex(({ name }) => name === HOST_NETWORK);
   if (host >= 0) {
     operators.set(HOST_NETWORK, programs.length);
-    const spec = { port: 0, user: null, password: null };
+    const spec = { port: NO_PORT, user: null, password: null };
     programs.push(operatorProgram(HOST_NETWORK, host, spec));
   }
   return operators;
@@ -380,7 +380,7 @@ function addOperators(
 
 function operatorProgram(at: string, machine: number, spec: OperatorSpec): Program {
   const times = { bootUs: NO_BOOT_TIME, killTeardownUs: NO_BOOT_TIME };
-  return createProgram(OPERATOR_PREFIX + at, machine, 0, operatorBehaviour, spec, times);
+  return createProgram(OPERATOR_PREFIX + at, machine, NO_PORT, operatorBehaviour, spec, times);
 }
 
 function siteLinks(deployment: Scenario['deployment']): Scenario['network']['overrides'] {

@@ -7,6 +7,7 @@ import { givenSentinelCredentials } from '../../domain/scenario/clientCredential
 import { nodesThat } from '../../domain/scenario/nextVersion.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { World } from '../../engine/world.ts';
+import { NO_PORT } from '../../engine/worldPlan.ts';
 import { firstMaster, masterGroupsOf } from './masterGroups.ts';
 
 /** The name under which the next version monitors the same servers. */
@@ -62,7 +63,7 @@ export function restartClient(world: World, index: number): void {
 
 export function replaceClients(world: World): void {
   for (const [index, process] of world.state.processes.entries()) {
-    if (process.port !== 0 || process.isReplaced || !world.plan.programs[index]!.nextSpec) continue;
+    if (process.port !== NO_PORT || process.isReplaced || !world.plan.programs[index]!.nextSpec) continue;
     process.isReplaced = true;
     restartClient(world, index);
   }

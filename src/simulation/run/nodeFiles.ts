@@ -1,4 +1,4 @@
-/** What an operation does to the files of a node that is down. The supervisor does it for a node with a start script. */
+/** Changes the files of a node that is down. If the node has a start script, its supervisor keeps the files. */
 
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
@@ -32,7 +32,8 @@ export function savedConfigOf(cluster: Cluster, node: string): AnyConfig | null 
 
 function setSavedConfig(cluster: Cluster, node: string, config: AnyConfig | null): void {
   const disk = diskOf(cluster, node);
-  Object.assign(disk, 'saved' in disk ? { saved: config } : { config });
+  if ('saved' in disk) disk.saved = config as SentinelDisk['saved'];
+  else disk.config = config as RedisDisk['config'];
 }
 
 /** An ACL file is taken to be lost together with the config file. */
@@ -48,9 +49,13 @@ export function removeContainer(
 ): void {
   if (nodeIn(cluster.scenario.deployment, node) === undefined) return;
   const disk = diskOf(cluster, node);
-  const data = 'rdb' in disk && (losesData ? { rdb: null, aof: null } : { rdb: disk.rdb, aof: disk.aof });
-  if (!supervisorOf(cluster.world)?.remove(node) && losesConfig) revertConfig(cluster, node);
-  Object.assign(disk, data);
+  const { rdb, aof } = 'rdb' in disk && !losesData ? disk : { rdb: null, aof: null };
+  const isScripted = supervisorOf(cluster.world)?.remove(node);
+  if (!isScripted && losesConfig) revertConfig(cluster, node);
+  if (!('rdb' in disk)) return;
+  // `losesData` alone decides on the data files, even if the supervisor has just cleared them.
+  disk.rdb = rdb;
+  disk.aof = aof;
 }
 
 /** Gives a node the files that it has before its first start. */
@@ -95,7 +100,8 @@ export function replaceNode(cluster: Cluster, node: string): void {
   if (replacement.losesConfig || changedSettings(before, after).includes('users'))
     diskOf(cluster, node).users = undefined;
   const saved = replacement.losesConfig ? null : savedConfigOf(cluster, node);
-  // A new container finds the file as it was, so its changes are on the command line, which overrides all but a login.
+  // A recreated container keeps its writable config file, so the new settings can only come from its command line.
+  // They override the saved ones, except for the login.
   const isOnCommandLine =
     platformOf(scenario.deployment) === 'containers' &&
     !replacement.keepsContainer &&

@@ -135,7 +135,7 @@ function resolveWord({ cluster, recorder }: SimulationContext, word: string): re
       return node === undefined ? [] : [node];
     }
     default:
-      // `cluster.app` can take the name of a host during a run.
+      // A name such as `host-1` means the application, if `cluster.app` has given it to one during the run.
       if (NUMBERED_HOST.test(word) && cluster.processByName.has(word)) return [word];
       return groupsOf(cluster.scenario.deployment).get(word) ?? [word];
   }

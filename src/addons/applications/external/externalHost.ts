@@ -13,7 +13,7 @@ import type {
   KeepAlive,
 } from '../../../../models/process.ts';
 import type { World } from '../../../engine/world.ts';
-import type { Program } from '../../../engine/worldPlan.ts';
+import { NO_PORT, type Program } from '../../../engine/worldPlan.ts';
 
 /** Called while the world handles an event, so a listener must not call into the world. */
 export interface ConnectionListener {
@@ -75,7 +75,7 @@ export function externalProgram(machine: number): Program {
   return {
     name: `external@${machine}`,
     machine,
-    port: 0,
+    port: NO_PORT,
     behaviour: externalBehaviour(listeners),
     spec: listeners,
     bootUs: NO_TIME,

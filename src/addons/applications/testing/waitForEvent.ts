@@ -43,7 +43,9 @@ export function subscribe(
   const listen = (raw: SimulationEvent): void => {
     if (!names.includes(raw.event)) return;
     const event = events.read(raw);
-    loop.queue(() => awaitedEvents.has(wait) && handler(event, raw));
+    loop.queue(() => {
+      if (awaitedEvents.has(wait)) handler(event, raw);
+    });
   };
   awaitedEvents.add(wait);
   simulation.bus.on('announce', listen);

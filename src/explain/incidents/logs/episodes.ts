@@ -90,7 +90,9 @@ function episodesOf(view: LogView, node: string): Episode[] {
   let pending: RunEvent[] = [];
   const close = (episode: Episode | undefined, each: RunEvent) => {
     if (episode === undefined) return;
-    Object.assign(episode, { end: 'reset', endT: each.t }).events.push(each);
+    episode.end = 'reset';
+    episode.endT = each.t;
+    episode.events.push(each);
     open.delete(episode.master);
   };
   for (const each of view.eventsByNode.get(node) ?? []) {

@@ -23,7 +23,7 @@ import { commandAsBytes } from '../../../domain/resp/byteStrings.ts';
 import { DEFAULT_CONDITIONS } from '../../../domain/scenario/defaults.ts';
 import { NO_ROUTE } from '../../../engine/routes.ts';
 import { World } from '../../../engine/world.ts';
-import type { Program, WorldPlan } from '../../../engine/worldPlan.ts';
+import { NO_PORT, type Program, type WorldPlan } from '../../../engine/worldPlan.ts';
 import { createWorldState } from '../../../engine/worldState.ts';
 import type { Container } from '../container.ts';
 import type { ScriptQuery } from '../shell/scriptHost.ts';
@@ -103,9 +103,9 @@ export class StartupWorld {
       programs: this.#machines.map(({ placement }, machine) => ({
         name: `redis-cli@${placement.machine}`,
         machine,
-        port: 0,
+        port: NO_PORT,
         behaviour: operatorBehaviour,
-        spec: { port: 0, user: null, password: null },
+        spec: { port: NO_PORT, user: null, password: null },
         bootUs: NO_TIME,
         killTeardownUs: NO_TIME,
       })),

@@ -29,8 +29,8 @@ function patchCallbackTimers(owner: object): void {
   for (const name of ['clearTimeout', 'clearInterval']) {
     intercept(owner, name, (original, self, args) => {
       const timer = findVirtualTimeout(args[0]);
-      if (timer !== undefined) return void timer.close();
-      return Reflect.apply(simulatedContext() === undefined ? original : real.clearTimeout, self, args);
+      if (timer !== undefined) timer.close();
+      else Reflect.apply(simulatedContext() === undefined ? original : real.clearTimeout, self, args);
     });
   }
   patch(owner, 'setImmediate', ({ run }, callback, ...args) => {

@@ -44,7 +44,7 @@ export function isRunnerTimer(): boolean {
 /** Call it in the `init` hook, which runs for a new timer and again when Node restarts a finished one. */
 export function adoptTimeout(timeout: NodeTimeout, loop: VirtualLoop): void {
   const { _onTimeout, _idleTimeout, _timerArgs } = timeout;
-  // The timer was cleared after it had fired, and then refreshed.
+  // A timer has no callback if it was cleared after it had fired, and then refreshed.
   if (!_onTimeout) return;
   const scope = new AsyncResource('sentinelsim.timer');
   const refreshRealTimer = () => Object.getPrototypeOf(timeout).refresh.call(timeout);
@@ -65,7 +65,7 @@ export function adoptTimeout(timeout: NodeTimeout, loop: VirtualLoop): void {
     loop.after(Math.trunc(_idleTimeout) * 1000, fire, isCancelled);
     return timeout;
   };
-  // The real timer must not fire, and Node has already scheduled one that it reuses.
+  // The real timer gets the longest delay, so that it never fires. Node has already scheduled it, so it is refreshed.
   timeout._idleTimeout = MAX_DELAY_MS;
   refreshRealTimer();
   timeout.refresh = () => (isAdopted() ? start() : refreshRealTimer());

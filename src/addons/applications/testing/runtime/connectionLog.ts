@@ -95,7 +95,7 @@ export class ConnectionLog {
     }
     const sent = this.unanswered.shift();
     const command = sent?.name;
-    // A client greets with commands that old servers refuse.
+    // Errors of CLIENT and HELLO do not count: clients send them on connecting, and old servers refuse them.
     const isRefused = message.kind === 'error' && command !== 'CLIENT' && command !== 'HELLO';
     if (isRefused || nowUs - (sent?.sentUs ?? nowUs) > MIN_GAP_US) this.failedAtUs.push(nowUs);
     if (message.kind !== 'error') this.servedAtUs = nowUs;

@@ -4,7 +4,7 @@ import type { SimulatedContext } from './context.ts';
 import { readError } from './socketErrors.ts';
 import { type Done, type SocketAddresses, VirtualSocket } from './virtualSocket.ts';
 
-/** Not zero, so that the clock advances under a loop of requests. One on a new connection then takes 1 ms. */
+/** The delay in each direction. It is not zero, so that a loop of requests advances the clock. */
 const LATENCY_US = 250;
 /** A write waits while the peer has this much left to read. */
 const BUFFER_BYTES = 1 << 20;
@@ -33,7 +33,10 @@ export class LoopbackSocket extends VirtualSocket {
       const peer = accept();
       if (peer instanceof LoopbackSocket) [this.#peer, peer.#peer] = [peer, this];
       this.#later(() => {
-        if (!(peer instanceof LoopbackSocket)) return void this.socket.destroy(peer);
+        if (!(peer instanceof LoopbackSocket)) {
+          this.socket.destroy(peer);
+          return;
+        }
         this.establish(addresses);
         this.emitConnect();
       });

@@ -21,7 +21,7 @@ export function failOnModelGaps(run: RunningTest, allowed: readonly string[]): v
         'A real server would act differently, so this run proves nothing.\n' +
         `Fix: test that code against a real server. If the test does not depend on it, set { allowUnsimulated: ['${name}'] }.`,
     );
-    // The world is in the middle of an event.
+    // The failure is queued, because the simulation is still handling the command's event.
     run.loop.queue(() => run.fail(error));
   });
 }

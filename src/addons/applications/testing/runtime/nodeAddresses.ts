@@ -2,6 +2,7 @@
 
 import { type HostPort, isNumeric, LOOPBACK, leadsBack } from '../../../../../models/network/address.ts';
 import { isTlsPort, servicePortOf } from '../../../../../models/tls.ts';
+import { NO_PORT } from '../../../../engine/worldPlan.ts';
 import type { ExternalHost } from '../../external/externalHost.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
 
@@ -33,16 +34,20 @@ export class NodeAddresses {
   }
 
   /** Where a connection goes. A port that is published on `localhost` leads to its node. */
-  targetOf(from: ExternalHost, asked: HostPort, usesTls: boolean): HostPort {
-    const nodeAt = ({ host, port }: HostPort) => this.#external.nodeAt(from, host, port);
-    const target = nodeAt(asked) === null ? (this.#forwarded(from, asked) ?? asked) : asked;
+  targetOf(from: ExternalHost, asked: HostPort): HostPort {
+    if (this.#external.nodeAt(from, asked.host, asked.port) !== null) return asked;
+    return this.#forwarded(from, asked) ?? asked;
+  }
+
+  /** True for a server's additional TLS port. A test may leave TLS off for the ports that Sentinel reports. */
+  requiresTls(from: ExternalHost, { host, port }: HostPort): boolean {
     const { redis } = this.#external.simulation.cluster.scenario.deployment;
-    // A test may leave TLS off for the ports that Sentinel reports, but not for an additional TLS port.
-    const needsTls = redis.some(
+    return redis.some(
       ({ name, config }) =>
-        isTlsPort(config, target.port) && servicePortOf(config) !== target.port && name === nodeAt(target),
+        isTlsPort(config, port) &&
+        servicePortOf(config) !== port &&
+        name === this.#external.nodeAt(from, host, port),
     );
-    return needsTls && !usesTls ? { ...target, port: 0 } : target;
   }
 
   #forwarded(from: ExternalHost, asked: HostPort): HostPort | null {
@@ -88,7 +93,7 @@ export class NodeAddresses {
       .filter((service) => service.clusterIp === host || named.includes(service))
       .flatMap(({ clusterIp, machines, ports }) => {
         const listening = plan.programs
-          .filter(({ machine, port }) => port > 0 && machines.includes(machine))
+          .filter(({ machine, port }) => port > NO_PORT && machines.includes(machine))
           .map(({ port }) => port);
         if (clusterIp === null) return listening;
         return ports.filter(({ targetPort }) => listening.includes(targetPort)).map(({ port }) => port);

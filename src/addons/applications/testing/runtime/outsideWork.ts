@@ -14,7 +14,7 @@ import { isConnectedToServer } from './waitReport.ts';
 
 /** Shorter than the default time-out of test runners. */
 const PATIENCE_MS = 2000;
-/** A shorter wait is a normal round trip, which the real work does not skip: simulating it takes real time too. */
+/** The longest wait that counts as a normal round trip. It is not skipped time: simulating it takes real time too. */
 const ROUND_TRIP_US = 5000;
 
 const CALL_FROM_BODY =
@@ -85,7 +85,7 @@ export class OutsideWork {
     return false;
   }
 
-  /** A client cannot connect while the clock stands still. Whether the work waits for that is unknown. */
+  /** Clients cannot connect while the clock is stopped. This only warns, because the work may not need a client. */
   warnIfDisconnected(): void {
     const run = this.#run;
     if (run.isOver || !this.isRunning || run.connections.length === 0 || isConnectedToServer(run)) return;
@@ -126,7 +126,7 @@ export class OutsideWork {
       }
       stepUs = Math.min(stepUs, leftUs);
     }
-    // A deadline can also be a comparison with Date.now(), or an earlier timer.
+    // Warn even without a known timer: the work may compare with Date.now(), or have started its timer earlier.
     if (this.#skippedUs >= SECOND_US)
       this.#warn(
         'Work in cluster.outside() has waited over 1 s of virtual time for Redis. Its own clock is real, and has missed that time.',

@@ -21,7 +21,7 @@ export const real = processWide('timers', () => ({
   nextTick: realProcess.nextTick,
 }));
 
-/** Calls `act` in exactly the context in which `scope` was created, which the patched method does not. */
+/** Calls `act` in the context in which `scope` was created. The patched method would keep the caller's simulation. */
 export function runInScope(scope: AsyncResource, act: () => void): void {
   real.runInAsyncScope.call(scope, act);
 }

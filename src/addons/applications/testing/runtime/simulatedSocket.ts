@@ -5,6 +5,7 @@ import type { Push, Reply } from '../../../../../models/commands.ts';
 import type { HostPort } from '../../../../../models/network/address.ts';
 import type { CloseReason, ConnectFailure } from '../../../../../models/process.ts';
 import { RespConnection } from '../../../../domain/resp/respConnection.ts';
+import { NO_PORT } from '../../../../engine/worldPlan.ts';
 import { SECOND_US, toMs } from '../../../../util/time.ts';
 import type { ExternalConnection } from '../../external/externalHost.ts';
 import { ConnectionLog, commandName } from './connectionLog.ts';
@@ -35,7 +36,9 @@ export class SimulatedSocket extends VirtualSocket {
     const { run, hostName } = context;
     const asked = { host: options.host || 'localhost', port: Number(options.port) };
     const tls = 'encrypted' in socket;
-    const target = run.addresses.targetOf(context.host, asked, tls);
+    const reached = run.addresses.targetOf(context.host, asked);
+    const isRefused = !tls && run.addresses.requiresTls(context.host, reached);
+    const target = isRefused ? { ...reached, port: NO_PORT } : reached;
     const node = run.external.nodeAt(context.host, target.host, target.port);
     const to = `${asked.host}:${asked.port}`;
     this.#log = new ConnectionLog({ host: hostName, to, node, tls, openedAt: this.#nowMs });
@@ -132,7 +135,7 @@ export class SimulatedSocket extends VirtualSocket {
     done();
   }
 
-  /** What a finished run still writes is dropped. Anyone else who uses its client is told. */
+  /** A write after the run has ended is dropped if it comes from that run's code. Other code gets an error. */
   protected override onLateWrite(done: Done): void {
     const writer = simulatedContext()?.run;
     if (writer === this.context.run) return;

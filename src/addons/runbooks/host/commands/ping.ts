@@ -1,3 +1,4 @@
+import { NO_PORT } from '../../../../engine/worldPlan.ts';
 import { nodeAt } from '../../../../simulation/run/addressResolution.ts';
 import { secondsToUs } from '../containers/dockerRuntime.ts';
 import type { DockerHost } from '../dockerHost.ts';
@@ -18,7 +19,7 @@ export const ping =
     const { cluster } = host.runtime.simulation;
     const resolverNode = sourceNode() ?? host.runtime.deployment.redis[0]!.name;
     const address = cluster.world.state.names.get(name) ?? name;
-    const node = nodeAt(cluster, { host: name, port: 0 }, resolverNode);
+    const node = nodeAt(cluster, { host: name, port: NO_PORT }, resolverNode);
     const isNodeUp = node !== undefined && host.runtime.isUp(node);
     const container = host.runtime.containers.find(
       (each) => each.place.names.includes(name) || each.name === name,

@@ -226,10 +226,14 @@ export class ScriptShell implements Shell {
     return status;
   }
 
-  executeStatement = (statement: Statement): Promise<number> =>
-    this.#observer
-      ?.observe(statement, this.state.env, this.process.streams, () => this.#runStatement(statement))
-      .then((status) => Object.assign(this.state, { status }).status) ?? this.#runStatement(statement);
+  executeStatement = (statement: Statement): Promise<number> => {
+    const run = () => this.#runStatement(statement);
+    if (!this.#observer) return run();
+    return this.#observer.observe(statement, this.state.env, this.process.streams, run).then((status) => {
+      this.state.status = status;
+      return status;
+    });
+  };
 
   async #runStatement(statement: Statement): Promise<number> {
     const { state, process } = this;

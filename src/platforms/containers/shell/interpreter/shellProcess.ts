@@ -323,7 +323,8 @@ export function sessionOf(host: ScriptHost): ShellSession {
       const process = new BashProcess(host, { ...call, folder: this.folder }, null);
       const state = previous ?? initialState(process);
       // An option such as `set -e` in one block of a document is not meant for the next.
-      previous = Object.assign(state, { options: new Set(), cwd: this.folder });
+      Object.assign(state, { options: new Set(), cwd: this.folder });
+      previous = state;
       for (const [name, value] of exported.set('PWD', this.folder)) {
         state.env.set(name, value);
         addAttributes(state, name, 'x');

@@ -174,7 +174,8 @@ class AwkCompiler extends Scanner {
       state.output[stream] += isFormatted
         ? format(values)
         : values.map(textOf).join(state.text('OFS')) + state.text('ORS');
-      return void checkLength(state.output[stream].length);
+      checkLength(state.output[stream].length);
+      return undefined;
     };
   }
 
