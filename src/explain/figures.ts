@@ -44,7 +44,7 @@ const FIGURES = {
   spoiltFailover: {
     label: 'next failover',
     unit: 'count',
-    format: (count) => (count > 0 ? 'spoilt' : 'intact'),
+    format: (count) => (count > 0 ? 'degraded' : 'not degraded'),
   },
   failedNextCrash: {
     label: 'next crash',

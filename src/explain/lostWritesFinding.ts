@@ -1,4 +1,5 @@
 /** Explains why acknowledged writes are missing on the final master, and which event discarded their last copy. */
+import { shownNameOf } from '../domain/metrics/countedLoss.ts';
 import type { LostWrite, WriteCopy, WriteTrace } from '../domain/runResult/lostWrites.ts';
 import { lossTextsOf } from '../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../domain/runResult/runDocument.ts';
@@ -20,7 +21,7 @@ export function lostWritesFindings(evidence: RunEvidence, client: RunClient): Fi
     {
       kind: 'lost-writes',
       subject: client.name,
-      title: `${client.name} lost ${pluralize(lost.count, 'acknowledged write')}`,
+      title: `${shownNameOf(client.name, [client])} lost ${pluralize(lost.count, 'acknowledged write')}`,
       at: lost.first ?? 0,
       until: lostWrites?.at(-1)?.t ?? lost.last,
       steps: withImportance('high', steps),

@@ -131,7 +131,9 @@ test.each(['run', 'explain', 'test --runs 1'])(
 
 test('random partitions beside a --fault lose the writes of a client beside the master', async () => {
   const question = '--fault "crash sentinel-1 for 1s" --faults partition --require "lostWrites atMost 5"';
-  expect(flat(await cli(`test example:basic ${question} --runs 10`))).toMatch(/^FAIL .*neighbour/);
+  expect(flat(await cli(`test example:basic ${question} --runs 10`))).toMatch(
+    /^FAIL .*writes of the master-side client/,
+  );
 });
 
 test('test names the faults that its thresholds add to --fault', async () => {

@@ -182,6 +182,6 @@ export function otherSeedsLines({ otherEndings }: Pick<ReportContext, 'otherEndi
   const { count, tried, seed, text } = endings;
   return labelledText(
     'Seeds',
-    `${count} of ${pluralize(tried, 'other seed')} ${count === 1 ? 'ends' : 'end'} otherwise. With --seed ${seed}: ${text}.`,
+    `${count} of ${pluralize(tried, 'other seed')} ${count === 1 ? 'has' : 'have'} a different outcome. With --seed ${seed}: ${text}.`,
   );
 }

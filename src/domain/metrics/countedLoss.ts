@@ -43,9 +43,17 @@ function namesText(names: readonly string[]): string {
   return names.length > MAX_NAMED_CLIENTS ? pluralize(names.length, 'client') : formatList(names);
 }
 
+/** `test` names its master-side client `neighbour`, or `neighbour-MASTER`. Reports use the term instead. */
+export function shownNameOf(name: string, clients: readonly RunClient[]): string {
+  if (!clients.some((each) => each.name === name && each.measuresLossOnly)) return name;
+  return name
+    .replace(/^neighbour$/, 'the master-side client')
+    .replace(/^neighbour-/, 'the master-side client of ');
+}
+
 /** Such as " of app", to follow "writes". Empty if there is no name to give. */
 export function whoseLossText(clients: readonly RunClient[]): string {
-  const losing = losingClientsOf(clients);
+  const losing = losingClientsOf(clients).map((name) => shownNameOf(name, clients));
   return losing.length === 0 ? '' : ` of ${namesText(losing)}`;
 }
 
@@ -53,7 +61,7 @@ export function whoseLossText(clients: readonly RunClient[]): string {
 export function whoseLossInHeadline(clients: readonly RunClient[]): string {
   const added = new Set(clients.filter(({ measuresLossOnly }) => measuresLossOnly).map(({ name }) => name));
   const describe = (name: string): string =>
-    added.has(name) ? `${name} (an extra client on the master's host)` : name;
+    added.has(name) ? `${shownNameOf(name, clients)} (an extra client on the master's host)` : name;
   const losing = losingClientsOf(clients).map(describe);
   return losing.length === 0 ? '' : ` of ${namesText(losing)}`;
 }

@@ -157,7 +157,7 @@ export function comparisonSentences(variants: readonly FaultVariant[]): string[]
 
 function endingText({ otherEndings, seeds }: FaultVariant): string {
   const { count, seed, text } = otherEndings!;
-  const verb = count === 1 ? 'ends otherwise' : 'end otherwise, at worst';
+  const verb = count === 1 ? 'has a different outcome' : 'have a different outcome, at worst';
   return `${count} of ${seeds} runs ${verb}: ${text} (--seed ${seed}).`;
 }
 

@@ -81,11 +81,11 @@ export function losingClientsText({ check, counterexample }: SearchFinding): str
   const names = losingClientsOf(clients);
   if (names.length === 0) return '';
   const plan = prepared.scenario.clients.find(({ name }) => name === names[0]);
-  if (names.length === 1 && plan?.followsMaster) return `; master-side client "${plan.name}"`;
+  if (names.length === 1 && plan?.followsMaster) return '; writes of the master-side client';
   return `; writes${whoseLossText(clients)}`;
 }
 
-/** Such as " (writes of neighbour)", if the run's figure is the loss of a client that only measures loss. */
+/** Such as " (writes of the master-side client)", if the run's figure is the loss of a client that only measures loss. */
 export function measuringClientText(
   { name, requirement }: Check,
   run: { readonly index: number; readonly value?: number | undefined } | null | undefined,

@@ -135,9 +135,7 @@ function footerOf(
     isBrief,
     alsoAssumes: [
       ...unreadOptionItems(base.scenario),
-      ...(isBrief
-        ? []
-        : [...(localClient ? [`"${localClient.name}" is the master-side client, ${place}`] : []), method]),
+      ...(isBrief ? [] : [...(localClient ? [`a master-side client writes ${place}`] : []), method]),
     ],
     dependence: timingDependence,
     next,
