@@ -4,32 +4,30 @@ import { LISTED_FAULTS } from '../../src/domain/scenario/faultTable.ts';
 import { WRITE_CONDITIONS } from '../../src/simulation/conditions/writeConditions.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
-const PAGE = new URL('../../docs/reference/fixes.md', import.meta.url);
+const PAGE = new URL('../../docs/reference/downtime.md', import.meta.url);
 const HEADINGS = {
   always: 'The client',
   failover: 'While the master must be replaced',
   serving: 'While the master serves',
 };
 
-/** The last column is written by hand. */
-function rowOf({ name, text, settings = [], timers = [] }, page) {
+function rowOf({ name, text, settings = [], timers = [] }) {
   const names = [...timers.map((each) => each.name), ...settings].map((each) => `\`${each}\``);
-  const row = page.split('\n').find((line) => line.startsWith(`| \`${name}\` |`));
-  return `| \`${name}\` | ${text} | ${names.join(', ')} |${row?.split('|').at(-2) ?? '  '}|`;
+  return `| \`${name}\` | ${text} | ${names.join(', ')} |`;
 }
 
 test('the manual lists the conditions for a write', () => {
   const page = readFileSync(PAGE, 'utf8');
-  const [old] = /(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s.exec(page);
+  const [old] = /(?<=## The conditions\n\n).*/s.exec(page);
   const lines = Object.entries(WRITE_CONDITIONS).flatMap(([group, rows]) => [
-    `#### ${HEADINGS[group]}`,
+    `### ${HEADINGS[group]}`,
     '',
-    '| name | a write waits because | settings | what else may help |',
-    '|---|---|---|---|',
-    ...rows.map((row) => rowOf(row, old)),
+    '| name | a write waits because | settings |',
+    '|---|---|---|',
+    ...rows.map(rowOf),
     '',
   ]);
-  expectGoldenFile(PAGE, page.replace(old, `${lines.join('\n')}\n`));
+  expectGoldenFile(PAGE, page.replace(old, lines.join('\n')));
 });
 
 test('the what-if guide names each fault of --help', () => {

@@ -26,6 +26,10 @@ function propertyTable(properties: readonly Property[]): string[] {
 
 const declared = new Map(catalogue.flatMap(preconditionsOf).map(({ name, text }) => [name, text]));
 
+const violated = catalogue.filter(({ holds }) => !holds);
+const stepChecks = catalogue.filter((property) => property.holds && !guarantees.includes(property));
+const tabulated = new Set([...guarantees, ...violated].flatMap(preconditionsOf).map(({ name }) => name));
+
 const CATALOGUE_TABLES = [
   '## Guarantees',
   '',
@@ -35,13 +39,13 @@ const CATALOGUE_TABLES = [
   '',
   '## Properties that real Sentinel violates',
   '',
-  ...propertyTable(catalogue.filter(({ holds }) => !holds)),
+  ...propertyTable(violated),
   '',
   '## Checks of single steps',
   '',
-  'These show that the models follow the protocols, and that the simulator is deterministic.',
+  'These show that the models follow the protocols, and that the simulator is deterministic. `--about` gives the statement, limit and preconditions of each.',
   '',
-  ...propertyTable(catalogue.filter((property) => property.holds && !guarantees.includes(property))),
+  `${stepChecks.map(({ name }) => `\`${name}\``).join(', ')}.`,
   '',
   '## Preconditions',
   '',
@@ -49,7 +53,7 @@ const CATALOGUE_TABLES = [
   '',
   '| Precondition | Meaning |',
   '|---|---|',
-  ...[...declared].map(([name, text]) => `| ${name} | ${text} |`),
+  ...[...declared].filter(([name]) => tabulated.has(name)).map(([name, text]) => `| ${name} | ${text} |`),
   '',
   'A property of your own can name one of these as its `precondition`:',
   '',
@@ -59,7 +63,7 @@ const CATALOGUE_TABLES = [
   '',
 ].join('\n');
 
-test('docs/reference/properties.md lists every property with its preconditions (UPDATE_GOLDEN=1 regenerates it)', () => {
+test('docs/reference/properties.md lists every property (UPDATE_GOLDEN=1 regenerates it)', () => {
   const [introduction, rest] = page.split(BEGIN);
   const expected = `${introduction}${BEGIN}${CATALOGUE_TABLES}${rest!.slice(rest!.indexOf(END))}`;
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, expected);

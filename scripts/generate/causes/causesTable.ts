@@ -15,7 +15,7 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>
   [row(head), row(head.map(() => '---')), ...rows.map(row)].join('\n');
 
 function causeRow(cause: Cause): string[] {
-  const { id, title, fix, notSimulated } = cause;
+  const { id, title, notSimulated } = cause;
   const proofs = LOG_SIGNATURES.filter((each) => 'cause' in each && each.cause === cause).map(
     ({ shows }) => shows,
   );
@@ -23,7 +23,6 @@ function causeRow(cause: Cause): string[] {
     notSimulated === undefined ? `[${code(id)}](../../examples/causes/${id}.yaml)` : code(id),
     `${capitalize(title)}.`,
     proofs.join('; '),
-    fix,
   ];
 }
 
@@ -32,7 +31,7 @@ export function withCausesTable(page: string): string {
   const topics = Object.entries(CAUSES_BY_TOPIC).flatMap(([topic, causes]) => [
     `### ${topic}`,
     table(
-      ['cause', 'meaning', 'certain if the log shows', 'fix'],
+      ['cause', 'meaning', 'certain if the log shows'],
       causes.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map(causeRow),
     ),
   ]);

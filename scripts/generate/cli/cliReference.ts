@@ -57,14 +57,9 @@ function helpParagraphs(command: Command): string[] {
 
 const textBlock = (text: string) => `\`\`\`text\n${text}\n\`\`\``;
 
-/** The lists that the help of several commands repeats, by their first words. */
-const SHARED_LISTS = ['Built-in targets', 'Settings for', 'Faults for', 'Thresholds for'];
-
-/** Takes them from the help of `test`, which has the most thresholds. */
-function sharedLists(commands: readonly Command[]): string {
-  return helpParagraphs(commands.find((command) => command.name() === 'test')!)
-    .filter((paragraph) => SHARED_LISTS.some((start) => paragraph.startsWith(start)))
-    .join('\n\n');
+function builtInTargets(commands: readonly Command[]): string {
+  const paragraphs = helpParagraphs(commands.find((command) => command.name() === 'test')!);
+  return paragraphs.find((paragraph) => paragraph.startsWith('Built-in targets'))!;
 }
 
 function commandSection(command: Command, isShared: (row: readonly string[]) => boolean): string[] {
@@ -113,7 +108,8 @@ export function cliReference(): string {
     table(['Option', 'Meaning'], sharedRows),
     '`--file`, `--set` and `--hosts` apply to a deployment. A scenario sets them under its `deployment` key ([Scenario files](scenarios.md)).',
     '## Targets, settings, faults and thresholds',
-    textBlock(sharedLists(commands)),
+    'Other pages list the [targets](../inputs.md), the [settings](../what-if.md#change-a-setting-or-the-layout) of `--change`, the [faults](../what-if.md#try-one-fault) of `--fault` and the [thresholds](checks.md#thresholds) of `--require`. So does `sentinelsim test --help`.',
+    textBlock(builtInTargets(commands)),
     ...commands.flatMap((command) => commandSection(command, isShared)),
   ];
   return `${sections.filter((section) => section !== '').join('\n\n')}\n`;

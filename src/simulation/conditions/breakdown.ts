@@ -19,7 +19,7 @@ import { conditionNamed, unmetConditionOf } from './writeConditions.ts';
 import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
 
 export interface DowntimePart {
-  /** Its name in docs/reference/fixes.md. */
+  /** Its name in docs/reference/downtime.md. */
   readonly condition: string;
   readonly text: string;
   readonly ms: number;

@@ -1,6 +1,6 @@
 /**
  * The conditions for a write. An instant of an outage belongs to the first that is not met. What waiting cannot cure
- * comes before the timers. The conditions in docs/reference/fixes.md are generated from this table.
+ * comes before the timers. The conditions in docs/reference/downtime.md are generated from this table.
  */
 
 import { processOf } from '../run/nodeRoles.ts';

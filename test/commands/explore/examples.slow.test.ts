@@ -20,7 +20,7 @@ function documentedAnswer(text: string): string {
 }
 
 test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
-  '%s is a valid study, and docs/reference/studies.md lists its question and result',
+  '%s is a valid study that states its result, and docs/reference/studies.md lists its question',
   (name) => {
     const path = join(FOLDER, name);
     const { question, variants } = studyOf(path);
@@ -28,6 +28,5 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
     const answer = documentedAnswer(readFileSync(path, 'utf8'));
     expect(answer).not.toBe('');
     expect(INDEX).toContain(`[${question}](../../${path})`);
-    expect(INDEX).toContain(answer);
   },
 );

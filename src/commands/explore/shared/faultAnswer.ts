@@ -33,7 +33,7 @@ export interface RunFigure extends Pick<WorstFigure, 'value' | 'isLowerBound'> {
 }
 
 export interface FigurePart {
-  /** Of a downtime: its name in docs/reference/fixes.md. */
+  /** Of a downtime: its name in docs/reference/downtime.md. */
   readonly condition?: string;
   readonly text: string;
   readonly value: number;
