@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { harmText } from '../../../src/diagnosis/harmText.ts';
-import { lostWritesClause } from '../../../src/domain/metrics/countedLoss.ts';
+import { lostWritesClause, whoseLossText } from '../../../src/domain/metrics/countedLoss.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';
 import { summaryOf } from '../../../src/library/runSummary.ts';
@@ -116,4 +116,12 @@ test('writes resume in a random run, although its pinned client stays on the old
   const { document } = simulate({ ...prepared, scenario: { ...prepared.scenario, clients } }, 1);
   expect(document.clients[1].hasOpenOutage).toBe(true);
   expect(summaryOf(document).writesResumed).toBe(true);
+});
+
+test.each([
+  ['neighbour', LOSS_ONLY, ' of the master-side client'],
+  ['neighbour-orders', LOSS_ONLY, ' of the master-side client of orders'],
+  ['neighbour', {}, ' of neighbour'],
+])('the loss of %s with %o is that%s', (name, more, text) => {
+  expect(whoseLossText([client('app', 0), client(name, 30, more)])).toBe(text);
 });
