@@ -81,7 +81,7 @@ export function losingClientsText({ check, counterexample }: SearchFinding): str
   const names = losingClientsOf(clients);
   if (names.length === 0) return '';
   const plan = prepared.scenario.clients.find(({ name }) => name === names[0]);
-  if (names.length === 1 && plan?.followsMaster) return '; writes of the master-side client';
+  if (names.length === 1 && plan?.followsMaster) return '; master-side client';
   return `; writes${whoseLossText(clients)}`;
 }
 
