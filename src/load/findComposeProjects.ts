@@ -156,7 +156,7 @@ export function findComposeProjects(folders: readonly RepositoryFolder[]): reado
   const all = folders.flatMap(({ yamlFiles }) => yamlFiles.flatMap(asComposeFile));
   const mentions = ({ text }: YamlFile) => Number(SENTINEL_MENTION.test(text));
   const files = all.sort((a, b) => mentions(b) - mentions(a)).slice(0, FILES_MAX);
-  const parents = new Set(files.map(({ path }) => resolve(path, '..')));
+  const parents = new Set(files.map(({ path }) => resolve(path, '../..')));
   const sites = folders
     .filter(({ path }) => parents.has(resolve(path)))
     .flatMap(({ path }) => {

@@ -43,7 +43,7 @@ function chartsWithRedis(folders: readonly RepositoryFolder[]): readonly string[
 }
 
 const topChartOf = (chart: string): string =>
-  isSubchart(chart) ? topChartOf(join(chart, '..')) : join(chart);
+  isSubchart(chart) ? topChartOf(join(chart, '../..')) : join(chart);
 
 export const HELM_VALUES = 'Helm values';
 

@@ -37,7 +37,7 @@ function filesIn(folder: string): readonly string[] {
 /** The Dockerfiles that copy the config file of one of these nodes, in its folder or the one above. */
 export function dockerfilesOf({ redis, sentinels }: DeploymentDraft): readonly string[] {
   return [...redis, ...sentinels].flatMap(({ node: { at } }) =>
-    [dirname(at.file), join(at.file, '..')]
+    [dirname(at.file), join(at.file, '../..')]
       .flatMap(filesIn)
       .filter((path) => DOCKERFILE.test(basename(path)) && copies(path, at.file)),
   );

@@ -30,7 +30,7 @@ export async function ensureLabIsBuilt(
   output: Output,
   interrupted?: AbortSignal,
 ): Promise<void> {
-  const checkout = new URL('../../commands/', labFolder);
+  const checkout = new URL('../../', labFolder);
   if (existsSync(new URL('index.html', labFolder)) || !existsSync(new URL(BUILD_SCRIPT, checkout))) return;
   printToStderr(output, 'Building the lab for its first use …');
   try {
