@@ -101,14 +101,22 @@ export function assertWithinLimits(prepared: PreparedRun): void {
   refuse(prepared, prepared.isDeployment && exceeded.key === 'clients' ? { ...exceeded, hint } : exceeded);
 }
 
-/** @throws InputError at the line of a timer that is too long to wait for. A topology's own timeline may end before it. */
+/**
+ * @throws InputError at the line of a timer that is too long to wait for, if no quorum is reached without it.
+ * A topology's own timeline may end before it.
+ */
 export function assertTimersFit({ deployment, durationUs }: Scenario): void {
   const name = 'down-after-milliseconds';
   const waitUs = isTopology(deployment) ? durationUs : Number.POSITIVE_INFINITY;
+  const limitMs = LIMITS.downAfterHours * HOUR_MS;
+  const prompt = deployment.sentinels
+    .flatMap(({ config }) => config.masters)
+    .filter((each) => each.downAfterMs <= limitMs);
   for (const node of deployment.sentinels) {
-    const master = node.config.masters.find(
-      ({ downAfterMs }) => downAfterMs > LIMITS.downAfterHours * HOUR_MS && 1000 * downAfterMs <= waitUs,
-    );
+    const master = node.config.masters.find(({ name, quorum, downAfterMs }) => {
+      if (downAfterMs <= limitMs || 1000 * downAfterMs > waitUs) return false;
+      return prompt.filter((each) => each.name === name).length < quorum;
+    });
     if (master === undefined) continue;
     const at = lineOf(node, name, master.name) ?? node.at;
     const message = `${name} ${master.downAfterMs} of ${node.name} is too long to simulate`;
