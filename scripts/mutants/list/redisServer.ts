@@ -134,7 +134,7 @@ const clients = mutantsOf('redis/clients.ts', [
 const configuration = mutantsOf('redis/config/configRewrite.ts', [
   {
     id: 'rewrite-changes-no-file',
-    find: 'state.disk.config = cloneRedisConfig(state.config);',
+    find: 'state.disk.config = { ...cloneRedisConfig(state.config), users: state.deployedUsers ?? state.config.users };',
     replace: '',
     rule: 'R-ROLE-6',
     wrong: 'CONFIG REWRITE writes nothing, so a restart returns to the old role',
