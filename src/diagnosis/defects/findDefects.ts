@@ -22,9 +22,10 @@ import type { Revision } from '../remedies/revision.ts';
 import { revisionOfRun } from '../remedies/revisionOfRun.ts';
 import type { ReplayedRun } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
-import { NO_DEFECTS } from './defect.ts';
+import { defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { Suspect } from './fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from './fileSuspects.ts';
+import { layoutFindingOf } from './missingVotes.ts';
 import { type ProvenDefect, provenDefectsOf } from './provenDefects.ts';
 import { timelineSuspectsOf } from './timelineSuspects.ts';
 
@@ -192,6 +193,13 @@ function replayedDefectsOf(
   return firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, proven));
 }
 
+/** No replay can move a node to another host, so the count of the votes and replicas that remain must prove that defect. */
+function withoutReplay(run: ReplayedRun, harm: Harm, suspects: FileSuspects): FoundDefects {
+  const finding = harm.figure === 'downtimeMs' ? layoutFindingOf(run, suspects) : undefined;
+  if (finding === undefined) return { defects: [], untried: suspects.untried() };
+  return { defects: [defectOfFinding(finding)], evidence: 'proven' };
+}
+
 export function findDefects(
   run: ReplayedRun,
   harm: Harm | undefined,
@@ -202,8 +210,7 @@ export function findDefects(
   const canReplay = harm !== undefined && run.prepared.scenario.next === undefined;
   const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, proven) : null;
   if (replayed !== null) return replayed;
-  if (proven === undefined)
-    return mayHaveDefect(harm, run) ? { defects: [], untried: suspects.untried() } : NO_DEFECTS;
+  if (proven === undefined) return mayHaveDefect(harm, run) ? withoutReplay(run, harm, suspects) : NO_DEFECTS;
   const isRefuted = mayHaveDefect(harm, run) && proven.finding && suspects.ofFinding(proven.finding) !== null;
   return { defects: [proven.defect], evidence: isRefuted ? 'insufficient' : 'proven' };
 }

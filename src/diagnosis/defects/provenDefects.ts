@@ -29,6 +29,7 @@ import type { ReplayedRun } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
 import { defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { FileSuspects } from './fileSuspects.ts';
+import { idleSentinelFindingOf } from './missingVotes.ts';
 
 export interface ProvenDefect {
   readonly defect: Defect;
@@ -173,5 +174,7 @@ export function* provenDefectsOf(
   if (harm?.figure !== 'downtimeMs' || !harm.needsFix) yield* dataLossDefects(run, suspects, emptiedMasters);
   if (!harm?.needsFix || LOSS_FIGURES.includes(harm.figure)) return;
   if (harm.figure === 'downtimeMs') yield* noSentinelDefects(run, suspects);
+  const finding = harm.figure === 'downtimeMs' ? idleSentinelFindingOf(run, suspects) : undefined;
+  if (finding !== undefined) yield { defect: defectOfFinding(finding), finding };
   yield* [...clientLoginDefects(run), ...resyncLoopDefects(run, suspects)];
 }

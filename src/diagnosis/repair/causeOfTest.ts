@@ -92,7 +92,8 @@ async function otherDefectsOf(
   ))
     if (missed !== undefined)
       defects.push(...(await interruptibly(() => defectsBehind(run, missed, revision))));
-  return defects;
+  // While a defect stays that no replay removes, a change that is no finding of `check` may only hide it.
+  return worst.cause.evidence === 'proven' ? defects.filter(({ rule }) => rule !== undefined) : defects;
 }
 
 function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {

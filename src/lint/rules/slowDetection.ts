@@ -10,7 +10,7 @@ import type { BrokenLinks } from '../writeObstacles.ts';
 const SLOW_THRESHOLD_MS = 20_000;
 const LONGEST_DEFAULT_MS = 60_000;
 /** `test` repairs every fault within this time. */
-const REPAIR_MS = 600_000;
+export const REPAIR_MS = 600_000;
 
 export const slowDetection: SimulatedRule = {
   id: 'slow-detection',
