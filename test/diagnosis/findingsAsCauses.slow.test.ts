@@ -82,8 +82,14 @@ test.each([2000, 30_000])(
 
 const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
 
-test('a finding that no replay can try is counted, and not named as the Cause', async () => {
+test('a placement is the Cause if exactly the nodes that its finding counts are down', async () => {
   const text = await textOf('run', withDefects('all servers on one host'), ...faultsOf('down host-0'));
+  expect(text).toMatch(/ Cause If the host host-0 goes down.* Fix Run a replica /);
+});
+
+test('a finding that no replay can try is counted, and not named as the Cause', async () => {
+  const faults = faultsOf('down host-0', 'crash sentinel-2');
+  const text = await textOf('run', withDefects('all servers on one host'), ...faults);
   const [, cause, untried] = / Cause (.*) Untried (.*)/.exec(text);
   expect(cause).toContain('No replica can take over');
   expect(cause).not.toContain('if the host');

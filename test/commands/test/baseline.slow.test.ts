@@ -55,7 +55,7 @@ test('leads with the larger harm, and shows the advice on the next and every fig
   const args = ['--baseline', 'example:basic', '--runs', '1', '--fault', 'isolate @master for 40s'];
   const { out } = await runCli(['test', '.', ...args], { cwd: change });
   expect(out).toMatch(
-    /^FAIL .*Lost writes: .*"app-beside-master".*\nFinding +Write downtime.*\nCause +The edit of sentinel down-after.*✗ Lost writes/s,
+    /^FAIL .*Lost writes: .*master-side client.*\nFinding +Write downtime.*\nCause +The edit of sentinel down-after.*✗ Lost writes/s,
   );
   expect(out).toMatch(/✗ Lost writes .*\d \(writes of app-beside-master\) +worse/);
 });
