@@ -32,7 +32,7 @@ const INTEGRATION_TESTS = [
   'test/examples/surprises',
   'test/properties/tickFolding.slow.test.ts',
 ];
-const SLOW_TESTS = ['test/commands/run/report', 'test/explain', 'test/explain/incidents', 'test/conformance'];
+const SLOW_TESTS = ['test/commands/run/report', 'test/explain', 'test/conformance'];
 
 /**
  * Test paths for each of four stages: the tests that name the mutant's rule or are named after the mutated

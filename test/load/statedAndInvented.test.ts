@@ -230,6 +230,14 @@ test('a down-after of a day is refused only if the timeline waits for it', () =>
   expect(diagnosticsOf(() => assertTimersFit(scenarioOf({})))[0].message).toContain('too long to simulate');
 });
 
+test('a day on one of three Sentinels is refused only if the run waits for it', () => {
+  const change = [{ name: 'sentinel-1.down-after-milliseconds', value: '24h' }];
+  const assertionWith = (options) => () =>
+    assertTimersFit(prepare('example:basic', { change, ...options }).scenario);
+  expect(assertionWith({})).not.toThrow();
+  expect(assertionWith({ fault: ['crash @master'] })).toThrow('too long to simulate');
+});
+
 // As Sentinel 7.0.15, 8.8.0 and Valkey 9.1.0 read them.
 describe('a number beyond 32 bits', () => {
   const filesWith = (line) => hostFolders(['a', 'b', 'c'], '10.0.0.1', { sentinel: `sentinel ${line}\n` });

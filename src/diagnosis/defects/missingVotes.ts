@@ -3,7 +3,9 @@
 import { masterNamesDiffer } from '../../domain/causes/sentinelCauses.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
-import { REPAIR_MS, slowDetection } from '../../lint/rules/slowDetection.ts';
+import { MAX_FAULT_MS } from '../../domain/scenario/timeSpans.ts';
+import type { ReplicationGroup } from '../../lint/lintContext.ts';
+import { slowDetection } from '../../lint/rules/slowDetection.ts';
 import { breaksLinks, type LintFinding } from '../../lint/runRules.ts';
 import { findWriteObstacles, type WriteObstacle } from '../../lint/writeObstacles.ts';
 import { mainGapOf, mainPartOf } from '../../simulation/conditions/breakdown.ts';
@@ -34,23 +36,26 @@ export function layoutFindingOf(run: ReplayedRun, suspects: FileSuspects): LintF
   if (cause === undefined) return undefined;
   const { context } = suspects.revision;
   const stopped = stoppedInOutage(run.document).sort().join();
-  const obstacles = context.groups
-    .flatMap((group) => findWriteObstacles(context, group))
-    .filter((each) => each.cause === cause && each.lost.nodes.toSorted().join() === stopped);
-  return suspects.findings().find(({ severity, consequence }) => {
-    if (severity !== 'error' || typeof consequence !== 'object') return false;
-    return 'explains' in consequence && obstacles.some(consequence.explains);
+  const obstaclesOf = (group: ReplicationGroup): WriteObstacle[] =>
+    findWriteObstacles(context, group).filter(
+      (each) => each.cause === cause && each.lost.nodes.toSorted().join() === stopped,
+    );
+  return suspects.findings().find(({ severity, consequence, fault }) => {
+    if (severity !== 'error' || typeof consequence !== 'object' || !('explains' in consequence)) return false;
+    const groups = fault?.group === undefined ? context.groups : [fault.group];
+    return groups.flatMap(obstaclesOf).some(consequence.explains);
   });
 }
 
 /** The finding on Sentinels that run, but whose votes the run lacks: they use another name, or wait too long. */
 export function idleSentinelFindingOf(run: ReplayedRun, suspects: FileSuspects): LintFinding | undefined {
   const breakdown = run.breakdown();
-  if (breakdown === null) return undefined;
+  // With several masters, the finding may be about another.
+  if (breakdown === null || suspects.revision.context.groups.length > 1) return undefined;
   const { condition, setting } = mainPartOf(breakdown);
   if (condition === 'not-monitored')
     return suspects.findings().find(({ cause }) => cause === masterNamesDiffer);
-  const waitsTooLong = condition === 'detection' && Number(setting?.value) >= REPAIR_MS;
+  const waitsTooLong = condition === 'detection' && Number(setting?.value) >= MAX_FAULT_MS;
   if (!waitsTooLong) return undefined;
   return suspects.findings().find((each) => each.rule === slowDetection && breaksLinks(each));
 }

@@ -93,7 +93,12 @@ async function otherDefectsOf(
     if (missed !== undefined)
       defects.push(...(await interruptibly(() => defectsBehind(run, missed, revision))));
   // While a defect stays that no replay removes, a change that is no finding of `check` may only hide it.
-  return worst.cause.evidence === 'proven' ? defects.filter(({ rule }) => rule !== undefined) : defects;
+  const stays = worst.cause.defects.some(
+    ({ rule, repairs = [] }) => rule !== undefined && repairs.length === 0,
+  );
+  return stays && worst.cause.evidence === 'proven'
+    ? defects.filter(({ rule }) => rule !== undefined)
+    : defects;
 }
 
 function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {

@@ -102,7 +102,7 @@ export function assertWithinLimits(prepared: PreparedRun): void {
 }
 
 /**
- * @throws InputError at the line of a timer that is too long to wait for, if no quorum is reached without it.
+ * @throws InputError at the line of a timer that is too long to wait for, if the run or the quorum waits for it.
  * A topology's own timeline may end before it.
  */
 export function assertTimersFit({ deployment, durationUs }: Scenario): void {
@@ -115,6 +115,7 @@ export function assertTimersFit({ deployment, durationUs }: Scenario): void {
   for (const node of deployment.sentinels) {
     const master = node.config.masters.find(({ name, quorum, downAfterMs }) => {
       if (downAfterMs <= limitMs || 1000 * downAfterMs > waitUs) return false;
+      if (Number.isFinite(durationUs) && 1000 * downAfterMs <= durationUs) return true;
       return prompt.filter((each) => each.name === name).length < quorum;
     });
     if (master === undefined) continue;

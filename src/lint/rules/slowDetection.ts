@@ -1,3 +1,4 @@
+import { MAX_FAULT_MS } from '../../domain/scenario/timeSpans.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { hitsFromDiagnostics } from '../hits.ts';
@@ -9,8 +10,6 @@ import type { BrokenLinks } from '../writeObstacles.ts';
 
 const SLOW_THRESHOLD_MS = 20_000;
 const LONGEST_DEFAULT_MS = 60_000;
-/** `test` repairs every fault within this time. */
-export const REPAIR_MS = 600_000;
 
 export const slowDetection: SimulatedRule = {
   id: 'slow-detection',
@@ -27,7 +26,8 @@ export const slowDetection: SimulatedRule = {
     return context.monitorSets.flatMap(({ name, monitors }) => {
       // A quorum of Sentinels must mark the master as down, so the quorum-th shortest timeout decides.
       const byTimeout = [...monitors].sort((a, b) => a.master.downAfterMs - b.master.downAfterMs);
-      const idle = byTimeout.filter(({ master }) => master.downAfterMs >= REPAIR_MS);
+      // `test` repairs every fault before these act.
+      const idle = byTimeout.filter(({ master }) => master.downAfterMs >= MAX_FAULT_MS);
       const breaks: BrokenLinks = (from, to) =>
         to.node.kind === 'sentinel' && idle.some(({ sentinel }) => sentinel === from || sentinel === to);
       const { downAfterMs } = (
