@@ -194,6 +194,8 @@ Detection reads the files of npm, Yarn, pnpm, pip, Poetry, uv, PDM, Pipenv, Go, 
 A client sends the passwords in its library's own options (\`sentinelPassword\`, \`sentinel_kwargs\`), or else those of the scenario keys \`password\` and
 \`sentinelPassword\`. If it is given none, it has those of its \`deployment\`, and the Assumes row says so. With an inline \`topology\` it has none.
 
+After \`WRONGPASS\` a client gives up the connection, even if the user \`default\` needs no password. Only StackExchange.Redis carries on as that user.
+
 ## Limiting lost writes
 
 After a pause or \`SENTINEL FAILOVER\`, the old master accepts writes until it is demoted, and they are lost. ${code(MIN_REPLICAS_SETTING)} on every
