@@ -2,7 +2,7 @@
  * Loads a Docker Compose project with the user's load options and finds the nodes that run in its containers.
  */
 
-import { dirname, relative, resolve } from 'node:path';
+import { basename, dirname, relative, resolve } from 'node:path';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { hasUnfixableErrors } from '../../domain/deployment/validation/assumedFixes.ts';
 import { assertAtMost } from '../../domain/deployment/validation/deploymentLimits.ts';
@@ -124,17 +124,39 @@ function addsOnlyReplicas(
   return added.every(({ node }) => node.config.replicaof !== null) && !hasUnfixableErrors(after.problems);
 }
 
+function addsBrokenServer(
+  { nodes: before }: ComposeDeployment,
+  { nodes: after }: ComposeDeployment,
+): boolean {
+  const refusesConfig = after.problems.some(
+    ({ severity, quoted }) => severity === 'error' && quoted !== undefined,
+  );
+  return (
+    after.sentinels.length === before.sentinels.length &&
+    (refusesConfig || after.failed.length > before.failed.length)
+  );
+}
+
 /** Where the master has a file of its own, each replica may have one too. */
 function withReplicaFiles(path: string, options: LoadOptions, first: CombinedProject): CombinedProject {
   let combined = first;
+  const broken: string[] = [];
   for (const file of findNearbyComposeFiles(first.deployment.project.file)) {
     if (combined.files.includes(file)) continue;
     const files = [...combined.files, file];
     const deployment = unlessInputError(() =>
       emulateStartup(parseProject(path, options, { siblingFiles: files })),
     );
-    if (deployment !== null && addsOnlyReplicas(combined.deployment, deployment))
-      combined = { deployment, files };
+    if (deployment === null) continue;
+    if (addsOnlyReplicas(combined.deployment, deployment)) combined = { deployment, files };
+    else if (addsBrokenServer(combined.deployment, deployment)) broken.push(file);
+  }
+  for (const file of broken) {
+    const text = `${basename(file)} may add a replica, and was left out because its server does not start`;
+    addNote(combined.deployment.nodes.problems, fileStart(file), text, {
+      notChecked: 'setup-file',
+      code: 'unknown-roles',
+    });
   }
   return combined;
 }
