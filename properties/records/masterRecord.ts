@@ -90,6 +90,8 @@ export class MasterRecord {
   selected = '';
   /** The last attempt or vote for another Sentinel, from which the election timeout and the retry delay count. */
   timersFromMs = NEVER;
+  /** The last SENTINEL SET before which master-reboot-down-after-period was above 0. */
+  rebootPeriodSeenMs?: number;
 
   constructor(config: MonitoredMaster, ownId: string) {
     this.config = config;
@@ -149,6 +151,16 @@ export class MasterRecord {
       sdown: { value: false, sinceMs: atMs },
     });
   }
+}
+
+/**
+ * Whether a restart may make the master down although it replies. Only a PONG ends that: setting the period to 0
+ * does not (S-SDOWN-8).
+ */
+export function mayBeDownForReboot({ config, nodes, node, rebootPeriodSeenMs }: MasterRecord): boolean {
+  if (config.masterRebootDownAfterMs > 0) return true;
+  if (rebootPeriodSeenMs === undefined) return false;
+  return (nodes.get(node)?.link.readyMs ?? NEVER) <= rebootPeriodSeenMs;
 }
 
 export function addReply(

@@ -342,6 +342,7 @@ export class SentinelRecord extends ProcessRecord {
     if (name === '+set') {
       const [option = '', value = ''] = message.split(' ').slice(4);
       if (option.toLowerCase() === 'rename-command' && QUERIES.includes(value.toUpperCase())) this.suspend();
+      if (master.config.masterRebootDownAfterMs > 0) master.rebootPeriodSeenMs = atMs;
       master.set(option, value);
     }
     if (name === '+sentinel') master.peerIds.add(id);

@@ -2,7 +2,7 @@
 import { entryOf } from '../../../models/connectionTable.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import type { NodeRecord } from '../../records/masterRecord.ts';
+import { mayBeDownForReboot, type NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, onSentinelMessage } from '../../records/observeSentinels.ts';
@@ -73,7 +73,7 @@ function checkOutage(scope: PropertyScope): void {
       replicaSinceMs !== null
     )
       return;
-    const { downAfterMs, masterRebootDownAfterMs } = master.config;
+    const { downAfterMs } = master.config;
     const sinceMs = Math.max(
       workingLink.sinceMs(network, sentinel, server),
       connectedMs,
@@ -81,7 +81,7 @@ function checkOutage(scope: PropertyScope): void {
       errorReplyMs,
     );
     const isFarAway = network.roundTripMs(sentinel.machine, server.machine) + TICK_MS > downAfterMs;
-    if (!isFarAway && masterRebootDownAfterMs === 0 && atMs - sinceMs > downAfterMs + 2 * master.pingPeriodMs)
+    if (!isFarAway && !mayBeDownForReboot(master) && atMs - sinceMs > downAfterMs + 2 * master.pingPeriodMs)
       scope.fail(`${node} began a failover, although ${subject} was a working master that it could reach`);
   });
 }

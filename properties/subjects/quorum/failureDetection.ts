@@ -3,6 +3,7 @@ import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { formatTime } from '../../../src/util/text/format.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import type { Precondition } from '../../definition/precondition.ts';
+import { mayBeDownForReboot } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
@@ -30,7 +31,7 @@ function unresponsiveFromMs({ sentinel, master }: View, node: string): number {
   const { silentFromMs, replicaSinceMs } = link;
   const isMaster = node === master.node;
   const wrongRoleMs = (isMaster ? replicaSinceMs : null) ?? Infinity;
-  if (!oneEntry.holds(link) || (isMaster && master.config.masterRebootDownAfterMs > 0)) return NEVER;
+  if (!oneEntry.holds(link) || (isMaster && mayBeDownForReboot(master))) return NEVER;
   return sameClock.sinceMs(sentinel) < Math.min(silentFromMs, wrongRoleMs)
     ? Math.min(silentFromMs, wrongRoleMs + WRONG_ROLE_MS)
     : NEVER;
