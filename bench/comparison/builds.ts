@@ -7,8 +7,8 @@ import { join } from 'node:path';
 /** A failure whose message tells the user what to do. */
 export class BenchError extends Error {}
 
-/** Release 0.10.0. */
-export const LAST_RELEASE = 'da784c72';
+/** Release 0.11.0. */
+export const LAST_RELEASE = 'b7df53f5';
 
 const CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'sentinelsim-bench');
 
