@@ -90,8 +90,8 @@ export class MasterRecord {
   selected = '';
   /** The last attempt or vote for another Sentinel, from which the election timeout and the retry delay count. */
   timersFromMs = NEVER;
-  /** The last SENTINEL SET before which master-reboot-down-after-period was above 0. */
-  rebootPeriodSeenMs?: number;
+  /** The master's last `+reboot` with a master-reboot-down-after-period above 0. */
+  rebootMs?: number;
 
   constructor(config: MonitoredMaster, ownId: string) {
     this.config = config;
@@ -130,6 +130,7 @@ export class MasterRecord {
     this.vote = { ...this.vote, candidate: '*' };
     this.timersFromMs = NEVER;
     this.request = null;
+    this.rebootMs = NEVER;
   }
 
   /** Applies the option and value of a `+set` event. */
@@ -157,10 +158,8 @@ export class MasterRecord {
  * Whether a restart may make the master down although it replies. Only a PONG ends that: setting the period to 0
  * does not (S-SDOWN-8).
  */
-export function mayBeDownForReboot({ config, nodes, node, rebootPeriodSeenMs }: MasterRecord): boolean {
-  if (config.masterRebootDownAfterMs > 0) return true;
-  if (rebootPeriodSeenMs === undefined) return false;
-  return (nodes.get(node)?.link.readyMs ?? NEVER) <= rebootPeriodSeenMs;
+export function mayBeDownForReboot({ nodes, node, rebootMs = NEVER }: MasterRecord): boolean {
+  return rebootMs !== NEVER && (nodes.get(node)?.link.readyMs ?? NEVER) <= rebootMs;
 }
 
 export function addReply(

@@ -46,7 +46,7 @@ export const RECORDED_EVENTS = [
     'coordinated-failover',
     'config-not-saved',
   ] as const),
-  ...(['+sentinel-invalid-addr', '+sentinel-address-switch'] as const),
+  ...(['+sentinel-invalid-addr', '+sentinel-address-switch', '+reboot'] as const),
 ] as const;
 
 type RecordedEvent = ClusterEvent<(typeof RECORDED_EVENTS)[number]>;
@@ -342,9 +342,10 @@ export class SentinelRecord extends ProcessRecord {
     if (name === '+set') {
       const [option = '', value = ''] = message.split(' ').slice(4);
       if (option.toLowerCase() === 'rename-command' && QUERIES.includes(value.toUpperCase())) this.suspend();
-      if (master.config.masterRebootDownAfterMs > 0) master.rebootPeriodSeenMs = atMs;
       master.set(option, value);
     }
+    if (name === '+reboot' && role === 'master' && master.config.masterRebootDownAfterMs > 0)
+      master.rebootMs = atMs;
     if (name === '+sentinel') master.peerIds.add(id);
     if (name === '+odown' || name === '-odown') master.odown = state;
     if (name === '+sdown' || name === '-sdown') {
