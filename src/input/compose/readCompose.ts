@@ -8,7 +8,7 @@ import { hasUnfixableErrors } from '../../domain/deployment/validation/assumedFi
 import { assertAtMost } from '../../domain/deployment/validation/deploymentLimits.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { memoizeText } from '../../util/memoize.ts';
-import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { type Diagnostic, InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
@@ -121,7 +121,7 @@ function addsOnlyReplicas(
 ): boolean {
   const added = after.redis.filter(({ node }) => before.redis.every((each) => each.node.name !== node.name));
   if (added.length === 0 || after.origins.size !== before.origins.size + added.length) return false;
-  return added.every(({ node }) => node.config.replicaof !== null) && !hasUnfixableErrors(after.problems);
+  return added.every(({ node }) => node.config.replicaof !== null);
 }
 
 function addsBrokenServer(
@@ -137,27 +137,34 @@ function addsBrokenServer(
   );
 }
 
+function noteLeftOut(problems: Problems, file: string, reasons: readonly Diagnostic[]): void {
+  const reason = reasons.find((each) => hasUnfixableErrors([each]));
+  const text = `${basename(file)} may add a replica, and was left out: ${reason?.message ?? 'its server does not start'}`;
+  addNote(problems, reason?.at ?? fileStart(file), text, { notChecked: 'setup-file' });
+}
+
 /** Where the master has a file of its own, each replica may have one too. */
 function withReplicaFiles(path: string, options: LoadOptions, first: CombinedProject): CombinedProject {
   let combined = first;
-  const broken: string[] = [];
+  const leftOut = new Map<string, readonly Diagnostic[]>();
   for (const file of findNearbyComposeFiles(first.deployment.project.file)) {
     if (combined.files.includes(file)) continue;
     const files = [...combined.files, file];
-    const deployment = unlessInputError(() =>
+    const deployment = readOrError(() =>
       emulateStartup(parseProject(path, options, { siblingFiles: files })),
     );
-    if (deployment === null) continue;
-    if (addsOnlyReplicas(combined.deployment, deployment)) combined = { deployment, files };
-    else if (addsBrokenServer(combined.deployment, deployment)) broken.push(file);
+    if (deployment instanceof InputError) {
+      // A file that loads alone conflicts with this project, so it is no part of it.
+      if (unlessInputError(() => parseProject(file, {}, {})) === null)
+        leftOut.set(file, deployment.diagnostics);
+      continue;
+    }
+    const { problems } = deployment.nodes;
+    const addsReplicas = addsOnlyReplicas(combined.deployment, deployment);
+    if (addsReplicas && !hasUnfixableErrors(problems)) combined = { deployment, files };
+    else if (addsReplicas || addsBrokenServer(combined.deployment, deployment)) leftOut.set(file, problems);
   }
-  for (const file of broken) {
-    const text = `${basename(file)} may add a replica, and was left out because its server does not start`;
-    addNote(combined.deployment.nodes.problems, fileStart(file), text, {
-      notChecked: 'setup-file',
-      code: 'unknown-roles',
-    });
-  }
+  for (const [file, reasons] of leftOut) noteLeftOut(combined.deployment.nodes.problems, file, reasons);
   return combined;
 }
 
