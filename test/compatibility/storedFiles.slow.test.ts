@@ -74,13 +74,20 @@ test.each([
   ['78c52bbd', 'saved/counterexample-ae3d2101.yaml', 0],
   ['0.10.0', 'saved/counterexample-failover-within-5s.yaml', 1],
   ['0.11.0', 'saved/counterexample-survives-the-next-crash.yaml', 1],
-  ['0.12.0', 'scenario.yaml', 0],
+  ['0.12.0', 'saved/worst-lost-writes.yaml', 0],
 ])('a scenario of %s and its run result give the stored events', async (release, name, status) => {
   const file = join(FIXTURES, release, 'run.json');
   const { actions, events } = stored(file);
   expect(await json(['run', join(FIXTURES, release, name)], status)).toMatchObject({ actions, events });
   const { prepared, seed } = loadDocumentInput(file, null);
   expect(simulate(prepared, seed).document.events).toEqual(events);
+});
+
+test('a run result of 0.12.0 with zones and a command that is not simulated gives the stored events', () => {
+  const file = join(FIXTURES, '0.12.0/zones-run.json');
+  const { prepared, seed } = loadDocumentInput(file, null);
+  expect(prepared.scenario.deployment.kubernetes.zones).toMatchObject({ count: 3 });
+  expect(simulate(prepared, seed).document.events).toEqual(stored(file).events);
 });
 
 describe('stored by d069b8ea only', () => {
