@@ -95,9 +95,9 @@ function checkTiltEntry(scope: PropertyScope): void {
         return;
       const { name, busyUntilUs } = cluster.world.state.processes[process]!;
       const hasEntered = (enteredUs.get(process) ?? 0) >= nowUs;
-      // Lookups that fail or are slow delay the tick.
-      if (hasEntered || busyUntilUs < nowUs + 1000 * MIN_TICK_MS)
-        scope.assert(hasEntered, `${name} did not enter TILT mode`);
+      // A lookup delays the next tick, and a slow one just before can make up for a backward jump.
+      const isTickDue = busyUntilUs < nowUs + 1000 * MIN_TICK_MS && fastLookups.holds(cluster.scenario);
+      if (hasEntered || isTickDue) scope.assert(hasEntered, `${name} did not enter TILT mode`);
     });
   };
   scope.on('+tilt', (_, raw) => {

@@ -1,6 +1,7 @@
 /** Properties of the replication stream: the choice of a resync, output buffers, and what reaches a replica. */
 
 import type { Message, StreamItem } from '../../../models/commands.ts';
+import { entryOf } from '../../../models/connectionTable.ts';
 import type { End } from '../../../models/network/connection.ts';
 import { SOCKET_BUFFER_BYTES } from '../../../models/network/throughput.ts';
 import type { Replica } from '../../../models/redis/state.ts';
@@ -14,8 +15,11 @@ const SLACK_BYTES = 32_768;
 
 const bytesOf = (items: readonly StreamItem[]): number => items.reduce((sum, { bytes }) => sum + bytes, 0);
 function checkResyncKind(scope: PropertyScope, server: ServerRecord): void {
-  let request: Message | null = null;
-  const assertKind = (isPartial: boolean) => {
+  /** By connection, because a server that is loading or paused reads several before it answers one. */
+  const requests = new Map<number, Message>();
+  const assertKind = (isPartial: boolean, connection: number) => {
+    const request = requests.get(connection);
+    requests.delete(connection);
     if (request?.kind !== 'PSYNC') return;
     const { replId, replId2, secondOffset, offset, backlog } = stateOf(server)!;
     const isSameHistory =
@@ -27,11 +31,14 @@ function checkResyncKind(scope: PropertyScope, server: ServerRecord): void {
       `${server.node} chose a ${isPartial ? 'partial' : 'full'} resync for ${isSameHistory ? 'its own' : 'another'} history, a gap of ${gapBytes} bytes and a backlog of ${backlog?.histlen ?? 0}`,
     );
   };
-  onMessage(scope, server.index, 'read', ['PSYNC', 'SYNC'], (message) => {
-    request = message;
+  onMessage(scope, server.index, 'read', ['PSYNC', 'SYNC'], (message, end) => requests.set(end.id, message));
+  onMessage(scope, server.index, 'sent', ['continue'], (_, end) => assertKind(true, end.id));
+  scope.on('full-resync-needed', (_, { process }) => {
+    if (process !== server.index) return;
+    const { clients } = stateOf(server)!;
+    for (const connection of requests.keys())
+      if (entryOf(clients, connection)?.replica) assertKind(false, connection);
   });
-  onMessage(scope, server.index, 'sent', ['continue'], () => assertKind(true));
-  scope.on('full-resync-needed', (_, { process }) => process === server.index && assertKind(false));
 }
 
 /**
