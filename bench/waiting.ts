@@ -131,7 +131,6 @@ const hundredCases =
   };
 
 writeChart();
-const property = /```ts\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))![1];
 cpSync('examples/basic', join(scratch, 'watched'), { recursive: true });
 const setBacklog = (size: string) => () => {
   for (const node of [1, 2, 3])
@@ -142,8 +141,6 @@ const BOTH: Record<string, Row> = {
   'test basic': command('test example:basic'),
   'test recommended': command('test example:recommended'),
   'survive recommended': command('survive example:recommended'),
-  'README property': (build) =>
-    measure(build, ['--input-type=module', '-e', `${property}\nconsole.log('done')`], /^done/m),
   '100 cases, built-in': hundredCases(),
   '100 cases, recommended': hundredCases('examples/recommended'),
   '100 cases, kubernetes': hundredCases('examples/kubernetes'),
