@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
@@ -32,4 +32,39 @@ test('a file that is left out hides no error of the others, and shows no passwor
   expect(out).toContain('data-loss-on-restart');
   expect(out).toContain('--masterauth');
   expect(out + err).not.toContain('only-in-this-file');
+});
+
+const leftOut = (folder) =>
+  loadDeployment(folder).notes.filter(({ notChecked }) => notChecked === 'setup-file');
+
+test('a file of a replica that repeats the name of a service is not checked', () => {
+  const { folder, file } = withOptions('');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('copy-2', 'copy-1'));
+  expect(leftOut(folder).map(({ at }) => at.file)).toEqual([file]);
+});
+
+test('a broken file without a replica is ignored', () => {
+  const { folder } = withOptions('');
+  writeFileSync(join(folder, 'cache-compose.yml'), 'services:\n  cache: { image: redis, ports: [\n');
+  expect(leftOut(folder)).toEqual([]);
+});
+
+test('ten replicas may have ten files', () => {
+  const { folder, file } = withOptions('');
+  for (let copy = 3; copy <= 10; copy++)
+    writeFileSync(
+      join(folder, `replica-${copy}-compose.yml`),
+      readFileSync(file, 'utf8').replace('copy-2', `copy-${copy}`),
+    );
+  expect(loadDeployment(folder).redis).toHaveLength(11);
+});
+
+test.each([
+  ['\n    env_file: missing.env', false],
+  [' --maxmemory plenty', true],
+])('if the only replica has "%s", a missing replica is an error: %s', async (options, isError) => {
+  const { folder } = withOptions(options);
+  rmSync(join(folder, 'replica-1-compose.yml'));
+  const { findings } = JSON.parse((await runCli(['check', folder, '--json'])).out);
+  expect(findings.some(({ rule }) => rule === 'no-replica')).toBe(isError);
 });

@@ -6,8 +6,6 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { listRedisComposeFiles } from './parser/findFiles.ts';
 
-/** Maximum number of candidates; callers load each one until one fits. */
-const FILES_MAX = 8;
 /** Folder names that suggest one component of a deployment, such as `redis` or `sentinel`. */
 const COMPONENT_FOLDER =
   /^(?:redis|valkey|(?:redis[-_]?|valkey[-_]?)?(?:sentinels?|servers?|nodes?|masters?|slaves?|replicas?|master[-_]slave))$/i;
@@ -40,6 +38,5 @@ export function findNearbyComposeFiles(file: string): readonly string[] {
   );
   return [...folders.values()]
     .flatMap(listRedisComposeFiles)
-    .filter((other) => resolve(other) !== resolve(file))
-    .slice(0, FILES_MAX);
+    .filter((other) => resolve(other) !== resolve(file));
 }

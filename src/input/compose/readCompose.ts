@@ -2,13 +2,13 @@
  * Loads a Docker Compose project with the user's load options and finds the nodes that run in its containers.
  */
 
-import { basename, dirname, relative, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { hasUnfixableErrors } from '../../domain/deployment/validation/assumedFixes.ts';
 import { assertAtMost } from '../../domain/deployment/validation/deploymentLimits.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { memoizeText } from '../../util/memoize.ts';
-import { type Diagnostic, InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
@@ -36,6 +36,7 @@ import { assertProfilesExist, withBestProfiles } from './profileChoice.ts';
 import { hasBridgedNodes, mayBeOneHost } from './publishedMachines.ts';
 import { type ComposeDeployment, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
+import { withReplicaFiles } from './replicaFiles.ts';
 import { type CommandOverrides, readCommandOverrides, withSettings } from './sentinelsimExtension.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -109,64 +110,8 @@ function isUnrelated(file: string, first: ComposeDeployment): boolean {
   return first.nodes.origins.size > 0 || !shareNetwork(first.project, alone.project);
 }
 
-interface CombinedProject {
-  readonly deployment: ComposeDeployment;
-  /** The nearby files that it includes. */
-  readonly files: readonly string[];
-}
-
-function addsOnlyReplicas(
-  { nodes: before }: ComposeDeployment,
-  { nodes: after }: ComposeDeployment,
-): boolean {
-  const added = after.redis.filter(({ node }) => before.redis.every((each) => each.node.name !== node.name));
-  if (added.length === 0 || after.origins.size !== before.origins.size + added.length) return false;
-  return added.every(({ node }) => node.config.replicaof !== null);
-}
-
-function addsBrokenServer(
-  { nodes: before }: ComposeDeployment,
-  { nodes: after }: ComposeDeployment,
-): boolean {
-  const refusesConfig = after.problems.some(
-    ({ severity, quoted }) => severity === 'error' && quoted !== undefined,
-  );
-  return (
-    after.sentinels.length === before.sentinels.length &&
-    (refusesConfig || after.failed.length > before.failed.length)
-  );
-}
-
-function noteLeftOut(problems: Problems, file: string, reasons: readonly Diagnostic[]): void {
-  const reason = reasons.find((each) => hasUnfixableErrors([each]));
-  const text = `${basename(file)} may add a replica, and was left out: ${reason?.message ?? 'its server does not start'}`;
-  addNote(problems, reason?.at ?? fileStart(file), text, { notChecked: 'setup-file' });
-}
-
-/** Where the master has a file of its own, each replica may have one too. */
-function withReplicaFiles(path: string, options: LoadOptions, first: CombinedProject): CombinedProject {
-  let combined = first;
-  const leftOut = new Map<string, readonly Diagnostic[]>();
-  for (const file of findNearbyComposeFiles(first.deployment.project.file)) {
-    if (combined.files.includes(file)) continue;
-    const files = [...combined.files, file];
-    const deployment = readOrError(() =>
-      emulateStartup(parseProject(path, options, { siblingFiles: files })),
-    );
-    if (deployment instanceof InputError) {
-      // A file that loads alone conflicts with this project, so it is no part of it.
-      if (unlessInputError(() => parseProject(file, {}, {})) === null)
-        leftOut.set(file, deployment.diagnostics);
-      continue;
-    }
-    const { problems } = deployment.nodes;
-    const addsReplicas = addsOnlyReplicas(combined.deployment, deployment);
-    if (addsReplicas && !hasUnfixableErrors(problems)) combined = { deployment, files };
-    else if (addsReplicas || addsBrokenServer(combined.deployment, deployment)) leftOut.set(file, problems);
-  }
-  for (const [file, reasons] of leftOut) noteLeftOut(combined.deployment.nodes.problems, file, reasons);
-  return combined;
-}
+/** How many nearby files are tried for the missing servers or Sentinels. */
+const CANDIDATES_MAX = 8;
 
 /**
  * Completes the project with a nearby compose file that has the missing Redis servers or Sentinels. Null if
@@ -179,7 +124,7 @@ function withNearbyFile(
   collectsAllErrors = false,
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
-  for (const nearbyFile of findNearbyComposeFiles(file)) {
+  for (const nearbyFile of findNearbyComposeFiles(file).slice(0, CANDIDATES_MAX)) {
     if (!options.isStored && isUnrelated(nearbyFile, first)) continue;
     const both = unlessInputError(() =>
       isOverlayOf(nearbyFile, file)
@@ -197,7 +142,10 @@ function withNearbyFile(
     const chosen = { deployment: both, files: [nearbyFile] };
     const { deployment, files } = isOverlayOf(nearbyFile, file)
       ? chosen
-      : withReplicaFiles(path, options, chosen);
+      : withReplicaFiles(chosen, {
+          withSiblings: (siblingFiles) => emulateStartup(parseProject(path, options, { siblingFiles })),
+          alone: (each) => emulateStartup(parseProject(each, {}, {})),
+        });
     const names = formatList(files.map((each) => relative(folder, each)));
     const text = `this file has ${missing}, so it is read together with ${names}`;
     addWarning(deployment.nodes.problems, fileStart(file), text, { rule: CHOICE_RULE });

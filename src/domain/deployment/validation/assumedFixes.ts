@@ -9,7 +9,7 @@ import type { DeploymentDraft } from '../deploymentDraft.ts';
 const FIXABLE_RULES = new Set(['hostname-not-resolved', 'sentinel-config-not-writable']);
 
 /** Whether any error remains that has no obvious fix. */
-export function hasUnfixableErrors(problems: Problems): boolean {
+export function hasUnfixableErrors(problems: Readonly<Problems>): boolean {
   return problems.some(({ severity, rule = '' }) => severity === 'error' && !FIXABLE_RULES.has(rule));
 }
 
