@@ -141,6 +141,11 @@ function changeAfterStart(change: (state: RedisState) => void): NonNullable<Muta
 const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'sdown-within': [
     { change: 'SDOWN before down-after', intercept: changeMaster({ downAfterMs: 500 }) },
+    {
+      change: 'SDOWN before down-after, with a reboot period but no reboot',
+      scenario: 'reboot-period',
+      intercept: changeMaster({ downAfterMs: 500 }),
+    },
     { change: 'SDOWN seconds late', intercept: changeMaster({ downAfterMs: 3000 }) },
   ],
   'dead-are-down': [
@@ -528,6 +533,9 @@ function forgetConfigEpochs(state: SentinelState): void {
 
 const SCENARIOS = {
   'dead-master': prepare('test/properties/mutationScenarios/dead-master.yaml'),
+  'reboot-period': prepare('test/properties/mutationScenarios/dead-master.yaml', {
+    change: [{ name: 'master-reboot-down-after-period', value: '60s' }],
+  }),
   'isolated-master': prepare('test/properties/mutationScenarios/isolated-master.yaml'),
   'paused-replica': prepare('test/properties/mutationScenarios/paused-replica.yaml'),
   'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),

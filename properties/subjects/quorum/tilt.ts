@@ -95,9 +95,9 @@ function checkTiltEntry(scope: PropertyScope): void {
         return;
       const { name, busyUntilUs } = cluster.world.state.processes[process]!;
       const hasEntered = (enteredUs.get(process) ?? 0) >= nowUs;
-      // A lookup delays the next tick, and a slow one just before can make up for a backward jump.
-      const isTickDue = busyUntilUs < nowUs + 1000 * MIN_TICK_MS && fastLookups.holds(cluster.scenario);
-      if (hasEntered || isTickDue) scope.assert(hasEntered, `${name} did not enter TILT mode`);
+      // Lookups that fail or are slow delay the tick.
+      if (hasEntered || busyUntilUs < nowUs + 1000 * MIN_TICK_MS)
+        scope.assert(hasEntered, `${name} did not enter TILT mode`);
     });
   };
   scope.on('+tilt', (_, raw) => {
@@ -120,6 +120,9 @@ function checkTiltEntry(scope: PropertyScope): void {
       const changes = interference.lastTouches(process);
       const state = cluster.world.state.processes[process]!.state as SentinelState | null;
       if (state === null || changes[0]!.atUs !== nowUs) continue;
+      // A slow lookup since the last tick can make up for a backward jump.
+      const hasJumpedBack = changes[0]!.clockOffsetUs < (changes[1]?.clockOffsetUs ?? -Infinity);
+      if (hasJumpedBack && !fastLookups.holds(cluster.scenario)) continue;
       if (isAnomaly(changes, 1000 * state.periods.tiltTriggerMs + TICK_US)) expectTilt(process, nowUs);
     }
   });

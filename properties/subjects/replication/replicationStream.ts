@@ -35,9 +35,12 @@ function checkResyncKind(scope: PropertyScope, server: ServerRecord): void {
   onMessage(scope, server.index, 'sent', ['continue'], (_, end) => assertKind(true, end.id));
   scope.on('full-resync-needed', (_, { process }) => {
     if (process !== server.index) return;
-    const { clients } = stateOf(server)!;
-    for (const connection of requests.keys())
-      if (entryOf(clients, connection)?.replica) assertKind(false, connection);
+    const { clients, replicas } = stateOf(server)!;
+    for (const connection of requests.keys()) {
+      // The event is about the replica that the server has not listed yet.
+      const replica = entryOf(clients, connection)?.replica;
+      if (replica && !replicas.includes(replica)) assertKind(false, connection);
+    }
   });
 }
 
