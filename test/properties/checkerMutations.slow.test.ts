@@ -144,6 +144,8 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     {
       change: 'SDOWN before down-after, with a reboot period but no reboot',
       scenario: 'reboot-period',
+      // Ends before the old master is listed as a replica, whose early SDOWN would be caught too.
+      durationMs: 1500,
       intercept: changeMaster({ downAfterMs: 500 }),
     },
     { change: 'SDOWN seconds late', intercept: changeMaster({ downAfterMs: 3000 }) },
