@@ -3,6 +3,7 @@
 import { notCheckedId } from '../domain/deployment/allowedRules.ts';
 import { LOGIN_ITEM } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
+import { isUnreadFile } from '../domain/verdict/notChecked.ts';
 import {
   isApplicationFailure,
   isStartFailure,
@@ -87,6 +88,10 @@ interface HeadlineOrder {
   readonly paragraphs: readonly string[];
 }
 
+/** A failure is only shown for what was read, so its report names an unknown value or an unread file. */
+const limitsFailure = (failure: KnownFailure): boolean =>
+  failure.mayRefute === 'requested' || isUnreadFile(failure);
+
 function orderOf({
   verdict,
   result,
@@ -107,7 +112,7 @@ function orderOf({
     const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
     return { lead: ['The roles of the nodes are not known.'], paragraphs: [scope] };
   }
-  const unknown = knownFailures.filter(({ mayRefute }) => mayRefute === 'requested' && verdict !== 'WARN');
+  const unknown = verdict === 'WARN' ? [] : knownFailures.filter(limitsFailure);
   const known = knownFailures.filter((each) => !unknown.includes(each));
   const details = [reason, ...unknown.map(({ text }) => text), ...notes];
   const actions = known.filter(({ ineffectiveAction }) => ineffectiveAction);

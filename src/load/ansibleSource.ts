@@ -1,5 +1,7 @@
 /** An Ansible project as a target. */
+
 import { basename, dirname, join, resolve } from 'node:path';
+import { SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { secretsOf } from '../domain/secrets/withoutSecrets.ts';
@@ -86,6 +88,6 @@ export function reportUnreadProject({ playbooks, roles }: Project, problems: Pro
     problems,
     fileStart(playbooks[0] ?? roles[0]!),
     `Ansible may copy these config files to several hosts, and its tasks were not read. To follow them, ${wayOut}`,
-    { notChecked: 'setup-file', code: 'unknown-roles' },
+    { notChecked: SETUP_FILE_ITEM, code: 'unknown-roles' },
   );
 }

@@ -1,7 +1,7 @@
 /** Finds what another tool does to the nodes before or after their start, so that it is not called the user's error. */
 
 import { basename, dirname } from 'node:path';
-import { INCLUDE_ITEM, PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
+import { INCLUDE_ITEM, PLACEHOLDER_ITEM, SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import { COPY_HINT } from '../input/waysOut.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
@@ -123,7 +123,7 @@ function reportSentinelSetup(source: SourcedDeployment, files: () => TextFile[])
   const { file, text } = found;
   const message = `${basename(file)} may set up Sentinel for these nodes, and was not read`;
   addNote(problems, positionAt(file, text, text.search(setUp)), message, {
-    notChecked: 'setup-file',
+    notChecked: SETUP_FILE_ITEM,
     code: 'unknown-roles',
     hint: COPY_HINT,
   });

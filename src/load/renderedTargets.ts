@@ -1,5 +1,6 @@
 /** Targets whose files are templates. They are tried last, so that a path that loads without rendering keeps its meaning. */
 
+import { SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
 import { InputError, readOrError } from '../util/parsing/diagnostic.ts';
@@ -85,7 +86,7 @@ function aroundLoneFiles(
   if (!(rendered instanceof InputError)) return rendered ?? plain;
   const { at, message } = rendered.diagnostics[0]!;
   addNote(draft.problems, at, `only the config files were read: ${message}`, {
-    notChecked: 'setup-file',
+    notChecked: SETUP_FILE_ITEM,
     code: 'unknown-roles',
   });
   return plain;

@@ -1,7 +1,7 @@
 /** Finds the files that the repository shows to be templates, so that what they lack is not called an error. */
 
 import { basename, dirname } from 'node:path';
-import { PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
+import { PLACEHOLDER_ITEM, SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import { findStartupHintFiles } from '../input/compose/projectHints.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
 import { RULES_OF_LINES } from '../lint/unknownRoles.ts';
@@ -108,7 +108,9 @@ export function reportTemplates(
       (own !== undefined || lacksRoles(draft)) && !errors.some((each) => holdsWhenFilled(each, evidence));
     addNote(problems, own?.at ?? fileStart(file), message, {
       hint: GENERATED_HINT,
-      ...(mayRefute ? { notChecked: PLACEHOLDER_ITEM, code: 'unknown-roles' } : { notChecked: 'setup-file' }),
+      ...(mayRefute
+        ? { notChecked: PLACEHOLDER_ITEM, code: 'unknown-roles' }
+        : { notChecked: SETUP_FILE_ITEM }),
     });
     if (mayRefute) return;
   }

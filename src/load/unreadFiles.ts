@@ -4,6 +4,7 @@ import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../models/network/address.ts';
 import { HOST_NETWORK } from '../../models/network/membership.ts';
 import { machineOf } from '../domain/deployment/addressResolution.ts';
+import { SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import { filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { isManifestText } from '../input/kubernetes/manifestFiles.ts';
@@ -132,7 +133,7 @@ function report(path: string, source: SourcedDeployment, { isStored }: LoadOptio
         at,
         `${basename(at.file)} is ${description} ${isForNodes ? 'for' : 'that may set up'} these nodes, and was not read`,
         {
-          notChecked: role === 'proxy' ? 'proxy' : 'setup-file',
+          notChecked: role === 'proxy' ? 'proxy' : SETUP_FILE_ITEM,
           ...(mayAddNodes && {
             code: 'unknown-roles',
             hint: COPY_HINT,

@@ -2,6 +2,7 @@
 
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import {
+  isUnreadFile,
   notCheckedInRun,
   notCheckedOf,
   refutingInputOf,
@@ -227,6 +228,12 @@ export const EVIDENCE = {
     find: ({ deployment, singleFaults }) => untriedMasterFailures(deployment, singleFaults().untriedMasters),
     skippedBy: NO_SEARCH,
   },
+  unreadFiles: {
+    when: 'A file that may be part of the deployment was not read. A FAIL names it too.',
+    find: ({ deployment }) => notCheckedOf(deployment).filter(isUnreadFile),
+    rank: () => 'unchecked',
+    skippedBy: [OWN_FINDINGS],
+  },
   // Last, because the runs of the other rows can meet scripts that are not simulated.
   uncheckedInput: {
     when: 'A part of the input is [not checked](not-checked.md).',
@@ -282,6 +289,7 @@ export const LEADING_ROWS: readonly WarningSource[] = [
   EVIDENCE.ineffectiveActions,
   EVIDENCE.failedStarts,
   EVIDENCE.refutingInput,
+  EVIDENCE.unreadFiles,
 ];
 /** What may make a result untrue. */
 export const REFUTING_ROWS: readonly WarningSource[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];

@@ -1,5 +1,5 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { runCli } from '../support/cli.ts';
@@ -67,4 +67,12 @@ test.each([
   rmSync(join(folder, 'replica-1-compose.yml'));
   const { findings } = JSON.parse((await runCli(['check', folder, '--json'])).out);
   expect(findings.some(({ rule }) => rule === 'no-replica')).toBe(isError);
+});
+
+test('a failed run names the file that it was made without', async () => {
+  const { folder, file } = withOptions('');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('copy-2', 'copy-1'));
+  const { out } = await runCli(['run', '.', '--change', 'min-replicas-to-write=2'], { cwd: folder });
+  expect(out).toMatch(/^FAIL/);
+  expect(out).toContain(basename(file));
 });

@@ -50,3 +50,5 @@ export const SCRIPT_ITEM = 'script';
 export const PLACEHOLDER_ITEM = 'placeholder';
 export const ADDRESS_ITEM = 'address';
 export const INCLUDE_ITEM = 'include';
+/** The item of a file that may be part of the deployment, and was not read. */
+export const SETUP_FILE_ITEM = 'setup-file';

@@ -8,7 +8,7 @@ import { withoutFullStop } from '../../util/text/format.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
-import { PLACEHOLDER_ITEM, SCRIPT_ITEM } from '../deployment/coverage.ts';
+import { PLACEHOLDER_ITEM, SCRIPT_ITEM, SETUP_FILE_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { LOGIN_ITEM } from '../liveState/snapshot.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
@@ -130,6 +130,8 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: ClientsWit
     .flatMap((note) => failuresOfNote(note, scenario.deployment))
     .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));
 }
+
+export const isUnreadFile = ({ code }: KnownFailure): boolean => code === notCheckedId(SETUP_FILE_ITEM);
 
 export const refutingInputOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(({ mayRefute }) => mayRefute);

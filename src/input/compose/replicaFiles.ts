@@ -1,6 +1,7 @@
 /** Where the master has a Compose file of its own, each replica may have one too. */
 
 import { basename, relative } from 'node:path';
+import { SETUP_FILE_ITEM } from '../../domain/deployment/coverage.ts';
 import { hasUnfixableErrors } from '../../domain/deployment/validation/assumedFixes.ts';
 import { type Diagnostic, InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { addNote, fileStart } from '../../util/parsing/problems.ts';
@@ -52,7 +53,7 @@ function noteLeftOut(
   // That there is no replica is certain only if Redis refuses the configuration of this one.
   const mayBeOnlyReplica = !nodes.redis.some(isReplica) && error?.rule !== 'bad-directive';
   addNote(nodes.problems, error?.at ?? fileStart(file), text, {
-    notChecked: 'setup-file',
+    notChecked: SETUP_FILE_ITEM,
     code: mayBeOnlyReplica ? 'unknown-roles' : undefined,
   });
 }
