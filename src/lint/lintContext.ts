@@ -112,6 +112,7 @@ export function areAllNodesKnown(context: LintContext, kind: 'redis' | 'sentinel
   const isPodFailure = ({ severity, rule = UNSUPPORTED_RULE }: Diagnostic) =>
     severity === 'error' && rule === UNSUPPORTED_RULE;
   if (context.draft.kubernetes !== undefined) return !context.problems.some(isPodFailure);
+  if (kind === 'redis' && context.problems.some(({ code }) => code === 'unread-replica')) return false;
   return failedServices(context, kind).length === 0;
 }
 

@@ -229,7 +229,7 @@ export const EVIDENCE = {
     skippedBy: NO_SEARCH,
   },
   unreadFiles: {
-    when: 'A file that may be part of the deployment was not read. A FAIL names it too.',
+    when: 'A file that may be part of the deployment was not read. The reports of `run`, `test` and `survive` name it with a FAIL too.',
     find: ({ deployment }) => notCheckedOf(deployment).filter(isUnreadFile),
     rank: () => 'unchecked',
     skippedBy: [OWN_FINDINGS],

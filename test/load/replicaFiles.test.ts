@@ -76,3 +76,14 @@ test('a failed run names the file that it was made without', async () => {
   expect(out).toMatch(/^FAIL/);
   expect(out).toContain(basename(file));
 });
+
+test('replicas are counted only if no file of a replica is left out', async () => {
+  const { folder, file } = withOptions('\n    frobnicate: 1');
+  const countsReplicas = async () => {
+    const { findings } = JSON.parse((await runCli(['check', folder, '--json'])).out);
+    return findings.some(({ rule }) => rule === 'single-replica');
+  };
+  expect(await countsReplicas()).toBe(false);
+  rmSync(file);
+  expect(await countsReplicas()).toBe(true);
+});

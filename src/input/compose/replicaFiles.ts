@@ -42,6 +42,12 @@ function mayHaveOnlyReplicas(file: string, read: ProjectReader): boolean {
   return MENTIONS_REPLICA.test(basename(file)) || MENTIONS_REPLICA.test(textOrEmpty(file));
 }
 
+function codeOfLeftOut({ redis }: ComposeDeployment['nodes'], error?: Diagnostic): Diagnostic['code'] {
+  if (redis.some(isReplica)) return 'unread-replica';
+  // That there is no replica is certain only if Redis refuses the configuration of this one.
+  return error?.rule === 'bad-directive' ? undefined : 'unknown-roles';
+}
+
 function noteLeftOut(
   { project, nodes }: ComposeDeployment,
   file: string,
@@ -50,11 +56,9 @@ function noteLeftOut(
   const error = problems.find((each) => hasUnfixableErrors([each]));
   const reason = error?.message ?? 'it cannot be combined with the other files';
   const text = `${relative(project.folder, file)} may add a replica, and was left out: ${reason}`;
-  // That there is no replica is certain only if Redis refuses the configuration of this one.
-  const mayBeOnlyReplica = !nodes.redis.some(isReplica) && error?.rule !== 'bad-directive';
   addNote(nodes.problems, error?.at ?? fileStart(file), text, {
     notChecked: SETUP_FILE_ITEM,
-    code: mayBeOnlyReplica ? 'unknown-roles' : undefined,
+    code: codeOfLeftOut(nodes, error),
   });
 }
 

@@ -50,6 +50,8 @@ export type DiagnosticCode =
   | 'may-be-accepted'
   /** An unread file or an unknown image may start Sentinels or replicas. */
   | 'unknown-roles'
+  /** A file that was left out may add a replica to those that were read. */
+  | 'unread-replica'
   /** The value of the directive `notChecked` is unknown. */
   | 'unknown-value'
   | 'monitors-nothing'
