@@ -38,7 +38,7 @@ import { UsageError } from './usageError.ts';
 /** The options of `test` that decide its runs. */
 export interface TestSettings extends ClientOption {
   /** Check all protocol properties that real Sentinel satisfies. */
-  readonly laws?: true;
+  readonly allProperties?: true;
   /** Names of the protocol properties to check. */
   readonly property: readonly string[];
   /** The user's requirements, such as `downtime within 15s`. */
@@ -72,8 +72,8 @@ function defaultFaultKinds(request: TestSettings, possible: readonly FaultKind[]
 }
 
 /** Whether the request checks protocol properties instead of the deployment. */
-export function checksProperties({ laws, property }: TestSettings): boolean {
-  return laws === true || property.length > 0;
+export function checksProperties({ allProperties, property }: TestSettings): boolean {
+  return allProperties === true || property.length > 0;
 }
 
 function faultKindsOf(request: TestSettings, possible: readonly FaultKind[]): readonly FaultKind[] {
@@ -193,10 +193,13 @@ function searchSpaceOf(
   };
 }
 
-function propertiesToCheck({ property, laws }: TestSettings, { scenario }: PreparedRun): PropertyInfo[] {
+function propertiesToCheck(
+  { property, allProperties }: TestSettings,
+  { scenario }: PreparedRun,
+): PropertyInfo[] {
   if (property.length > 0)
     return [...new Set(property)].map((name) => ({ ...propertyNamed(name), isRequested: true }));
-  return laws ? propertiesThatHold() : subjectProperties(scenario.deployment);
+  return allProperties ? propertiesThatHold() : subjectProperties(scenario.deployment);
 }
 
 /**

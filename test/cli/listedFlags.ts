@@ -65,7 +65,6 @@ export const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--faults': ['crash'],
   'explore --faults': ['kubernetes'],
   '--file': ['more.yml'],
-  '--for': ['1s'],
   '--format': ['sarif'],
   '--from': ['-1s'],
   'explore --from': ['part.json'],

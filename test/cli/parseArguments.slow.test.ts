@@ -56,14 +56,10 @@ describe('argument parsing', () => {
     expect(lines.filter((line) => line.length > 100)).toEqual([]);
   });
 
-  it.each([
-    ['test', '--laws'],
-    ['explore', '--for'],
-    ['check', '--json'],
-  ])('%s --help lists the alias %s last', (command, alias) => {
-    const { text } = parseArguments([command, '--help']) as TextRequest;
+  it('check --help lists the alias --json last', () => {
+    const { text } = parseArguments(['check', '--help']) as TextRequest;
     const options = text.split('Options:')[1]!.split('\n\n')[0]!;
-    expect(options.split('\n').at(-1)).toContain(`  ${alias} `);
+    expect(options.split('\n').at(-1)).toContain('  --json ');
   });
 
   it('returns the version for --version', () => {

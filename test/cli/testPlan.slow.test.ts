@@ -19,16 +19,16 @@ function kindsFor(...args: string[]): readonly string[] {
 const propertiesFor = (...args: string[]) => planFor(...args).properties.map(({ name }) => name);
 
 describe('the faults of a search', () => {
-  it('are single faults unless --laws, --faults or --max-faults is given', () => {
+  it('are single faults unless --all-properties, --faults or --max-faults is given', () => {
     expect(planFor().space.kind).toBe('single');
     expect(planFor('--require', 'failover within 10s').space.kind).toBe('single');
-    for (const args of [['--laws'], ['--faults', 'crash'], ['--max-faults', '2']]) {
+    for (const args of [['--all-properties'], ['--faults', 'crash'], ['--max-faults', '2']]) {
       expect(planFor(...args).space.kind).toBe('around');
     }
   });
 
   it('include operator commands for protocol properties, but not for a deployment', () => {
-    expect(kindsFor('--laws')).toEqual(FAULT_KINDS);
+    expect(kindsFor('--all-properties')).toEqual(FAULT_KINDS);
     const accidents = kindsFor('--max-faults', '2');
     expect(accidents).toEqual(expect.arrayContaining(['kill-master', 'pause', 'isolate', 'clock', 'disk']));
     for (const operatorKind of kindsFor('--faults', 'operator'))
@@ -47,13 +47,13 @@ describe('the faults of a search', () => {
 });
 
 describe('the properties of a search', () => {
-  it('are those of the four subjects by default, all that Sentinel satisfies with --laws, and the named ones with --property', () => {
+  it('are those of the four subjects by default, all that Sentinel satisfies with --all-properties, and the named ones with --property', () => {
     expect(propertiesFor()).toContain('one-leader-an-epoch');
     expect(propertiesFor()).not.toContain('convergence');
     expect(planFor().questions).toContain('takes-over');
-    expect(planFor('--laws').questions).toEqual([]);
-    expect(propertiesFor('--laws')).toContain('one-leader-an-epoch');
-    expect(propertiesFor('--laws')).not.toContain('no-lost-write');
+    expect(planFor('--all-properties').questions).toEqual([]);
+    expect(propertiesFor('--all-properties')).toContain('one-leader-an-epoch');
+    expect(propertiesFor('--all-properties')).not.toContain('no-lost-write');
     expect(propertiesFor('--property', 'no-lost-write')).toEqual(['no-lost-write']);
     expect(propertiesFor('--require', 'no failover')).toEqual(propertiesFor());
   });

@@ -11,7 +11,6 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
-import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
 import {
   integerParser,
@@ -41,8 +40,6 @@ export interface ExploreRequest extends LoadOptions, ClientOption, VerboseOption
   readonly hasOwnRuns?: true;
   /** Time limit in ms, after which no new round of runs starts. */
   readonly time?: number;
-  /** The same as `time`. */
-  readonly for?: number;
   readonly seed: number;
   readonly workers?: number;
   /** Address of a job queue whose remote workers run the study. */
@@ -156,20 +153,18 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
       DEFAULT_RUNS,
     )
     .option('--time <duration>', 'start no new batch of runs after this time, such as 60s', parseTimeLimitMs)
-    .addOption(new AliasOption('--for <duration>', '--time').argParser(parseTimeLimitMs).conflicts('time'))
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--workers <n>', 'number of processes (default: one per core)', parseWorkers)
     .option('--on <address>', 'run on the workers of this queue, such as redis://host', parseQueueOption)
     .addOption(
       new Option('--shard <part>', 'run one part of the study, such as 2/8; --from merges the parts')
         .argParser(parseShard)
-        .conflicts(['from', 'for', 'time']),
+        .conflicts(['from', 'time']),
     )
     .addOption(
-      new Option('--from <files...>', 'merge the results of --shard, and run what is missing').conflicts([
-        'for',
+      new Option('--from <files...>', 'merge the results of --shard, and run what is missing').conflicts(
         'time',
-      ]),
+      ),
     )
     .option('--json', 'print the result as JSON')
     .option('--csv', 'print one CSV line per variant and figure')

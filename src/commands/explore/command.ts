@@ -221,7 +221,7 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
 export async function runExplore(request: ExploreRequest, host: CommandHost): Promise<ExploreResult> {
   const { worker, output, interrupted } = host;
   const { seed, runs, fault = [] } = request;
-  const timeMs = request.time ?? request.for ?? null;
+  const timeMs = request.time ?? null;
   const build = buildIdOf(worker);
   const extent = {
     seed,

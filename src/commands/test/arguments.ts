@@ -12,7 +12,6 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
-import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { FAULT_HELP, settingsHelp, TARGETS_HELP, THRESHOLD_HELP } from '../../cli/options/helpTopics.ts';
 import {
   integerParser,
@@ -103,7 +102,6 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
       integerParser(1, LIMITS.workers),
     )
     .option('--all-properties', 'check the protocol properties, which tests the simulator itself')
-    .addOption(new AliasOption('--laws', '--all-properties'))
     .option('--property <name>', 'check only this protocol property (repeatable)', collectRepeated)
     .option('--about', 'describe the --property instead of checking it')
     .addOption(
@@ -128,27 +126,21 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action(
-      (
-        target: string | undefined,
-        { allProperties, ...options }: Partial<TestRequest> & { allProperties?: true },
-      ) => {
-        const { about, property = [], require = [] } = options;
-        const conflict = labOptionConflict(options);
-        if (conflict !== null) throw new UsageError(`error: ${conflict}`);
-        if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
-        if ((options.md || options.accept) && options.baseline === undefined)
-          throw new UsageError(`error: --${options.md ? 'md' : 'accept'} needs a --baseline`);
-        const targetOptions = about
-          ? { ...options, target: '' }
-          : withTarget(target, options, 'sentinelsim test --help');
-        accept({
-          ...targetOptions,
-          ...(allProperties && { laws: true }),
-          command: 'test',
-          property,
-          require,
-        } as TestRequest);
-      },
-    );
+    .action((target: string | undefined, options: Partial<TestRequest>) => {
+      const { about, property = [], require = [] } = options;
+      const conflict = labOptionConflict(options);
+      if (conflict !== null) throw new UsageError(`error: ${conflict}`);
+      if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
+      if ((options.md || options.accept) && options.baseline === undefined)
+        throw new UsageError(`error: --${options.md ? 'md' : 'accept'} needs a --baseline`);
+      const targetOptions = about
+        ? { ...options, target: '' }
+        : withTarget(target, options, 'sentinelsim test --help');
+      accept({
+        ...targetOptions,
+        command: 'test',
+        property,
+        require,
+      } as TestRequest);
+    });
 }

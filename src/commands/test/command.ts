@@ -248,7 +248,7 @@ function reportOf(
 }
 
 /**
- * Lists the properties that `--laws` skips because real Sentinel does not satisfy them. Empty unless `--laws`
+ * Lists the properties that `--all-properties` skips because real Sentinel does not satisfy them. Empty unless `--all-properties`
  * is used without `--property`.
  */
 function skippedProperties(request: TestRequest, { properties }: SearchPlan): string[] {
@@ -260,7 +260,7 @@ function skippedProperties(request: TestRequest, { properties }: SearchPlan): st
 function continueCommandArgs(request: TestRequest, result: SearchSummary): string[] {
   return suggestedArgs('test', request, [
     ...clientArgs(request),
-    ...(request.laws ? ['--all-properties'] : []),
+    ...(request.allProperties ? ['--all-properties'] : []),
     ...request.property.flatMap((name) => ['--property', name]),
     ...requireArgs(request),
     ...(request.faults === undefined ? [] : ['--faults', request.faults]),

@@ -140,8 +140,8 @@ it('--quiet prints nothing for a passing deployment, but still saves its worst r
   expect(readdirSync(out)).toContain('worst-takes-over.yaml');
 });
 
-it('--laws summarizes config warnings on stderr, and ends with a command for the next seeds', async () => {
-  const { text, err } = await outcomeOf(`${WITH_WARNINGS} --runs 2 --laws`);
+it('--all-properties summarizes config warnings on stderr, and ends with a command for the next seeds', async () => {
+  const { text, err } = await outcomeOf(`${WITH_WARNINGS} --runs 2 --all-properties`);
   expect(err).toMatch(/^The configuration has warnings\. See: sentinelsim check examples\/redis-ha$/m);
   expect(text).toMatch(
     /Next +--verbose · sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/,

@@ -39,7 +39,7 @@ export function goalTargetOf(
 export async function findGoalSettings(
   base: PreparedRun,
   { require, application, sources: [source] }: StudyRequest,
-  { seed, workers, quiet, time, for: timeMs = time }: ExploreRequest,
+  { seed, workers, quiet, time: timeMs }: ExploreRequest,
   { worker, output, interrupted }: CommandHost,
 ): Promise<GoalAnswer> {
   const startedAt = performance.now();
