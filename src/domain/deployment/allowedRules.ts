@@ -8,6 +8,14 @@ export interface AllowedRule {
   readonly at: Position;
 }
 
+/** An id such as `follow-up-faults/partition` is narrower than its rule, which comes before the slash. */
+export const ruleOfId = (id: string): string => id.split('/')[0]!;
+
+/** A rule also allows each of its narrower ids. */
+export function isAllowed({ allow = [] }: Pick<Deployment, 'allow'>, id: string): boolean {
+  return allow.includes(id) || allow.includes(ruleOfId(id));
+}
+
 /** Allowing this rule declares a cache: no command then fails on the loss of earlier data. */
 export const DATA_LOSS_RULE = 'data-loss-on-restart';
 
@@ -52,8 +60,8 @@ export const NOT_CHECKED_RULE = 'not-checked';
 
 export const notCheckedId = (item: string): string => `${NOT_CHECKED_RULE}/${item}`;
 
-export function allowsNotChecked({ allow = [] }: Pick<Deployment, 'allow'>, item: string): boolean {
-  return allow.includes(NOT_CHECKED_RULE) || allow.includes(notCheckedId(item));
+export function allowsNotChecked(deployment: Pick<Deployment, 'allow'>, item: string): boolean {
+  return isAllowed(deployment, notCheckedId(item));
 }
 
 /** Captures the rules, with the commas between them. Ids have a hyphen, which tells them from a reason after a comma. */

@@ -1,6 +1,6 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
-import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { NOT_CHECKED_RULE, ruleOfId } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
 import { FOLLOW_UP_FAULTS } from '../../domain/runResult/followUp.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
@@ -46,7 +46,7 @@ function validateExtension(context: LintContext): void {
   const ofRuns = [SURVIVES_RESTARTS, SURVIVES_ROLLOUT, SURVIVES_NEXT_CRASH, FOLLOW_UP_FAULTS];
   const ids = [...LINT_RULES.map(({ id }) => id), ...ofRuns];
   for (const { id, at } of context.draft.allowed ?? []) {
-    if (ids.includes(id) || id.startsWith(notCheckedId(''))) continue;
+    if (ids.includes(id) || [NOT_CHECKED_RULE, ...ofRuns].includes(ruleOfId(id))) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };
     addError(problems, at, `unknown rule ${id}`, details);
   }
