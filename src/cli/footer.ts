@@ -9,6 +9,7 @@ import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../util/text/wrap.ts';
+import { acceptRow } from './acceptRow.ts';
 import { withoutTypedOptions } from './typedOptions.ts';
 
 /** The column at which the text of a labelled row begins. */
@@ -225,12 +226,22 @@ export interface Footer {
   readonly alsoAssumes?: readonly string[];
   /** Set if the outcome depends on times that the user has not set. */
   readonly dependence?: TimingDependence | null;
+  /** The ids that accept the reasons for a WARN. */
+  readonly allowIds?: readonly string[];
   /** Commands or flags to try next. None is broken across lines, so that each can be pasted. */
   readonly next: readonly string[];
 }
 
-export function footerLines({ assumptions, isBrief, alsoAssumes = [], dependence, next }: Footer): string[] {
+export function footerLines({
+  assumptions,
+  isBrief,
+  alsoAssumes = [],
+  dependence,
+  allowIds,
+  next,
+}: Footer): string[] {
   return [
+    ...acceptRow(allowIds),
     ...(dependence ? dependenceRow(dependence) : []),
     ...(isBrief ? [] : placementRow(assumptions)),
     ...labelledRow('Assumes', [...setupItems(assumptions, isBrief), ...alsoAssumes]),
@@ -251,7 +262,13 @@ export function nextRow(next: readonly string[]): string[] {
 }
 
 /** A footer with one line of assumptions. `alsoAssumes` begins with the one that is always shown. */
-export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, next }: Footer): string[] {
+export function shortFooterLines({
+  assumptions,
+  alsoAssumes = [],
+  dependence,
+  allowIds,
+  next,
+}: Footer): string[] {
   const main = [
     serverText(assumptions),
     ...dnsItems(assumptions),
@@ -263,5 +280,10 @@ export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, ne
     labelledRow('Assumes', [...items, ...alsoAssumes.slice(0, 1), 'more with --verbose']);
   const shown: string[] = [];
   for (const item of main) if (rowOf([...shown, item]).length === 1) shown.push(item);
-  return [...(dependence ? dependenceRow(dependence) : []), ...rowOf(shown), ...nextRow(next).slice(0, 1)];
+  return [
+    ...acceptRow(allowIds),
+    ...(dependence ? dependenceRow(dependence) : []),
+    ...rowOf(shown),
+    ...nextRow(next).slice(0, 1),
+  ];
 }

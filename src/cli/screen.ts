@@ -3,7 +3,6 @@
 import { notCheckedId } from '../domain/deployment/allowedRules.ts';
 import { LOGIN_ITEM } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
-import { isUnreadFile } from '../domain/verdict/notChecked.ts';
 import {
   isApplicationFailure,
   isStartFailure,
@@ -37,20 +36,20 @@ export function earlyFailureLine(wordings: readonly string[]): string {
 
 const MAX_FURTHER_FAILURES = 2;
 
-/** The first known failure in full, and how to accept it. Of the others, `check` shows its own. */
-export function knownFailureTexts(
-  [first, ...others]: readonly KnownFailure[],
-  subject = 'this warning',
-): string[] {
+/** The first known failure in full. Of the others, `check` shows its own. */
+export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
   if (first === undefined) return [];
-  const distinct = firstOfEach(others, ({ code }) => code).filter(({ code }) => code !== first.code);
+  const unread = others.filter(({ isUnreadFile }) => isUnreadFile);
+  const distinct = firstOfEach(others, ({ code }) => code).filter(
+    ({ code, isUnreadFile }) => code !== first.code && !isUnreadFile,
+  );
   const [ofCheck, ofRuns] = [true, false].map((isLinted) =>
     distinct.filter(({ source }) => ['check', 'snapshot', 'input'].includes(source) === isLinted),
   ) as [KnownFailure[], KnownFailure[]];
   const unlisted = ofRuns.length - MAX_FURTHER_FAILURES;
   return [
     first.text,
-    ...(first.allow === undefined ? [] : [`To accept ${subject}, pass --set allow=${first.allow}.`]),
+    ...unread.map(({ text }) => text),
     ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${text}`),
     ...(unlisted > 0 ? [`--json lists ${pluralize(unlisted, 'more problem')}.`] : []),
     ...(ofCheck.length === 0
@@ -69,7 +68,7 @@ export interface HeadlineParts {
   readonly reason?: string | undefined;
   /** The first of these gets the second line if that is still free, and it fits. */
   readonly notes?: readonly string[];
-  /** Set if the report tells the other known failures, and how to accept the first, by itself. */
+  /** Set if the report tells the other known failures by itself. */
   readonly omitsFurtherFailures?: boolean;
 }
 
@@ -90,7 +89,7 @@ interface HeadlineOrder {
 
 /** A failure is only shown for what was read, so its report names an unknown value or an unread file. */
 const limitsFailure = (failure: KnownFailure): boolean =>
-  failure.mayRefute === 'requested' || isUnreadFile(failure);
+  failure.mayRefute === 'requested' || failure.isUnreadFile === true;
 
 function orderOf({
   verdict,
@@ -103,14 +102,16 @@ function orderOf({
   const own = typeof result === 'string' ? [result] : result;
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
-    if (unread.source === 'run') return { lead: [unread.text], second: own, paragraphs: [reason, ...notes] };
+    const files = knownFailures.flatMap((each) => (each.isUnreadFile && each !== unread ? each.text : []));
+    if (unread.source === 'run')
+      return { lead: [unread.text], second: own, paragraphs: [reason, ...files, ...notes] };
     if (unread.code === notCheckedId(LOGIN_ITEM))
       return {
         lead: ['The servers refused the login of the snapshot.', 'Set REDISCLI_AUTH, and take it again.'],
         paragraphs: [unread.text],
       };
     const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
-    return { lead: ['The roles of the nodes are not known.'], paragraphs: [scope] };
+    return { lead: ['The roles of the nodes are not known.'], paragraphs: [scope, ...files] };
   }
   const unknown = verdict === 'WARN' ? [] : knownFailures.filter(limitsFailure);
   const known = knownFailures.filter((each) => !unknown.includes(each));
@@ -135,8 +136,8 @@ function orderOf({
   }
   const paragraphs = [further.join(' '), ...details];
   const decidingStatus = verdict === 'FAIL' ? 'failed' : 'unexercised';
-  // A failed operation changes places with the result.
-  if (first?.code === SURVIVES_RESTARTS && (verdict === 'WARN' || first.required === decidingStatus)) {
+  // A failed operation, and what decides the verdict, change places with the result.
+  if (first?.required === decidingStatus || (first?.code === SURVIVES_RESTARTS && verdict === 'WARN')) {
     const omitsResult = verdict === 'INCONCLUSIVE' || paragraphOf(own) === first.text;
     return { lead: [first.text], second: omitsResult ? [] : own, paragraphs };
   }

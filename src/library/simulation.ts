@@ -15,7 +15,7 @@ import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
 import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
-import { gatherEvidence } from '../verdict/evidence.ts';
+import { knownFailuresOfRun } from '../verdict/runVerdict.ts';
 
 function readArguments(caller: string, target: ClusterTarget, seed: number): PreparedRun {
   if (!Number.isInteger(seed)) warnOnce(`${caller}: the second argument must be the seed, a whole number.`);
@@ -35,7 +35,9 @@ export function simulate(
   const prepared = readArguments('simulate', target, seed);
   const run = simulatePrepared(prepared, seed, mode, watch);
   // Most callers read only the document, and the evidence takes further runs.
-  const knownFailures = lazy(() => gatherEvidence('simulate', { prepared, run }));
+  const knownFailures = lazy(() =>
+    knownFailuresOfRun('simulate', { prepared, run }, runVerdictOf(runChecksOf(run.document, run.tests), [])),
+  );
   return {
     ...run,
     get knownFailures() {

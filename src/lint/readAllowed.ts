@@ -61,7 +61,7 @@ export function readCacheComments({ file, redis, sentinels }: DeploymentDraft): 
 
 /** Adds the unchecked items that comments allow, because later steps no longer read the files. */
 export function withAllowComments(deployment: Deployment): Deployment {
-  const ids = notCheckedOf(deployment).flatMap(({ at, code, allow = code }) => {
+  const ids = notCheckedOf(deployment).flatMap(({ at, allow }) => {
     const [rule, item] = allow.split('/');
     return isAllowedAt(at!, rule!, item && allow) ? allow : [];
   });

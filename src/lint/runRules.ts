@@ -80,6 +80,8 @@ type Proof = (fault: FindingFault, hit: Hit) => boolean;
 export const defectOf = ({ statement }: Pick<LintFinding, 'statement'>): string =>
   decapitalizeWord(withoutFullStop(statement));
 
+export const allowIdOf = ({ allowId, rule }: LintFinding): string => allowId ?? rule.id;
+
 export const losesData = ({ rule, consequence }: LintFinding): boolean =>
   rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
 
@@ -167,7 +169,7 @@ export function runRules(context: LintContext, rules: readonly LintRule[], isPro
   const findings = all.filter(
     (finding) =>
       !allowed.has(finding.rule.id) &&
-      !allowed.has(finding.allowId ?? finding.rule.id) &&
+      !allowed.has(allowIdOf(finding)) &&
       !isAllowedAt(finding.at, finding.rule.id, finding.allowId),
   );
   return { findings, allowed: all.length - findings.length };

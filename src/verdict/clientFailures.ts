@@ -5,6 +5,7 @@ import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../domain/cl
 import { maskPasswordsIn } from '../domain/clients/maskPasswords.ts';
 import { APPLICATION_RULE } from '../domain/deployment/applicationWiring.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import type { ApplicationUnderTest } from '../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../experiment/runner/clientOutcomes.ts';
@@ -51,7 +52,8 @@ function libraryFailure(application: ApplicationUnderTest, failure: Clauses): Kn
   const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
   const main = `With ${label}${service === undefined ? '' : ' (assumed)'} and ${options} options (${flag}), ${failure.main}`;
   const text = paragraphOf([{ ...failure, main }, hint]);
-  return { source: 'library', code: label, text, sentences: [{ ...failure, main }, hint] };
+  const allow = narrowId(RUN_RULES.clientLibrary, library.like.split('@')[0]!);
+  return { source: 'library', code: label, text, allow, sentences: [{ ...failure, main }, hint] };
 }
 
 export interface OwnLibraryResult {
@@ -82,13 +84,13 @@ export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
 
 /** The applications that connect to a master which the failover test has replaced. */
 export function pinnedApplicationFailures(
-  { pinned = [], allow }: Deployment,
+  { pinned = [] }: Deployment,
   test: () => Pick<RunResult, 'tests'>,
 ): KnownFailure[] {
   return pinned.flatMap(({ service, node, at }) => {
-    if (allow?.includes(APPLICATION_RULE) || isAllowedAt(at, APPLICATION_RULE)) return [];
+    if (isAllowedAt(at, APPLICATION_RULE)) return [];
     if (!test().tests.some(({ master, heir }) => master === node && heir !== null)) return [];
     const text = `${service} connects directly to ${node}, without Sentinel (${basename(at.file)}:${at.line}).`;
-    return { source: 'run', code: 'direct-connection', text };
+    return { source: 'run', code: 'direct-connection', text, allow: APPLICATION_RULE };
   });
 }

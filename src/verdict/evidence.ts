@@ -1,13 +1,15 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import { hasTimeline } from '../domain/scenario/preparedRun.ts';
+import { narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
 import {
-  isUnreadFile,
   notCheckedInRun,
   notCheckedOf,
   refutingInputOf,
   startFailuresOf,
   uncheckedOptionFailuresOf,
+  unreadFilesOf,
 } from '../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
@@ -15,6 +17,7 @@ import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type Clauses, paragraphOf } from '../util/text/clauses.ts';
 import { capitalize } from '../util/text/format.ts';
 import { applicationFailures } from './applicationFailures.ts';
+import { badEndFailures } from './badEndFailures.ts';
 import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
 import { shortageFailures } from './exhaustedResources.ts';
 import { factsOf, type KnownFacts, type VerdictFacts } from './facts.ts';
@@ -27,7 +30,6 @@ import { badEndsOfResult } from './search/badEnds.ts';
 import { splitVoteFailures } from './search/splitVote.ts';
 import { unboundedFailures } from './search/unboundedFigures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
-import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
 import { assumedZoneFailures } from './zoneFailures.ts';
@@ -81,10 +83,15 @@ const NO_SEARCH: readonly SkipRule[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simul
 const NO_THRESHOLDS: SkipRule = ['They take no threshold, not even from the files.', 'survive', 'lab'];
 const OWN_CHECKS: SkipRule = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
 
-const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
+const shownByRun = (code: string, text: string, allow = code): KnownFailure => ({
+  source: 'run',
+  code,
+  text,
+  allow,
+});
 
-const failedTest = (clauses: Clauses, code = 'test-fails'): KnownFailure => ({
-  ...shownByRun(code, paragraphOf([clauses])),
+const failedTest = (clauses: Clauses, check: string, code: string = RUN_RULES.testFails): KnownFailure => ({
+  ...shownByRun(code, paragraphOf([clauses]), narrowId(RUN_RULES.testFails, check)),
   sentences: [clauses],
 });
 
@@ -99,7 +106,7 @@ export const EVIDENCE = {
   },
   ineffectiveActions: {
     when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
-    find: ({ ineffectiveActions, deployment }) => ineffectiveActionFailures(ineffectiveActions, deployment),
+    find: ({ ineffectiveActions }) => ineffectiveActionFailures(ineffectiveActions),
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [
@@ -108,15 +115,13 @@ export const EVIDENCE = {
       [OWN_FINDINGS[0], 'rehearse'],
     ],
   },
-  uncoveredOutcome: {
-    when: 'A run of your faults meets its checks or `--require`, but [ends in a bad state](#the-state-at-the-end).',
-    find: ({ run, hasThresholds, prepared, badEnds = [] }) =>
-      run && hasThresholds
-        ? uncoveredFailures(badEndsOfResult(run.document, prepared))
-        : badEndFailures(badEnds),
+  badEnds: {
+    when: 'A run of your faults [ends in a bad state](#the-state-at-the-end). If it loses earlier data, that gives FAIL.',
+    find: ({ run, prepared, hasThresholds = false, badEnds = [] }) =>
+      badEndFailures(run ? badEndsOfResult(run, prepared, hasThresholds) : badEnds),
     rank: () => 'leading',
     isPerRun: true,
-    skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab'], [NO_THRESHOLDS[0], 'survive', 'simulate']],
+    skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab', 'survive']],
   },
   followUps: {
     when: 'Your actions leave a cluster that does much worse in [the next crash](#the-next-crash), or in another [follow-up fault](#follow-up-faults).',
@@ -170,17 +175,18 @@ export const EVIDENCE = {
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
   lint: {
-    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. `data-loss-on-restart` does not count in one run of a topology with its own timeline.',
-    find: ({ prepared, lintContext, run }) => lintFailures(prepared, lintContext(), run !== undefined),
-    rank: ({ allow }) => (allow === undefined ? 'certain' : 'possible'),
+    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. A finding does not decide a run of your own faults.',
+    find: ({ prepared, lintContext, run }) =>
+      run && hasTimeline(prepared) ? [] : lintFailures(prepared, lintContext()),
+    rank: ({ isError, source }) => (isError || source === 'snapshot' ? 'certain' : 'possible'),
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
   singleFaults: {
     when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
-    find({ singleFaults, deployment }) {
-      const { failure, ineffectiveActions = [] } = singleFaults();
-      if (failure) return [failedTest(failure)];
-      return ineffectiveActionFailures(ineffectiveActions, deployment);
+    find({ singleFaults }) {
+      const { failure, failedCheck, ineffectiveActions = [] } = singleFaults();
+      if (failure) return [failedTest(failure, failedCheck!)];
+      return ineffectiveActionFailures(ineffectiveActions);
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
   },
@@ -229,8 +235,8 @@ export const EVIDENCE = {
     skippedBy: NO_SEARCH,
   },
   unreadFiles: {
-    when: 'A file that may be part of the deployment was not read. The reports of `run`, `test` and `survive` name it with a FAIL too.',
-    find: ({ deployment }) => notCheckedOf(deployment).filter(isUnreadFile),
+    when: 'A file that may be part of the deployment was not read. Every other verdict names it too.',
+    find: ({ deployment }) => unreadFilesOf(deployment),
     rank: () => 'unchecked',
     skippedBy: [OWN_FINDINGS],
   },
@@ -256,11 +262,17 @@ export const EVIDENCE = {
 export const COMMAND_EVIDENCE = {
   noBaseline: {
     when: '`test --baseline` has no baseline to compare with, unless this is the first deployment.',
-    warn: (reason: string) => shownByRun('no-baseline', `The change was not compared: ${reason}`),
+    warn: (reason: string, changeId: string) =>
+      shownByRun(
+        RUN_RULES.noBaseline,
+        `The change was not compared: ${reason}`,
+        narrowId(RUN_RULES.noBaseline, changeId),
+      ),
   },
   falseStatement: {
     when: '`rehearse` finds a checklist item or a claim false.',
-    warn: (statement: string) => shownByRun('false-statement', statement),
+    warn: (statement: string, line: number) =>
+      shownByRun(RUN_RULES.falseStatement, statement, narrowId(RUN_RULES.falseStatement, `line ${line}`)),
   },
   skippedStep: {
     when: '`rehearse` skips a command that may change the cluster.',
@@ -269,16 +281,21 @@ export const COMMAND_EVIDENCE = {
   },
   failedTest: {
     when: '`explore` leads with a variant that fails a check of `test`.',
-    warn: ({ main, detail }: Clauses, code?: string) => failedTest({ main: capitalize(main), detail }, code),
+    warn: ({ main, detail }: Clauses, check: string, code?: string) =>
+      failedTest({ main: capitalize(main), detail }, check, code),
   },
   unmeasuredThreshold: {
     when: '`explore` leads with a variant on which `test` cannot measure a threshold.',
     warn: (threshold: string) =>
-      shownByRun('test-inconclusive', `sentinelsim test cannot measure "${threshold}".`),
+      shownByRun(
+        RUN_RULES.testInconclusive,
+        `sentinelsim test cannot measure "${threshold}".`,
+        narrowId(RUN_RULES.testInconclusive, threshold),
+      ),
   },
   timelineNotRun: {
     when: "`explore` cannot run the scenario's timeline.",
-    warn: (error: string) => shownByRun('timeline-not-run', error),
+    warn: (error: string) => shownByRun(RUN_RULES.timelineNotRun, error),
   },
 };
 
@@ -291,19 +308,27 @@ export const LEADING_ROWS: readonly WarningSource[] = [
   EVIDENCE.refutingInput,
   EVIDENCE.unreadFiles,
 ];
+/** What gives a verdict to a run without expectations: its own harm, and what it has left out. */
+export const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
+  [...LEADING_ROWS, EVIDENCE.badEnds, EVIDENCE.followUps, EVIDENCE.uncheckedInput].includes(row),
+);
 /** What may make a result untrue. */
 export const REFUTING_ROWS: readonly WarningSource[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
-const repeats = ({ code, allow = code, subject }: FoundFailure, earlier: KnownFailure): boolean =>
-  allow === earlier.code && subject === earlier.application?.name;
+function repeats({ code, allow, subject }: FoundFailure, earlier: KnownFailure): boolean {
+  if (subject !== earlier.application?.name) return false;
+  return code === earlier.code && allow === earlier.allow;
+}
 
-/** The most important first. */
+/** What the user has not allowed, the most important first. */
 export function gatherEvidence(caller: Caller, known: KnownFacts, rows = ROWS): KnownFailure[] {
   const facts = factsOf(known);
   const found: { failure: KnownFailure; rank: number; outcomeRank: number }[] = [];
   for (const row of rows.filter(({ skippedBy }) => !skippedBy.flat().includes(caller))) {
-    const added = row.find(facts).filter((each) => !found.some(({ failure }) => repeats(each, failure)));
+    const added = unlessAllowed(facts.deployment, row.find(facts)).filter(
+      (each) => !found.some(({ failure }) => repeats(each, failure)),
+    );
     for (const { subject: _, ...failure } of added) {
       const rank = failure.required ? 'required' : (row.rank?.(failure, facts) ?? 'certain');
       const outcomeRank = rank === 'leading' ? 0 : outcomeRankOf(failure.outcome);

@@ -1,5 +1,6 @@
 /** What the runs of the routine operations mean for a verdict. */
 
+import { isAllowed, notCheckedId } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { RESTARTS_UNSEEN } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
@@ -7,6 +8,7 @@ import { notCheckedInRun } from '../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import {
+  allowIdOfOperation,
   isSetUpByJob,
   type OperationResult,
   type OperationResults,
@@ -14,11 +16,17 @@ import {
 } from '../experiment/runner/operationRuns.ts';
 import { capitalize } from '../util/text/format.ts';
 
-/** The worst first, and among equals the one with the fewest steps. */
+const UNTRIED_ITEM = 'restarts';
+
+/** The worst first, and among equals the one with the fewest steps. Those that the user allows come last. */
 export function failedOperationsOf({ results }: OperationResults): OperationResult[] {
   return results
     .filter(({ failure }) => failure !== null)
-    .sort((a, b) => outcomeRankOf(a.failure!.outcome) - outcomeRankOf(b.failure!.outcome));
+    .sort(
+      (a, b) =>
+        Number(a.isAllowed) - Number(b.isAllowed) ||
+        outcomeRankOf(a.failure!.outcome) - outcomeRankOf(b.failure!.outcome),
+    );
 }
 
 export const isOperationFailure = ({ code }: KnownFailure): boolean => code === SURVIVES_RESTARTS;
@@ -29,17 +37,19 @@ export function operationFailures(
   deployment: Deployment,
   isRequired = false,
 ): KnownFailure[] {
-  const common = { source: 'run', code: SURVIVES_RESTARTS } as const;
-  if (operations === null || (!isRequired && deployment.allow?.includes(SURVIVES_RESTARTS))) return [];
-  const [worst] = failedOperationsOf(operations);
+  const common = { source: 'run', code: SURVIVES_RESTARTS, allow: SURVIVES_RESTARTS } as const;
+  if (operations === null || (!isRequired && isAllowed(deployment, SURVIVES_RESTARTS))) return [];
+  const failed = failedOperationsOf(operations).filter((each) => isRequired || !each.isAllowed);
+  const untried = operations.results.find(({ runs }) => runs === 0);
+  const [worst] = failed;
   if (worst !== undefined) {
     const { outcome, text: effect } = worst.failure!;
     const text = `${capitalize(effect)} after ${operationCaseText(worst, deployment)}.`;
-    return [
-      { ...common, text, outcome, ...(isRequired ? { required: 'failed' } : { allow: SURVIVES_RESTARTS }) },
-    ];
+    if (isRequired) return [{ ...common, text, outcome, required: 'failed' }];
+    const ids = new Set(failed.map(allowIdOfOperation));
+    if (untried !== undefined && !deployment.isSnapshot) ids.add(notCheckedId(UNTRIED_ITEM));
+    return [{ ...common, text, outcome, allow: [...ids].join(',') }];
   }
-  const untried = operations.results.find(({ runs }) => runs === 0);
   if (untried === undefined) return [];
   if (deployment.isSnapshot)
     return isRequired
@@ -51,5 +61,5 @@ export function operationFailures(
   const text = `${operationCaseText(untried, deployment)}, because ${why}`;
   return isRequired
     ? [{ ...common, text: `Not checked: ${text}.`, required: 'unexercised' }]
-    : notCheckedInRun(deployment, 'restarts', text);
+    : notCheckedInRun(deployment, UNTRIED_ITEM, text);
 }

@@ -1,5 +1,6 @@
 /** What fails, or stays broken, after a container crash or a deletion of the master's pod. */
 
+import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { groupBy } from '../util/sorted.ts';
 import { pluralize } from '../util/text/format.ts';
@@ -46,6 +47,11 @@ export function podRestartDegradations(faults: readonly PodRestart[]): KnownFail
     const minutes = pluralize(Math.floor(run.durationMs / 60_000), 'minute');
     const share = shareOfRunsText(fault.runs, isDegraded)!.trim();
     const text = `${minutes} after ${podFaultText(fault)}, ${run.problem}${share === '' ? '' : ` (${share})`}.`;
-    return { source: 'run' as const, code: fault.kind, text };
+    return {
+      source: 'run' as const,
+      code: fault.kind,
+      text,
+      allow: narrowId(RUN_RULES.staysDegraded, fault.kind),
+    };
   });
 }

@@ -24,6 +24,7 @@ import { neededCases } from './search/neededCases.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
+  readonly failedCheck?: string;
   /** The run of `failure`, and what it violates. */
   readonly failedRun?: { readonly run: ArbitraryRun; readonly violation: string };
   readonly ineffectiveActions?: readonly IneffectiveAction[];
@@ -56,6 +57,7 @@ export function trySingleFaults(
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);
   const checks = { ...builtInChecksOf(base), requirements };
+  const checkNames = [...checks.questions, ...requirements.map(({ text }) => text)];
   const whole = singleFaultCases(base, seed, turnsFor(requirements));
   const plan = { ...whole, cases: whole.cases.filter((each) => scope === undefined || each.scope === scope) };
   const outcomes = new Map<number, CaseOutcome>();
@@ -76,7 +78,14 @@ export function trySingleFaults(
       const failed = run.verdicts.find((each) => each.violation);
       if (failed === undefined) continue;
       const failedRun = { run: run.run, violation: failed.clauses?.main ?? failed.violation! };
-      return { failure: failureOf(faultCase, failed), failedRun, untriedMasters: [], scriptAssumptions };
+      const failedCheck = checkNames[run.verdicts.indexOf(failed)]!;
+      return {
+        failure: failureOf(faultCase, failed),
+        failedCheck,
+        failedRun,
+        untriedMasters: [],
+        scriptAssumptions,
+      };
     }
     if (!repeats) break;
   }

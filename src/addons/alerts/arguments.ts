@@ -1,15 +1,18 @@
 /** The argument specification of `sentinelsim alerts`. */
+
 import type { Command } from 'commander';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addDeploymentOptions,
   addVerboseOption,
   collectRepeated,
+  failOnOption,
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
 import { defaultRunsField, parseFirstSeed, parseRunCount } from '../../cli/options/integerOptions.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
-export interface AlertsRequest extends LoadOptions, VerboseOption {
+export interface AlertsRequest extends FailOnOption, LoadOptions, VerboseOption {
   readonly command: 'alerts';
   /** Prometheus rule files, an optional prometheus.yml, and one deployment or scenario, in any order. */
   readonly files: readonly string[];
@@ -39,8 +42,8 @@ The metrics are those of redis_exporter. Without a prometheus.yml, each node is 
 instance="<node>" and job="redis" or job="sentinel", scraped and evaluated every 15 s.
 Without --runs, a fault gets fewer runs if the first ones all raise a lasting alert.
 
-Exit status: 0 every fault raises an alert (always 0 for a scenario), 1 a fault can go undetected,
-2 invalid input, 70 internal error.`;
+Exit status: 0 PASS, or a scenario; 1 WARN, FAIL or INCONCLUSIVE; 2 invalid input;
+70 internal error.`;
 
 export function registerAlerts(program: Command, accept: (request: AlertsRequest) => void): void {
   addVerboseOption(
@@ -55,6 +58,7 @@ export function registerAlerts(program: Command, accept: (request: AlertsRequest
     .option('--except <fault>', 'skip a fault that needs no alert (repeatable)', collectRepeated)
     .option('--metrics <file>', 'write the metrics of the first run of each fault as OpenMetrics')
     .option('--json', 'print the result as JSON')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action((files: string[], options: Omit<AlertsRequest, 'command' | 'files'>, command: Command) => {

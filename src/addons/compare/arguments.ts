@@ -1,11 +1,13 @@
 /** The argument specification of `sentinelsim compare`. */
+
 import type { Command } from 'commander';
-import { addVerboseOption, type VerboseOption } from '../../cli/options/deploymentOptions.ts';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
+import { addVerboseOption, failOnOption, type VerboseOption } from '../../cli/options/deploymentOptions.ts';
 import { integerParser, parseFirstSeed, parseRunCount } from '../../cli/options/integerOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { MIN_AGREEING_SHARE } from './compareRuns.ts';
 
-export interface CompareRequest extends VerboseOption {
+export interface CompareRequest extends FailOnOption, VerboseOption {
   readonly command: 'compare';
   /** Files with recorded runs. */
   readonly recordings: readonly string[];
@@ -54,6 +56,7 @@ export function registerCompare(program: Command, accept: (request: CompareReque
     .option('--all', 'like --verbose, plus the values of the measures that agree');
   addVerboseOption(command, 'every difference, its p-values and the method')
     .option('--json', 'print the result as JSON')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action((files: string[], options: Omit<CompareRequest, 'command' | 'recordings' | 'scenario'>) => {

@@ -1,7 +1,7 @@
 /** `sentinelsim compare`: compares recordings of a real cluster with simulated runs of the same scenario. */
 
 import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
+import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { printBriefDiagnostics, printText, printToStderr } from '../../cli/printing.ts';
 import { runSeeds } from '../../cli/runSeeds.ts';
@@ -51,7 +51,7 @@ export async function compareCommand(
     printText(output, comparisonText(measures, { ...head, ...context, detail, colour: output.colour }));
   }
   printBriefDiagnostics(output, warnings, request.json === true || detail !== 'default');
-  return comparisonVerdictOf(measures, least) === 'FAIL' ? EXIT_FAILED : EXIT_OK;
+  return exitStatusOf(comparisonVerdictOf(measures, least), request);
 }
 
 /** Returns a function that simulates one seed and extracts the measures to compare. */

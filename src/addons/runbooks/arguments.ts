@@ -1,14 +1,17 @@
 /** The argument specification of `sentinelsim rehearse`. */
+
 import type { Command } from 'commander';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addDeploymentOptions,
   addVerboseOption,
+  failOnOption,
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
 import { parseFirstSeed } from '../../cli/options/integerOptions.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
-export interface RehearseRequest extends LoadOptions, VerboseOption {
+export interface RehearseRequest extends FailOnOption, LoadOptions, VerboseOption {
   readonly command: 'rehearse';
   /** The runbook (Markdown) or shell script to rehearse. */
   readonly target: string;
@@ -36,8 +39,7 @@ Examples:
   sentinelsim rehearse failover.sh . -- redis-1      pass arguments to a script
   sentinelsim rehearse RUNBOOK.md --md               print the document with the results added
 
-Exit status: 0 no step fails, 1 a step fails, 2 invalid input or nothing could be judged.
-Checklist items and claims in the text are reported, but do not change the exit status.`;
+Exit status: 0 PASS; 1 WARN or FAIL; 2 invalid input, or nothing could be judged.`;
 
 export function registerRehearse(
   program: Command,
@@ -53,6 +55,7 @@ export function registerRehearse(
     .option('--md', 'print the document as Markdown, with the results added')
     .option('--html <file>', 'also write an HTML report')
     .option('--quiet', 'print only the verdict and the failed steps')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action(

@@ -1,6 +1,7 @@
 /** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 
 import type { CommandHost } from '../../cli/command.ts';
+import { exitStatusOf } from '../../cli/exitStatus.ts';
 import { printText } from '../../cli/printing.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
@@ -66,6 +67,6 @@ export function reportRehearsal(
     const detail = quiet ? 'quiet' : verbose ? 'verbose' : 'default';
     printText(output, rehearsalText(rehearsal, { detail, nextCommand, paint: createPaint(output.colour) }));
   }
-  if (rehearsalVerdictOf(rehearsal) === 'FAIL') return 1;
-  return isUnjudged(rehearsal) ? 2 : 0;
+  const verdict = rehearsalVerdictOf(rehearsal);
+  return verdict !== 'FAIL' && isUnjudged(rehearsal) ? 2 : exitStatusOf(verdict, request);
 }

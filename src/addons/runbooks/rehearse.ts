@@ -68,6 +68,8 @@ export interface RehearsalReport {
   /** True if a slow DNS failure, which is not simulated, could prevent a failover. */
   readonly needsFastDns: boolean;
   readonly knownFailures: readonly KnownFailure[];
+  /** The ids that the user allows. */
+  readonly allow: readonly string[];
   readonly afterRun: AfterRun;
   /** The sentences of the row `After`. Empty without a next crash. */
   readonly after: string;
@@ -208,6 +210,7 @@ export async function rehearse(
     assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
     needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
     knownFailures: evidence.map((each) => (isNextCrashFailure(each) ? { ...each, cause } : each)),
+    allow: deployment?.allow ?? [],
     afterRun,
     after: stateGap === undefined ? after : `${after} That is without the steps that were not simulated.`,
     seed,

@@ -11,6 +11,7 @@ import {
   originIn,
   parseApplication,
 } from '../../experiment/runner/applications.ts';
+import { FAIL_ON_LEVELS } from '../exitStatus.ts';
 import { UsageError } from '../usageError.ts';
 
 export const collectRepeated = (text: string, previous: readonly string[] | undefined) => [
@@ -144,5 +145,7 @@ export function addVerboseOption(command: Command, detail: string): Command {
 }
 
 export function failOnOption(): Option {
-  return new Option('--fail-on <level>', 'with warning, WARN exits with 1').choices(['error', 'warning']);
+  return new Option('--fail-on <level>', 'what exits with 1: warning (default), error or never').choices(
+    FAIL_ON_LEVELS,
+  );
 }

@@ -15,7 +15,7 @@ import {
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
-import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
+import { type BadOutcome, OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
 import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import type { NoFailover } from '../../explain/explanation.ts';
 import { proxyClientName } from '../../simulation/run/failoverTest.ts';
@@ -42,16 +42,19 @@ interface VerdictHeadline {
   readonly verdict: Verdict | null;
   readonly sentences: readonly Sentence[];
   readonly details: readonly string[];
+  /** The bad outcome that `sentences` tell. */
+  readonly outcome: BadOutcome | undefined;
   /** Set if the caller prints what follows the first known failure elsewhere. */
   readonly omitsFurtherFailures?: boolean;
 }
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentences, details, omitsFurtherFailures = false }: VerdictHeadline,
-  { knownFailures = [], cautions = [] }: VerdictContext,
+  { verdict, sentences, details, outcome, omitsFurtherFailures = false }: VerdictHeadline,
+  { knownFailures: all = [], cautions = [] }: VerdictContext,
   paint: Paint,
 ): ScreenSection {
+  const knownFailures = all.filter(({ code }) => code !== outcome);
   const named = verdict === 'WARN' ? knownFailures : [];
   const unstated = cautions
     .filter(({ text }) => text !== named[0]?.text)
@@ -83,13 +86,15 @@ export function unexercisedTexts(checks: readonly RunCheck[]): string[] {
   );
 }
 
-/** Says how to allow the loss of earlier data, if that fails a run whose failover works. */
+/** Says how to allow the loss of earlier data, if that fails a run of the user's faults, or one whose failover works. */
 export function dataLossAdvice({
   deployment,
   tests,
   podRestarts = [],
-}: Pick<ReportContext, 'deployment' | 'tests' | 'podRestarts'>): string[] {
+  knownFailures = [],
+}: Pick<ReportContext, 'deployment' | 'tests' | 'podRestarts' | 'knownFailures'>): string[] {
   const isLost =
+    knownFailures.some(({ code }) => code === 'data-lost') ||
     tests.some(({ missing, heir }) => missing > 0 && heir !== null) ||
     podRestarts.some(({ runs }) => runs.some(({ hasLostData }) => hasLostData));
   return isLost && deployment !== undefined && !allowsDataLoss(deployment)
@@ -184,10 +189,7 @@ function isWarningAside(
 export function asideTexts(document: RunDocument, context: ReportContext): string[] {
   const verdict = overallVerdictOf(runChecksOf(document, context.tests), context);
   if (!isWarningAside(verdict, context)) return [];
-  return [
-    ...knownFailureTexts(context.knownFailures ?? [], 'the WARN').slice(1),
-    ...scopeTexts(verdict, context),
-  ];
+  return [...knownFailureTexts(context.knownFailures ?? []).slice(1), ...scopeTexts(verdict, context)];
 }
 
 /** Leaves out those that the headline, a caution or the Cause has. */
@@ -280,6 +282,7 @@ export function runVerdictSection(
       verdict,
       sentences: [...leadingTexts(document, context), ...sentences],
       details,
+      outcome: deployment && worstOutcomeOf(document, deployment, context.datasetKeys)?.outcome,
       omitsFurtherFailures: hasAsides,
     },
     context,

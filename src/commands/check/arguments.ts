@@ -19,8 +19,6 @@ export interface CheckRequest extends LoadOptions, VerboseOption {
   readonly format: (typeof FORMATS)[number];
   /** Lowest severity that makes the exit status 1. */
   readonly failOn: (typeof FAIL_ON)[number];
-  /** Set unless `--fail-on` was given. What is not checked then does not change the exit status. */
-  readonly hasDefaultFailOn?: true;
   /** Print findings of severity `note` in full. */
   readonly notes?: true;
   readonly fix?: true;
@@ -47,8 +45,7 @@ To suppress a rule, list it in the Compose file, or put a comment on or above th
   x-sentinelsim: { allow: [one-machine] }
   # sentinelsim: allow no-write-fence, this is a cache
 
-Exit status: 0 passed; 1 a finding reached --fail-on; 2 invalid input; 70 internal error.
-A not-checked finding changes it only if --fail-on is given.`;
+Exit status: 0 PASS; 1 WARN, FAIL or INCONCLUSIVE; 2 invalid input; 70 internal error.`;
 
 interface CheckFlags extends Partial<Omit<CheckRequest, 'command'>> {
   readonly json?: true;
@@ -81,7 +78,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     )
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, { json, ...options }: CheckFlags, command: Command) => {
+    .action((target: string | undefined, { json, ...options }: CheckFlags) => {
       const format = json ? 'json' : options.format;
       if (options.fix && format !== 'text')
         throw new UsageError('error: --fix cannot be combined with --format or --json');
@@ -94,7 +91,6 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
         ...withTarget(target, options, 'sentinelsim check --help'),
         command: 'check',
         format,
-        ...(command.getOptionValueSource('failOn') === 'default' && { hasDefaultFailOn: true }),
       } as CheckRequest);
     });
 }

@@ -5,7 +5,7 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceManyNodes } from '../../cli/longWork.ts';
 import {
   type Output,
@@ -16,13 +16,13 @@ import {
 } from '../../cli/printing.ts';
 import { targetArgs } from '../../cli/suggestedCommand.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
-import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
-import { verdictOfFindings } from '../../domain/verdict/verdict.ts';
+import { isAllowed, notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { type Verdict, verdictOfFindings } from '../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../input/conf/singleConfFile.ts';
 import { fixFlagFor } from '../../lint/edit/writeOperation.ts';
 import type { LintContext } from '../../lint/lintContext.ts';
-import type { Severity } from '../../lint/rule.ts';
 import type { LintFinding, LintResult } from '../../lint/runRules.ts';
+import { allowIdOf } from '../../lint/runRules.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
 import { withFirstReads } from '../../util/firstReads.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
@@ -100,12 +100,30 @@ function targetArgsOf({ context, found, scope }: LintedProject, request: CheckRe
     : targetArgs(request);
 }
 
+/** The id for all input that other commands refuse, and that `check` leaves out. */
+const UNREAD_INPUT_ID = notCheckedId('unread-input');
+
+function hasUnreadInput({ problems, draft }: LintContext): boolean {
+  const allow = draft.allowed?.map(({ id }) => id) ?? [];
+  return problems.some(isUnsupported) && !isAllowed({ allow }, UNREAD_INPUT_ID);
+}
+
+const verdictOf = ({ context, found }: LintedProject): Verdict =>
+  verdictOfFindings(found.findings, hasUnreadInput(context));
+
+function allowIdsOf({ context, found }: LintedProject): string[] {
+  const warnings = found.findings.filter(({ severity }) => severity === 'warning');
+  const ids = new Set(warnings.map(allowIdOf));
+  if (hasUnreadInput(context)) ids.add(UNREAD_INPUT_ID);
+  return [...ids];
+}
+
 function print(project: LintedProject, request: CheckRequest, output: Output): void {
   const { context, found, unsupported, scope } = project;
   const { findings } = found;
   const { target, format, change = [] } = request;
   const targetArgs = targetArgsOf(project, request);
-  const verdict = verdictOfFindings(findings, context.problems.some(isUnsupported));
+  const verdict = verdictOf(project);
   const { snapshot } = context.draft;
   const coverage =
     snapshot === undefined ? scope : { notJudged: notJudgedIn(snapshot), isSnapshot: true as const };
@@ -138,6 +156,7 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
       ...(scope && { scope }),
       ...(snapshot && { snapshotAssumptions: snapshot.assumptions }),
       verdict,
+      allowIds: verdict === 'FAIL' ? [] : allowIdsOf(project),
       detail: request.verbose ? 'verbose' : request.notes ? 'notes' : 'default',
       fixFlags: new Map(
         (change.length > 0 || isPackageFile(context.draft.file) ? [] : findings).map((each) => [
@@ -158,14 +177,13 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
   }
 }
 
-const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
-
-function statusOf({ findings }: LintResult, { failOn, hasDefaultFailOn }: CheckRequest): number {
-  if (failOn === 'never') return EXIT_OK;
-  const isFailing = ({ severity }: { severity: Severity }) =>
-    SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
-  const counted = findings.filter(({ rule }) => !hasDefaultFailOn || rule.id !== NOT_CHECKED_RULE);
-  return counted.some(isFailing) ? EXIT_FAILED : EXIT_OK;
+function statusOf(project: LintedProject, { failOn }: CheckRequest): number {
+  if (failOn === 'note' && project.found.findings.length > 0) return EXIT_FAILED;
+  const verdict = verdictOf(project);
+  // Input that cannot be read counts as a warning.
+  return exitStatusOf(verdict === 'INCONCLUSIVE' ? 'WARN' : verdict, {
+    failOn: failOn === 'note' ? 'warning' : failOn,
+  });
 }
 
 export async function checkCommand(
@@ -179,7 +197,7 @@ export async function checkCommand(
     return EXIT_OK;
   }
   if (request.save !== undefined) assertWritableFolder(request.save, '--save', { mayLackParents: true });
-  const { found, isFixed } = await withFirstReads(async () => {
+  const { result, isFixed } = await withFirstReads(async () => {
     const result = lint(request, output);
     print(result, request, output);
     if (request.save !== undefined) {
@@ -192,8 +210,8 @@ export async function checkCommand(
       (await (
         await import('./report/offerFixes.ts')
       ).offerFixes(result.context, result.found.findings, request, worker, output, interrupted));
-    return { found: result.found, isFixed };
+    return { result, isFixed };
   });
   if (interrupted.aborted) return EXIT_INTERRUPTED;
-  return statusOf(isFixed ? lint(request, output).found : found, request);
+  return statusOf(isFixed ? lint(request, output) : result, request);
 }

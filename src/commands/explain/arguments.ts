@@ -1,11 +1,13 @@
 /** The argument specification of `sentinelsim explain`. */
 
 import type { Command } from 'commander';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addClientOption,
   addDeploymentOptions,
   addVerboseOption,
   type ClientOption,
+  failOnOption,
   labOptionConflict,
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
@@ -15,7 +17,13 @@ import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addLogOptions, type LogOptions } from './logOptions.ts';
 
-export interface ExplainRequest extends LoadOptions, LogOptions, ClientOption, RequireOption, VerboseOption {
+export interface ExplainRequest
+  extends FailOnOption,
+    LoadOptions,
+    LogOptions,
+    ClientOption,
+    RequireOption,
+    VerboseOption {
   readonly command: 'explain';
   /** A run result, a scenario, a deployment, a log, a folder of logs or `-`. Absent with `--glossary`. */
   readonly target?: string;
@@ -63,6 +71,7 @@ export function registerExplain(program: Command, accept: (request: ExplainReque
     .option('--json', 'print the result as JSON')
     .option('--lab', 'also open the run in the browser lab')
     .option('--glossary [word]', 'look up a rule ID or an event (default: list all events)')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action(([target, ...moreTargets]: string[], options: Omit<ExplainRequest, 'command' | 'target'>) => {

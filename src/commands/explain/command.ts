@@ -2,7 +2,7 @@
 
 import { isatty } from 'node:tty';
 import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
+import { exitStatusOf } from '../../cli/exitStatus.ts';
 import {
   eventDescription,
   eventNames,
@@ -57,7 +57,7 @@ export async function explainCommand(
   incidents: IncidentReader,
 ): Promise<number> {
   const { labTarget, fault, hasFailed } = explainTarget(request, host.output, incidents);
-  const status = hasFailed ? EXIT_FAILED : EXIT_OK;
+  const status = exitStatusOf(hasFailed ? 'FAIL' : null, request);
   const { lab, ...options } = request;
   if (!lab || labTarget === null) return status;
   const { labCommand } = await import('../lab/command.ts');

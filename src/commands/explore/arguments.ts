@@ -1,12 +1,14 @@
 /** The argument specification of `sentinelsim explore`. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addClientOption,
   addDeploymentOptions,
   addVerboseOption,
   type ClientOption,
   collectRepeated,
+  failOnOption,
   labOptionConflict,
   type VerboseOption,
   withTarget,
@@ -27,7 +29,7 @@ import type { Shard } from './yearly/shards.ts';
 
 export const DEFAULT_OUT = 'found';
 
-export interface ExploreRequest extends LoadOptions, ClientOption, VerboseOption {
+export interface ExploreRequest extends FailOnOption, LoadOptions, ClientOption, VerboseOption {
   readonly command: 'explore';
   /** Deployments, or one study file. */
   readonly targets: readonly string[];
@@ -127,8 +129,8 @@ Examples:
 
 To resume an interrupted year, repeat the command.
 
-Exit status: 0 a result, including a trade-off; 1 no variant meets the thresholds, or a compared
-target misses one; 2 bad input; 130 interrupted.`;
+Exit status: 0 a result, including a trade-off; 1 WARN, FAIL, INCONCLUSIVE or no result;
+2 invalid input; 130 interrupted.`;
 
 export function registerExplore(program: Command, accept: (request: ExploreRequest) => void): void {
   addVerboseOption(
@@ -178,6 +180,7 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     )
     .option('--out <folder>', 'folder for cached results and worst runs', DEFAULT_OUT)
     .option('--quiet', 'omit configuration warnings')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action((positionals: readonly string[], options: Partial<ExploreRequest>, command: Command) => {

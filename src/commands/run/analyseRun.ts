@@ -16,11 +16,13 @@ import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
+import { idsToAllow } from '../../domain/verdict/acceptance.ts';
 import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type ApplicationUnderTest, selectApplications } from '../../experiment/runner/applications.ts';
 import { waitSummaries } from '../../explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../explain/evidence.ts';
+import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { capitalize } from '../../util/text/format.ts';
@@ -28,6 +30,7 @@ import { findWorkingFailover, forecastsOf } from '../../verdict/clients/libraryF
 import { slowDnsWarning } from '../../verdict/clients/slowDns.ts';
 import { exhaustedResourcesOf } from '../../verdict/exhaustedResources.ts';
 import type { FurtherEvidence } from '../../verdict/runVerdict.ts';
+import { overallVerdictOf } from '../../verdict/runVerdict.ts';
 import type { RunRequest } from './arguments.ts';
 import { replayNotesOf } from './replayNotes.ts';
 
@@ -82,7 +85,13 @@ export function analyseRun(
         libraryWarning(),
         hasFailover(result) && request.verbose ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
-    footer: footerOf(request, prepared, canCompareLibraries ? own : [], evidence),
+    footer: {
+      ...footerOf(request, prepared, canCompareLibraries ? own : [], evidence),
+      allowIds: idsToAllow(
+        overallVerdictOf(runChecksOf(result.document, result.tests), evidence),
+        knownFailures,
+      ),
+    },
   };
 }
 

@@ -60,8 +60,8 @@ Examples:
   sentinelsim run scenario.yaml --runs 200             the distribution over 200 seeds
   sentinelsim run scenario.yaml --json | jq .failovers
 
-Exit status: 0 PASS, WARN or no expectations, 1 FAIL or INCONCLUSIVE, 2 invalid input,
-70 internal error.`;
+Exit status: 0 PASS, or a harmless run without expectations; 1 WARN, FAIL or INCONCLUSIVE;
+2 invalid input; 70 internal error.`;
 
 export function registerRun(program: Command, accept: (request: RunRequest) => void): void {
   addVerboseOption(

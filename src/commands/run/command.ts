@@ -1,5 +1,6 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
+import { acceptRow } from '../../cli/acceptRow.ts';
 import { afterLines } from '../../cli/afterRow.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
@@ -39,9 +40,10 @@ import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { idsToAllow } from '../../domain/verdict/acceptance.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
-import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
+import { type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { afterRunOf } from '../../experiment/followUps/afterRun.ts';
 import {
@@ -183,7 +185,7 @@ async function runOnce(
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, evidence);
   const failures = [
-    ...failingWarnings(verdict, evidence, request),
+    ...reasonLines(verdict, evidence),
     ...unmetChecksOf(checks).map((check) => `${unmetMark(check)} ${check.text}`),
     ...podFailures(evidence).map((failure) => `✗ ${failure}`),
   ];
@@ -234,15 +236,10 @@ function printOmissions(prepared: PreparedRun, { document }: RunResult, output: 
   for (const text of texts) printToStderr(output, `warning: ${escapeLine(text)}`);
 }
 
-/** Says why the exit status is 1, where `--quiet` hides the headline. */
-function failingWarnings(
-  verdict: Verdict | null,
-  { knownFailures = [] }: VerdictContext,
-  request: RunRequest,
-): string[] {
-  const failing =
-    verdict === 'WARN' && request.failOn === 'warning' ? knownFailures : knownFailures.filter(isStartFailure);
-  return failing.map(({ text }) => `! ${text}`);
+/** The reasons for the verdict besides its checks, where `--quiet` hides the headline. */
+function reasonLines(verdict: Verdict | null, { knownFailures = [] }: VerdictContext): string[] {
+  const reasons = verdictFields(verdict, knownFailures).knownFailures;
+  return [...reasons.map(({ text }) => `! ${text}`), ...acceptRow(idsToAllow(verdict, knownFailures))];
 }
 
 /** These failures come from further runs, so no run result shows why the exit status is 1. */
@@ -280,7 +277,7 @@ interface Batch extends Required<VerdictContext>, AfterRun {
 function summaryTexts(
   request: RunRequest,
   prepared: PreparedRun,
-  { first, runs, podRestarts, verdict, nextCrash }: Batch,
+  { first, runs, podRestarts, knownFailures, verdict, nextCrash }: Batch,
 ) {
   if (runs.length === 0) return { details: [], warnings: [], advice: {} };
   const worst = worstRunOf(runs);
@@ -307,7 +304,7 @@ function summaryTexts(
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,
     ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
-    ...dataLossAdvice({ deployment, tests, podRestarts }),
+    ...dataLossAdvice({ deployment, tests, podRestarts, knownFailures }),
   ];
   const cause = hidesCause ? undefined : causeText(diagnosis.cause());
   return {
@@ -387,8 +384,7 @@ async function runMany(
     return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
   }
   // Runs that were skipped because nobody reads them might have failed.
-  const status =
-    isAccepted(verdict) && runs.length < request.runs ? EXIT_CLOSED_PIPE : exitStatusOf(verdict, request);
+  const status = exitStatusOf(verdict, request) || (runs.length < request.runs ? EXIT_CLOSED_PIPE : EXIT_OK);
   return { status, notableSeeds: notableSeeds(runs) };
 }
 
@@ -402,7 +398,7 @@ function printSummary(
 ): void {
   const { runs } = batch;
   if (request.quiet) {
-    for (const text of failingWarnings(batch.verdict, batch, request)) printText(output, text);
+    for (const text of reasonLines(batch.verdict, batch)) printText(output, text);
     for (const { unmet, seed } of runs.filter((run) => run.unmet.length > 0)) {
       const texts = unmet.map(({ text }) => text).join(', ');
       printText(output, `${unmetMark(unmet[0]!)} ${texts}   ${replayCommand(request, seed)}`);
@@ -414,6 +410,7 @@ function printSummary(
     ...summaryTexts(request, prepared, batch),
     scenario: prepared.scenario.name,
     after: afterLines(batch, prepared.scenario.deployment, !prepared.isDeployment),
+    hasChecks: runChecksOf(batch.first.document, batch.first.tests).length > 0,
     isInterrupted,
     replay: (seed: number) => replayCommand(request, seed),
     speed,

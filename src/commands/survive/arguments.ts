@@ -51,8 +51,7 @@ Examples:
   sentinelsim survive example:basic --change replicas=3
   sentinelsim survive . --html survival.html
 
-Exit status: 0 recovers from every single failure, 1 does not, 2 bad input, 70 internal error,
-130 interrupted.`;
+Exit status: 0 PASS; 1 WARN, FAIL or INCONCLUSIVE; 2 invalid input; 70 internal error.`;
 
 export function registerSurvive(program: Command, accept: (request: SurviveRequest) => void): void {
   addVerboseOption(

@@ -78,7 +78,7 @@ Examples:
   sentinelsim test . --property no-lost-write       the smallest scenario that loses a write
   sentinelsim test scenario.yaml --faults none      the scenario as written, with many seeds
 
-Exit status: 0 passed, 1 failed or inconclusive, 2 bad input, 70 internal error, 130 interrupted.`;
+Exit status: 0 PASS; 1 WARN, FAIL or INCONCLUSIVE; 2 invalid input; 70 internal error.`;
 
 export function registerTest(program: Command, accept: (request: TestRequest) => void): void {
   addVerboseOption(

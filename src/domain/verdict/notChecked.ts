@@ -86,7 +86,7 @@ function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure,
   return {};
 }
 
-/** To allow such a directive would let its default decide the verdict, so no report suggests that. */
+/** To allow such a directive lets its default decide the verdict, so the advice is to give the value. */
 export const needsValue = (note: Diagnostic): boolean =>
   refutationBy(note).mayRefute === 'requested' ||
   (note.code === 'unknown-roles' && ['replicaof', PLACEHOLDER_ITEM, LOGIN_ITEM].includes(note.notChecked!));
@@ -97,7 +97,8 @@ function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment
     const details = {
       text: notCheckedText(note),
       at,
-      ...(!needsValue(note) && { allow: notCheckedId(item) }),
+      allow: notCheckedId(item),
+      ...(item === SETUP_FILE_ITEM && { isUnreadFile: true as const }),
       ...refutationBy(note),
     };
     return item === SCRIPT_ITEM
@@ -131,7 +132,8 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: ClientsWit
     .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));
 }
 
-export const isUnreadFile = ({ code }: KnownFailure): boolean => code === notCheckedId(SETUP_FILE_ITEM);
+export const unreadFilesOf = (deployment: Deployment): KnownFailure[] =>
+  notCheckedOf(deployment).filter(({ isUnreadFile }) => isUnreadFile);
 
 export const refutingInputOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(({ mayRefute }) => mayRefute);

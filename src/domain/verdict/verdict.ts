@@ -40,8 +40,12 @@ export interface KnownFailure {
   /** Set if `text` is long: its parts, of which a headline may show only the first. */
   readonly sentences?: readonly Sentence[] | undefined;
   readonly at?: Position;
-  /** Set for what is not checked, and for some rules: the id with which `allow` accepts it. */
-  readonly allow?: string;
+  /** The narrowest id with which `allow` accepts it. If it stands for several reasons, their ids, joined by commas. */
+  readonly allow: string;
+  /** Set for an error of `check`. */
+  readonly isError?: true;
+  /** Set for a file that may be part of the deployment, and was left out. Every verdict names it. */
+  readonly isUnreadFile?: true;
   /** Sentences. Set if `text` does not give the cause, and the command has looked for it. */
   readonly cause?: string | undefined;
   /** Sentences. They say so if a run has tried it. */
@@ -50,7 +54,7 @@ export interface KnownFailure {
   readonly replay?: string | undefined;
   /** What it leads to, if that is known. */
   readonly outcome?: BadOutcome;
-  /** Set if a requirement covers it: the status of that requirement. */
+  /** Set if a requirement covers it, or for lost data, which needs none: the status of that requirement. */
   readonly required?: 'failed' | 'unexercised';
 }
 
@@ -110,12 +114,13 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
               isStartFailure(each) ||
               each.required ||
               each.ineffectiveAction ||
+              each.isUnreadFile ||
               (each.mayRefute && verdict !== 'FAIL'),
           ),
   };
 }
 
-/** Whether a build may go on. Null stands for no verdict, as of a scenario without expectations. */
+/** Whether all that was asked for holds. Null stands for no verdict, as of a harmless run without expectations. */
 export function isAccepted(verdict: Verdict | null): boolean {
   return verdict !== 'FAIL' && verdict !== 'INCONCLUSIVE';
 }

@@ -1,5 +1,6 @@
 /** Runs the routine operations, before and after a healed failover, and judges whether the cluster comes back. */
 
+import { isAllowed } from '../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
@@ -12,6 +13,7 @@ import {
   platformOf,
   ROUTINE_NAMES,
   type RoutineName,
+  SURVIVES_RESTARTS,
 } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
@@ -43,6 +45,8 @@ export interface OperationResult extends OperationCase {
   /** The longest of the runs that came back. */
   downtimeMs: number;
   failure: OperationFailure | null;
+  /** True if the user accepts a failure of this operation. */
+  readonly isAllowed: boolean;
 }
 
 export interface OperationResults {
@@ -94,6 +98,9 @@ function isRoutineOf(name: RoutineName, deployment: Deployment): boolean {
     redis.some(({ name }) => pods.has(name) && pods.get(name)!.pod === pods.get(node)?.pod);
   return platform !== 'hosts' && sentinels.length > 0 && !sentinels.some(({ name }) => sharesPod(name));
 }
+
+export const allowIdOfOperation = ({ operation }: OperationCase): string =>
+  `${SURVIVES_RESTARTS}/${operation}`;
 
 export function operationCasesOf(deployment: Deployment): OperationCase[] {
   const names = ROUTINE_NAMES.filter((name) => isRoutineOf(name, deployment));
@@ -206,7 +213,15 @@ export function runOperations(
   const base = withGenericClients(prepared);
   const { deployment } = base.scenario;
   const { cases = operationCasesOf(deployment), stopsAtFirstFailure = false } = options;
-  const results = cases.map((each): OperationResult => ({ ...each, runs: 0, downtimeMs: 0, failure: null }));
+  const results = cases.map(
+    (each): OperationResult => ({
+      ...each,
+      runs: 0,
+      downtimeMs: 0,
+      failure: null,
+      isAllowed: isAllowed(deployment, allowIdOfOperation(each)),
+    }),
+  );
   const failovers = cases.some(({ isAfterFailover }) => isAfterFailover)
     ? healedFailovers(base, seed, options)
     : [];

@@ -10,11 +10,11 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 
 export const DEFAULT_RUN_FOLDER = 'found';
 
-/** Git ignores the default folder, unless the user has put another .gitignore there. */
+/** Git ignores the default folder if we create it. One that exists may hold files of the user. */
 export function makeRunFolder(folder: string, option?: string): void {
-  const ignoreFile = join(folder, '.gitignore');
+  const isOurs = folder === DEFAULT_RUN_FOLDER && pathKind(folder) === 'missing';
   makeFolder(folder, option);
-  if (folder === DEFAULT_RUN_FOLDER && pathKind(ignoreFile) === 'missing') writeFile(ignoreFile, '*\n');
+  if (isOurs) writeFile(join(folder, '.gitignore'), '*\n');
 }
 
 /**

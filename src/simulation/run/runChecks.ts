@@ -5,7 +5,6 @@ import {
   type CheckOutcome,
   checkStatusOf,
   decideVerdict,
-  isStartFailure,
   type KnownFailure,
   type Verdict,
 } from '../../domain/verdict/verdict.ts';
@@ -53,12 +52,11 @@ export function unmetChecksOf(checks: readonly RunCheck[]): RunCheck[] {
   return checks.filter(({ status, needs }) => status === 'failed' || needs !== undefined);
 }
 
-/** Null for a scenario without expectations, if its nodes start. */
+/** Null for a harmless run without expectations. */
 export function runVerdictOf(
   checks: readonly CheckOutcome[],
   knownFailures: readonly KnownFailure[],
 ): Verdict | null {
-  return checks.length === 0 && !knownFailures.some(isStartFailure)
-    ? null
-    : decideVerdict(checks, knownFailures);
+  if (checks.length > 0) return decideVerdict(checks, knownFailures);
+  return knownFailures.length === 0 ? null : decideVerdict([{ status: 'passed' }], knownFailures);
 }

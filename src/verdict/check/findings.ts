@@ -5,6 +5,7 @@ import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
 import { FOLLOW_UP_FAULTS } from '../../domain/runResult/followUp.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
+import { RUN_RULES } from '../../domain/verdict/acceptance.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { FILE_RULES } from '../../lint/allRules.ts';
 import type { FindingFault } from '../../lint/findingFault.ts';
@@ -43,7 +44,13 @@ const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
  */
 function validateExtension(context: LintContext): void {
   const problems: Problems = [];
-  const ofRuns = [SURVIVES_RESTARTS, SURVIVES_ROLLOUT, SURVIVES_NEXT_CRASH, FOLLOW_UP_FAULTS];
+  const ofRuns = [
+    SURVIVES_RESTARTS,
+    SURVIVES_ROLLOUT,
+    SURVIVES_NEXT_CRASH,
+    FOLLOW_UP_FAULTS,
+    ...Object.values(RUN_RULES),
+  ];
   const ids = [...LINT_RULES.map(({ id }) => id), ...ofRuns];
   for (const { id, at } of context.draft.allowed ?? []) {
     if (ids.includes(id) || [NOT_CHECKED_RULE, ...ofRuns].includes(ruleOfId(id))) continue;

@@ -1,25 +1,39 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
+import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { type StatedOutcome, worstFirst } from '../../domain/verdict/outcomes.ts';
+import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { evaluateBuiltInChecks } from '../../simulation/run/builtInChecks.ts';
 import { canReach } from '../../simulation/run/clientReach.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { badOutcomesOf } from '../../simulation/run/runOutcome.ts';
+import type { RunResult } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import { expectedHarmsOf } from './expectedHarms.ts';
 
 export type BadEnd = StatedOutcome & { readonly seed: number };
 
-export function badEndsOf(run: RunDocument, scenario: Scenario): BadEnd[] {
-  return badOutcomesOf(run, scenario.deployment, keysAtTimeZeroOf(scenario))
-    .filter(({ outcome }) => outcome !== 'data-lost' || !allowsDataLoss(scenario.deployment))
-    .map((each) => ({ ...each, seed: run.seed }));
+/** As the check of `test`, which only knows the first fault. A later one can lose the whole data set too. */
+function lostDataOf(run: RunDocument, scenario: Scenario): StatedOutcome[] {
+  const [{ violation }] = evaluateBuiltInChecks(run, scenario, ['keeps-data']) as [PropertyVerdict];
+  return violation === null ? [] : [{ outcome: 'data-lost', text: violation }];
+}
+
+/** Leaves out those that the scenario expects. */
+export function badEndsOf(run: RunDocument, scenario: Scenario, hasThresholds = false): BadEnd[] {
+  const { deployment } = scenario;
+  const all = [...badOutcomesOf(run, deployment, keysAtTimeZeroOf(scenario)), ...lostDataOf(run, scenario)];
+  const accepted = expectedHarmsOf(run, scenario, hasThresholds);
+  if (allowsDataLoss(deployment)) accepted.push('data-lost');
+  return all.flatMap((each) => (accepted.includes(each.outcome) ? [] : { ...each, seed: run.seed }));
 }
 
 /** A replica reports its link as up until repl-timeout, which can be after the end of the run. */
@@ -41,15 +55,44 @@ export function distinctEnds(ends: readonly BadEnd[]): BadEnd[] {
   return worstFirst(firstOfEach(bySeed, ({ outcome }) => outcome));
 }
 
-/** For a caller without the cluster. Simulates again if a fault may have cut a replica off. */
-export function badEndsOfResult(document: RunDocument, prepared: PreparedRun): BadEnd[] {
-  const { actions, final, seed } = document;
-  const ends = badEndsOf(document, prepared.scenario);
+/** True if a partition at the end explains each second master and each replica that is out of sync. */
+function isDueToPartition({ outcome }: BadEnd, run: RunDocument, cluster: Cluster): boolean {
+  if (outcome !== 'two-masters' && outcome !== 'never-in-sync') return false;
+  const running = run.final.filter((view) => !('down' in view));
+  const masters = running.flatMap((view) => ('role' in view && view.role === 'master' ? view.node : []));
+  const isCutOff = (node: string): boolean => masters.some((master) => !canReach(cluster, node, master));
+  if (outcome === 'two-masters') return running.some(({ node }) => isCutOff(node));
+  if (failedServersOf(run).length > 0) return false;
+  return running.every((view) => {
+    if (!('link' in view) || view.role !== 'replica') return true;
+    const master = running.find(({ node }) => node === view.master)?.node;
+    if (master !== undefined && !canReach(cluster, view.node, master)) return true;
+    return isCutOff(view.node) || (view.link === 'up' && masters.includes(view.master!));
+  });
+}
+
+/**
+ * For one run, whose cluster the caller lacks. Simulates again if a fault may have cut a replica off.
+ * The failover test has steps of its own for these states.
+ */
+export function badEndsOfResult(
+  { document, tests }: Pick<RunResult, 'document' | 'tests'>,
+  prepared: PreparedRun,
+  hasThresholds: boolean,
+): BadEnd[] {
+  if (tests.length > 0 && !hasThresholds) return [];
+  const { actions, final, seed, expectations } = document;
+  const ends = badEndsOf(document, prepared.scenario, hasThresholds);
   const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
   const mayBeCutOff =
     actions.some(isPartition) || final.some((view) => 'link' in view && isDown(view.master));
-  if (ends.length > 0 || !mayBeCutOff) return ends;
+  const isJudged = expectations.length > 0;
+  if (!mayBeCutOff || (!isJudged && ends.length === 0)) return distinctEnds(ends);
   const simulation = new Simulation(prepared, seed);
   simulation.runTo();
-  return cutOffReplicasOf(document, simulation.cluster);
+  const { cluster } = simulation;
+  if (!isJudged) return distinctEnds(ends.filter((end) => !isDueToPartition(end, document, cluster)));
+  if (expectedHarmsOf(document, prepared.scenario, hasThresholds).includes('never-in-sync'))
+    return distinctEnds(ends);
+  return distinctEnds([...ends, ...cutOffReplicasOf(document, cluster)]);
 }

@@ -3,6 +3,7 @@
 import type { Conditions } from '../../../models/network/conditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { RUN_RULES } from '../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
@@ -183,5 +184,5 @@ export const brokenThresholdText = (splitVote: SplitVote): string =>
 export function splitVoteFailures(splitVote: SplitVote | null): KnownFailure[] {
   if (!splitVote?.breaks.length || splitVote.splitVotes / splitVote.elections <= TOLERATED_RATE) return [];
   const text = `${brokenThresholdText(splitVote)} It breaks "${splitVote.breaks[0]}", and costs less with a lower failover-timeout.`;
-  return [{ source: 'run', code: 'split-vote', text }];
+  return [{ source: 'run', code: RUN_RULES.splitVote, text, allow: RUN_RULES.splitVote }];
 }

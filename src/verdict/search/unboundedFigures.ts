@@ -3,6 +3,7 @@
 import { clientsWithGrowingLoss } from '../../domain/metrics/growingLoss.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { narrowId, RUN_RULES } from '../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { clientsAwaitingRepair } from '../../simulation/run/builtInChecks.ts';
@@ -40,7 +41,8 @@ export function unboundedFailures(
     .filter((each) => limitsUnbounded(each, unbounded))
     .map(({ text, expectation }) => ({
       source: 'run',
-      code: 'unbounded',
+      code: RUN_RULES.unbounded,
+      allow: narrowId(RUN_RULES.unbounded, expectation.kind === 'lostWrites' ? 'lost-writes' : 'downtime'),
       text:
         expectation.kind === 'lostWrites'
           ? `A longer partition breaks "${text}": lost writes are unbounded unless min-replicas-to-write stops the old master.`

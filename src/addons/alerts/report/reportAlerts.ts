@@ -1,12 +1,13 @@
 /** Gives the result of `alerts` in the requested format. */
 
 import type { CommandHost } from '../../../cli/command.ts';
-import { EXIT_FAILED, EXIT_OK } from '../../../cli/exitStatus.ts';
+import { EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import type { Footer } from '../../../cli/footer.ts';
 import { printText } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -79,7 +80,7 @@ function scenarioReport(
 }
 
 function faultsReport(
-  { json }: AlertsRequest,
+  request: AlertsRequest,
   results: FaultResults,
   view: AlertView,
   knownFailures: readonly KnownFailure[],
@@ -88,15 +89,16 @@ function faultsReport(
   const verdicts = assessAlerts(results, ruleSet);
   const verdict = alertingVerdictOf(verdicts, knownFailures);
   const { useful, ...rest } = verdicts;
-  const text = json
+  const footer = { ...view.footer, allowIds: idsToAllow(verdict, knownFailures) };
+  const text = request.json
     ? JSON.stringify({
         ...verdictFields(verdict, knownFailures),
         ...rest,
         useful: Object.fromEntries(useful),
         unjudged: ruleSet.unjudged,
       })
-    : faultAlertsText(verdicts, view, knownFailures);
-  return [text, verdict === 'FAIL' ? EXIT_FAILED : EXIT_OK];
+    : faultAlertsText(verdicts, { ...view, footer }, knownFailures);
+  return [text, exitStatusOf(verdict, request)];
 }
 
 /** Returns the exit status. */

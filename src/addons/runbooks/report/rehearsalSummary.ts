@@ -4,9 +4,17 @@
  */
 
 import { basename } from 'node:path';
+import { acceptSentences } from '../../../cli/acceptRow.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
-import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { idsToAllow, unlessAllowed } from '../../../domain/verdict/acceptance.ts';
+import {
+  checkStatusOf,
+  decideVerdict,
+  type KnownFailure,
+  type Verdict,
+  verdictFields,
+} from '../../../domain/verdict/verdict.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
 import { isNextCrashFailure } from '../../../verdict/followUpFailures.ts';
@@ -58,17 +66,22 @@ function statementFailureTexts(report: RehearsalReport): string[] {
   ];
 }
 
+function reasonsOf(report: RehearsalReport): KnownFailure[] {
+  const statements = [...failedChecklistItems(report), ...report.claims];
+  const warnings = statements.map(({ text, line }) => COMMAND_EVIDENCE.falseStatement.warn(text, line));
+  return [...unlessAllowed(report, warnings), ...report.knownFailures];
+}
+
 /** Only steps can fail a rehearsal. A false checklist item or claim is a failure outside that question. */
 export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
   const checks = report.steps.map(({ verdict }) => ({
     status: checkStatusOf(verdict === 'skip' ? null : verdict === 'ok'),
   }));
-  const statements = [...failedChecklistItems(report), ...report.claims];
-  return decideVerdict(checks, [
-    ...statements.map(({ text }) => COMMAND_EVIDENCE.falseStatement.warn(text)),
-    ...report.knownFailures,
-  ]);
+  return decideVerdict(checks, reasonsOf(report));
 }
+
+export const allowIdsOf = (report: RehearsalReport): string[] =>
+  idsToAllow(rehearsalVerdictOf(report), reasonsOf(report));
 
 export function headlineSentence(report: RehearsalReport): string {
   const steps = stepCountText(report);
@@ -81,8 +94,10 @@ export function headlineSentence(report: RehearsalReport): string {
 /** The headline for Markdown and HTML. */
 export function headlineText(report: RehearsalReport): string {
   const verdict = rehearsalVerdictOf(report);
-  const failures = knownFailureTexts(verdict === 'WARN' ? report.knownFailures : []);
-  return [`${verdict}:`, headlineSentence(report), ...failures].join(' ');
+  const failures = knownFailureTexts(verdictFields(verdict, report.knownFailures).knownFailures);
+  return [`${verdict}:`, headlineSentence(report), ...failures, ...acceptSentences(allowIdsOf(report))].join(
+    ' ',
+  );
 }
 
 /** The rows `After` and `Cause`, for Markdown and HTML. */
@@ -95,12 +110,10 @@ export function endSentences({ after, knownFailures }: RehearsalReport): string[
 /** Sentences that a reader needs to interpret the headline, most important first. */
 export function headlineNotes(report: RehearsalReport): string[] {
   const { file, steps, lacksArguments, hasSentinels } = report;
-  const isStatusSurprising = failedSteps(report).length === 0 && statementFailureTexts(report).length > 0;
   return [
     ...(steps.length === 0 ? ['The document contains no shell or redis-cli commands.'] : []),
     ...(lacksArguments ? [`${basename(file)} reads arguments, but got none. Pass them after "--".`] : []),
     ...(hasSentinels ? [] : ['The deployment has no Sentinel, so no automatic failover can happen.']),
-    ...(isStatusSurprising ? ['The exit status is 0, because only a failed step changes it.'] : []),
     ...(isUnjudged(report) ? ['Nothing was judged, so the exit status is 2.'] : []),
   ];
 }

@@ -3,6 +3,7 @@
  * false claims; `--verbose` adds every step and the whole checklist.
  */
 
+import { acceptRow } from '../../../cli/acceptRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import { headlineOf, labelledText, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';
@@ -14,6 +15,7 @@ import { isNextCrashFailure } from '../../../verdict/followUpFailures.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {
+  allowIdsOf,
   distinctFindings,
   failedChecklistItems,
   failedSteps,
@@ -213,7 +215,12 @@ export function rehearsalText(
   const head = [...lines, ''];
   const cause = report.knownFailures.find(isNextCrashFailure)?.cause;
   const after = report.after === '' || detail === 'quiet' ? [] : labelledText('After', report.after);
-  const note = [...after, ...causeAndFixLines({ cause }), ...noteLines(rest)];
+  const note = [
+    ...after,
+    ...causeAndFixLines({ cause }),
+    ...noteLines(rest),
+    ...acceptRow(allowIdsOf(report)),
+  ];
   if (detail === 'quiet') {
     const failures = failedSteps(report).flatMap((step) => failedStepLines(report, step, COMPLETE, paint));
     return [...head, ...failures, ...note].join('\n').trimEnd();

@@ -1,5 +1,6 @@
 /** The text output of `sentinelsim check`. The default screen lists every error and the first warnings, and counts the rest. */
 
+import { acceptRow } from '../../../cli/acceptRow.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
@@ -28,6 +29,8 @@ const MAX_EXPLORE_COMMANDS = 2;
 export interface CheckReport extends LintResult {
   readonly name: string;
   readonly verdict: Verdict;
+  /** The ids that accept its warnings. */
+  readonly allowIds?: readonly string[];
   /** Only `default` limits the height, and joins the findings of one fact. */
   readonly detail: 'default' | 'notes' | 'verbose';
   /** The findings that `--fix` can fix. */
@@ -98,6 +101,7 @@ function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): 
 function singleFileFooter(
   { kind, server, notJudged }: SingleFileScope,
   listsAll: boolean,
+  rows: readonly string[],
   next: readonly string[],
 ): string[] {
   const rules = listsAll
@@ -107,6 +111,7 @@ function singleFileFooter(
   return [
     ...wrap(rules, PAGE_WIDTH),
     '',
+    ...rows,
     ...labelledRow('Assumes', [
       `the file of one ${kind === 'sentinel' ? 'Sentinel' : 'server'}`,
       `${version} (set it with --change server=redis:8.0)`,
@@ -126,18 +131,15 @@ function footerOf(report: CheckReport, commands: readonly string[] = []): string
       : []),
     ...(commands.length > 0 || targetArgs === null ? commands : [sentinelsimCommand('test', targetArgs)]),
   ];
-  if (report.scope !== undefined) return singleFileFooter(report.scope, detail !== 'default', next);
-  const snapshotRows = snapshotRowsOf(report);
-  if (assumptions === null) return [...snapshotRows, ...nextRow(next)];
+  const rows = [...snapshotRowsOf(report), ...acceptRow(report.allowIds)];
+  if (report.scope !== undefined) return singleFileFooter(report.scope, detail !== 'default', rows, next);
+  if (assumptions === null) return [...rows, ...nextRow(next)];
   const seed = findings.find(({ played }) => played !== undefined)?.played?.seed;
   const alsoAssumes = [
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     ...changes.map(({ name, value }) => `${name}=${value}`),
   ];
-  return [
-    ...snapshotRows,
-    ...footerLines({ assumptions, alsoAssumes, dependence: report.dependence ?? null, next }),
-  ];
+  return [...rows, ...footerLines({ assumptions, alsoAssumes, dependence: report.dependence ?? null, next })];
 }
 
 function snapshotRowsOf({ snapshotAssumptions, detail }: CheckReport): string[] {

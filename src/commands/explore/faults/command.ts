@@ -94,5 +94,5 @@ export function reportFaultStudy(
         request.html !== undefined,
       ),
     );
-  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(answer.verdict, {});
+  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(answer.verdict, request);
 }

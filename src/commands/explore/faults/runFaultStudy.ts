@@ -1,9 +1,11 @@
 /** Runs a study with named faults or a range. */
 
+import { isAllowed } from '../../../domain/deployment/allowedRules.ts';
 import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
-import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { RUN_RULES } from '../../../domain/verdict/acceptance.ts';
+import { startFailuresOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict, isAccepted } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
@@ -201,6 +203,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
       ...(await knownFailuresIn(judged, variants, codesInFiles, host.stop, async (trial) => [
         ...ineffectiveActionsOf(trial),
         ...(await trial.unknownInput()),
+        ...unreadFilesOf(trial.prepared.scenario.deployment).filter(({ mayRefute }) => !mayRefute),
       ])),
     );
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
@@ -224,9 +227,11 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const canStart = judged.every(
     ({ trial }) => startFailuresOf(trial.prepared.scenario.deployment).length === 0,
   );
-  const warnsOfRuns =
+  const hasWorseVariant =
     variants.every(({ requirements }) => requirements.length === 0) &&
     (isAccepted(verdict) ? regressions.length > 0 : study.isImplied && end === 'firm' && canStart);
+  const warnsOfRuns = hasWorseVariant && !isAllowed(typical.scenario.deployment, RUN_RULES.worseVariant);
+  const verdictBesideRuns = hasWorseVariant ? decideVerdict([{ status: 'passed' }], knownFailures) : verdict;
   const conclude = () => [
     ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
@@ -245,7 +250,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     question: questionOf(study),
     deployment: typical.scenario.deployment.name,
     sentences: end === 'firm' ? conclude() : [unfinished],
-    verdict: warnsOfRuns ? 'WARN' : verdict,
+    verdict: warnsOfRuns ? 'WARN' : verdictBesideRuns,
     ...(warnsOfRuns && { warnsOfRuns }),
     knownFailures,
     ...(end === 'firm' ? rangesOf(study, intervals, slower) : { ranges: [] }),

@@ -1,5 +1,6 @@
 /** Says each failure once, with the variants that have it. */
 
+import { idsOf } from '../../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
@@ -37,8 +38,9 @@ export async function knownFailuresIn(
   for (const { trial, variant } of accepted)
     if (!stop.aborted) found.push(...(await failuresOf(trial)).map((failure) => ({ failure, variant })));
   return [...groupBy(found, ({ failure }) => failure.code).values()].map((alike) => {
-    const { failure, variant: first } =
-      alike.find((each) => !each.failure.independentFailures?.length) ?? alike[0]!;
+    const told = alike.find((each) => !each.failure.independentFailures?.length) ?? alike[0]!;
+    const first = told.variant;
+    const failure = { ...told.failure, allow: idsOf(alike.map((each) => each.failure)).join(',') };
     const isAffected = (variant: FaultVariant): boolean =>
       alike.some((each) => each.variant === variant) ||
       (failure.code === 'writes-go-on' && hasSameOutage(first, variant));

@@ -3,6 +3,7 @@
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { narrowId, RUN_RULES, unlessAllowed } from '../../../domain/verdict/acceptance.ts';
 import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../../../domain/verdict/otherValues.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -137,8 +138,17 @@ export async function runTrial(
     const libraries = await interruptibly(() =>
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
-    const warning = COMMAND_EVIDENCE.failedTest.warn(failureClauses(failed, plan), failed.check.name);
-    return [{ ...warning, ...(await diagnosisTexts(prepared, results[0]!)) }, ...others, ...libraries];
+    const warning = COMMAND_EVIDENCE.failedTest.warn(
+      failureClauses(failed, plan),
+      failed.check.name,
+      failed.check.name,
+    );
+    const allow = failedWorstFirst(summary.findings)
+      .map(({ check }) => narrowId(RUN_RULES.testFails, check.name))
+      .join(',');
+    const [open] = unlessAllowed(prepared.scenario.deployment, [{ ...warning, allow }]);
+    if (open === undefined) return [...others, ...libraries];
+    return [{ ...open, ...(await diagnosisTexts(prepared, results[0]!)) }, ...others, ...libraries];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
   return {

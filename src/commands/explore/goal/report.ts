@@ -8,7 +8,13 @@ import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { GoalAnswer, GoalEdit } from '../shared/goalAnswer.ts';
-import { qualificationsOf, remarkLines, remarkTexts, studyHeadlineOf } from '../shared/report/remarks.ts';
+import {
+  allowIdsOfStudy,
+  qualificationsOf,
+  remarkLines,
+  remarkTexts,
+  studyHeadlineOf,
+} from '../shared/report/remarks.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
   at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;
@@ -42,6 +48,7 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: [`${pluralize(answer.runs, 'run')} in all`],
+    allowIds: allowIdsOfStudy(answer),
     next: [answer.command],
   });
   const body = [

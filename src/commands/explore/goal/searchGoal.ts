@@ -10,7 +10,7 @@ import { newFindingsOf } from '../../../diagnosis/repair/repairCosts.ts';
 import { failedChecksOf, Trials } from '../../../diagnosis/repair/trials.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
+import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { contextOfDeployment } from '../../../lint/repairs/repair.ts';
@@ -18,6 +18,7 @@ import type { LintFinding } from '../../../lint/runRules.ts';
 import { InterruptedError } from '../../../util/environmentError.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { EVIDENCE, gatherEvidence } from '../../../verdict/evidence.ts';
 import { type Check, checksOf, type SearchPlan } from '../../../verdict/search/searchPlan.ts';
 import type { SplitVote } from '../../../verdict/search/splitVote.ts';
 import { type DeploymentTest, type TestSetup, testDeployment } from '../../../verdict/testDeployment.ts';
@@ -252,7 +253,10 @@ export async function searchGoal(
     runs: search.runs,
   });
   if (!isMet(tuning) || setup.stop.aborted)
-    return resultOf(tuning, refutingInputOf(tuning.prepared.scenario.deployment));
+    return resultOf(
+      tuning,
+      gatherEvidence('test', { prepared: tuning.prepared }, [EVIDENCE.refutingInput, EVIDENCE.unreadFiles]),
+    );
   async function withOwnLibrary(): Promise<GoalResult> {
     const { ownLibraries, knownFailures, splitVote } = await tuning.after.judge(repaired.files);
     const library = ownLibraries.find(({ failure }) => failure !== null)?.application;

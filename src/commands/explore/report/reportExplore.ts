@@ -1,7 +1,7 @@
 /** Gives the result of `explore` in the requested formats. */
 
 import type { CommandHost } from '../../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
+import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
 import {
   type Output,
   printConfigWarnings,
@@ -89,7 +89,7 @@ function printGoal(
     output,
     formatGoal(goalSearch, request, output, linesLeftAfter(warnings)),
   );
-  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
+  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, request);
 }
 
 /** Prints the answer of a study, writes its page, opens its worst runs, and returns the exit status. */
@@ -117,9 +117,9 @@ async function reportAnswer(
     await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }
   const deciding = answer.goalSearch ?? answer.timelines;
-  if (deciding) return exitStatusOf(deciding.verdict, {});
-  const hasResult = answer.verdict === 'WARN' || (answer.recommended !== null && answer.verdict !== 'FAIL');
-  return hasResult ? EXIT_OK : EXIT_FAILED;
+  if (deciding) return exitStatusOf(deciding.verdict, request);
+  const hasResult = answer.recommended !== null || answer.end === 'firm';
+  return exitStatusOf(answer.verdict ?? (hasResult ? null : 'INCONCLUSIVE'), request);
 }
 
 /** Returns the exit status. */

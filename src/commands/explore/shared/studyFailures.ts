@@ -1,5 +1,6 @@
 /** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
 
+import { NOT_CHECKED_RULE, ruleOfId } from '../../../domain/deployment/allowedRules.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -25,7 +26,10 @@ export function isBesideQuestion(failure: KnownFailure): boolean {
   if (required || mayRefute || ineffectiveAction || isStartFailure(failure) || isFollowUpFailure(failure))
     return false;
   return (
-    isInFiles(failure) || isApplicationFailure(failure) || code === SURVIVES_RESTARTS || allow !== undefined
+    isInFiles(failure) ||
+    isApplicationFailure(failure) ||
+    code === SURVIVES_RESTARTS ||
+    ruleOfId(allow) === NOT_CHECKED_RULE
   );
 }
 

@@ -1,6 +1,7 @@
 /** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
 
-import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
+import { unlessAllowed } from '../../../domain/verdict/acceptance.ts';
+import { refutingInputOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import {
   type CheckStatus,
   decideVerdict,
@@ -44,11 +45,16 @@ export function studyVerdictOf(
   return decideVerdict([{ status: statusOf(stats, end), isRequested: true }], [...knownFailures, ...unknown]);
 }
 
-async function failuresOfVariant({ failure, advice, knownFailures }: VariantTest): Promise<KnownFailure[]> {
+async function failuresOfVariant({
+  failure,
+  check = '',
+  advice,
+  knownFailures,
+}: VariantTest): Promise<KnownFailure[]> {
   const own = await knownFailures();
   if (failure === null || own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
     return [...own];
-  return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) }, ...own];
+  return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure, check), ...(await advice?.()) }, ...own];
 }
 
 /** The same failure of the current files. Undefined if they lack it, or if a requirement is about it. */
@@ -75,17 +81,23 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Stud
   const { timelineError, varied, isComparison } = stats.study;
   const leading = new Set([...comparedVariantsOf(stats), stats.best ?? stats.bestOf(stats.candidates)]);
   const current = stats.candidates.find(({ variant }) => variant.isCurrent) ?? stats.candidates[0]!;
-  const failures: StudyFailure[] = timelineError ? [COMMAND_EVIDENCE.timelineNotRun.warn(timelineError)] : [];
+  const failures: StudyFailure[] = timelineError
+    ? unlessAllowed(current.variant.scenario.deployment, [
+        COMMAND_EVIDENCE.timelineNotRun.warn(timelineError),
+      ])
+    : [];
   for (const candidate of leading) {
     if (candidate?.test === undefined) continue;
     const name = `“${titleOf(candidate.variant, varied)}”`;
-    for (const failure of await failuresOfVariant(candidate.test)) {
+    const { deployment } = candidate.variant.scenario;
+    for (const failure of unlessAllowed(deployment, await failuresOfVariant(candidate.test))) {
       const shared = await sharedFailureOf(failure, candidate, current);
       if (shared === undefined)
         failures.push(isComparison || candidate !== current ? failureWith(name, failure) : failure);
-      else if (!failures.some((each) => each.isOfFiles && each.code === shared.code))
-        failures.push(failureOfFiles(shared));
+      else if (!failures.some((each) => each.isOfFiles && each.allow === failure.allow))
+        failures.push(failureOfFiles({ ...shared, allow: failure.allow }));
     }
   }
-  return failures;
+  if (failures.some(({ isUnreadFile }) => isUnreadFile)) return failures;
+  return [...failures, ...unreadFilesOf(current.variant.scenario.deployment).map(failureOfFiles)];
 }

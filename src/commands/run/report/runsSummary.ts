@@ -38,6 +38,7 @@ import {
 import type { LostWrites, RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import {
   type BadOutcome,
   OUTCOME_TEXTS,
@@ -109,6 +110,8 @@ export interface SummaryContext extends VerdictContext, AfterRun {
   readonly dependence?: TimingDependence | null;
   readonly scenario: string;
   readonly verdict: Verdict | null;
+  /** False for a timeline without expectations. */
+  readonly hasChecks: boolean;
   readonly isInterrupted: boolean;
   readonly problemWithoutFaults?: string | null;
   /** Paragraphs below the verdict, such as why a master can never fail over. */
@@ -157,6 +160,7 @@ export function runsSummaryText(
     assumptions: context.assumptions,
     alsoAssumes: [seeds, ...podRunAssumptions(context)],
     dependence: context.dependence ?? null,
+    allowIds: idsToAllow(context.verdict, context.knownFailures),
     next: [`${isWorst ? 'worst run: ' : ''}${context.replay(explainedSeed)}`],
   };
   const sections = [
@@ -169,6 +173,7 @@ export function runsSummaryText(
           ...headlineTexts(runs, context),
         ],
         details: [...unexercisedTexts(runs.flatMap(({ unmet }) => unmet)), ...context.details],
+        outcome: worstOutcomeIn(runs),
       },
       context,
       paint,
@@ -194,10 +199,13 @@ function countText(runs: readonly SeedSummary[], total: string): string {
     : `${formatNumber(runs.length)} of ${total} passed.`;
 }
 
+const worstOutcomeIn = (runs: readonly SeedSummary[]): BadOutcome | undefined =>
+  worstFirst(runs.map((run) => ({ outcome: run.worstOutcome })))[0]!.outcome;
+
 /** What is worse than any figure. The downtime itself says if writes do not resume. */
 function leadingTexts(runs: readonly SeedSummary[], { problemWithoutFaults }: SummaryContext): string[] {
   const broken = problemWithoutFaults ? [`${capitalize(BROKEN_CLUSTER)}: ${problemWithoutFaults}.`] : [];
-  const { outcome } = worstFirst(runs.map((run) => ({ outcome: run.worstOutcome })))[0]!;
+  const outcome = worstOutcomeIn(runs);
   if (broken.length > 0 && outcome !== 'data-lost') return broken;
   if (outcome === undefined || outcome === 'writes-stop') return [];
   const { length } = runs.filter((run) => run.worstOutcome === outcome);
@@ -211,11 +219,11 @@ function headlineTexts(runs: readonly SeedSummary[], context: SummaryContext): s
   const downtimeMs = runs.reduce((most, { figures }) => Math.max(most, figures.downtime ?? 0), 0);
   const open = runs.filter((run) => run.hasOpenOutage).length;
   const figures: string[] = [];
-  if (context.verdict === null && mostLost > 0)
+  if (!context.hasChecks && mostLost > 0)
     figures.push(`The largest loss was ${pluralize(mostLost, 'write')}${whose}.`);
   if (open > 0) figures.push(`Writes had not resumed at the end of ${pluralize(open, 'run')}.`);
   else if (downtimeMs > 0) figures.push(`The longest write downtime was ${formatDowntime(downtimeMs)}.`);
-  const result = context.verdict === null ? `${total}.` : countText(runs, total);
+  const result = context.hasChecks ? countText(runs, total) : `${total}.`;
   const podFailure = podFailureText(context);
   if (context.isInterrupted) return [`Interrupted: ${result}`, ...figures];
   if (podFailure === null) return [result, ...figures];

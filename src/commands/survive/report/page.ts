@@ -1,8 +1,10 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
+import { acceptSentences } from '../../../cli/acceptRow.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderReportPage, renderSection } from '../../../util/html/reportPage.ts';
@@ -99,7 +101,10 @@ export function survivePage(
     (each) => `${hasOneMaster ? '' : `${nameOf(each)}: `}${scoresText(each)}`,
   );
   const verdict = survivalVerdictOf(survivals, knownFailures);
-  const failures = knownFailureTexts(knownFailures);
+  const failures = [
+    ...knownFailureTexts(knownFailures),
+    ...acceptSentences(idsToAllow(verdict, knownFailures)),
+  ];
   const lead = failures.splice(0, knownFailures.slice(0, 1).filter(isOperationFailure).length);
   return renderReportPage({
     about: hasOneMaster

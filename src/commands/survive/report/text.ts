@@ -5,6 +5,7 @@ import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../cli/testAdvice.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { withExampleNames } from '../../../util/text/exampleNames.ts';
 import { pluralize, withoutFullStop } from '../../../util/text/format.ts';
@@ -201,6 +202,7 @@ export function surviveText(
     ...footerLines({
       ...surviveAssumptions(survivals),
       isBrief,
+      allowIds: idsToAllow(survivalVerdictOf(survivals, knownFailures), knownFailures),
       next: [next],
     }),
   ];

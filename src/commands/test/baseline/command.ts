@@ -1,6 +1,6 @@
 import { causeAndFixRows } from '../../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../../cli/command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf, failsBuild } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
 import { clientArgs, requestedApplications } from '../../../cli/options/deploymentOptions.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
@@ -16,9 +16,11 @@ import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { buildSearchPlan } from '../../../cli/testPlan.ts';
 import { searchOptionsOf, setupWith, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
+import { isAllowed } from '../../../domain/deployment/allowedRules.ts';
 import { isRestartRequirement, SURVIVES_ROLLOUT } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { scenarioNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { narrowId, RUN_RULES } from '../../../domain/verdict/acceptance.ts';
+import { scenarioNotesOf, startFailuresOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
@@ -130,7 +132,10 @@ export async function baselineCommand(
     if ('old' in baseline) return compare(...withUpgrades(request, target, baseline), name, host);
     const unpaired = target.files.map((file) => [file, ''] as const);
     const acceptance = baseline.isFirstDeployment ? null : acceptanceOf(unpaired, [], request.accept);
-    return testAlone({ path: name, reason: baseline.reason, acceptance });
+    if (acceptance === null) return testAlone({ path: name, reason: baseline.reason, acceptance });
+    const id = narrowId(RUN_RULES.noBaseline, acceptance.id);
+    const isAccepted = acceptance.isAccepted || isAllowed(target.base.scenario.deployment, id);
+    return testAlone({ path: name, reason: baseline.reason, acceptance: { ...acceptance, isAccepted } });
   });
 }
 
@@ -226,6 +231,7 @@ async function compare(
     (change.changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') +
     baseline.note +
     upgradeNotesOf(base)
+      .concat(unreadFilesOf(base.scenario.deployment).map(({ text }) => text))
       .map((text) => ` ${text}`)
       .join('');
   const paint = createPaint(output.colour);
@@ -257,11 +263,12 @@ async function compare(
     );
   const result = inRepository(resultOf(judged, change, request, note));
   if (request.junit !== undefined)
-    writeFile(request.junit, baselineJunit(result, target, request.failOn === 'warning'), '--junit');
+    writeFile(request.junit, baselineJunit(result, target, failsBuild('WARN', request)), '--junit');
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, baselineAnnotations(result));
   if (request.json) printText(output, JSON.stringify(inRepository(jsonOf(judged, change, name, target))));
   else if (request.md) printText(output, baselineMarkdown(result));
   else if (!request.quiet || result.verdict !== 'PASS')
     printText(output, baselineText(result, paint, linesLeftAfter(warnings, request.verbose)));
-  return exitStatusOf(result.verdict, result.differences.some(isNew) ? request : {});
+  const isKnown = result.verdict === 'WARN' && !result.differences.some(isNew);
+  return isKnown ? EXIT_OK : exitStatusOf(result.verdict, request);
 }

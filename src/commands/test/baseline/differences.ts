@@ -6,6 +6,7 @@ import { linesText } from '../../../cli/positionText.ts';
 import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
 import { zonesOf } from '../../../domain/deployment/placement.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
+import { idsOf } from '../../../domain/verdict/acceptance.ts';
 import { type BadOutcome, worstFirst } from '../../../domain/verdict/outcomes.ts';
 import {
   decideVerdict,
@@ -199,7 +200,7 @@ function operationDifferences(
 /** 2: a node does not start. 1: an error of `check`, or a library that fails. 0: any other warning. */
 function gravityOf(failure: KnownFailure): number {
   if (isStartFailure(failure)) return 2;
-  return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
+  return Number(failure.source === 'library' || failure.isError === true);
 }
 
 function knownFailureDifferences(before: JudgedTest, after: JudgedTest): BaselineDifference[] {
@@ -222,7 +223,7 @@ function knownFailureDifferences(before: JudgedTest, after: JudgedTest): Baselin
     const olds = before.knownFailures.filter(isAlike);
     const isShared =
       gravityOf(failure) === 0
-        ? olds.length > 0
+        ? idsOf([failure]).every((id) => idsOf(olds).includes(id))
         : olds.some(({ text }) => text === failure.text) ||
           olds.length >= after.knownFailures.filter(isAlike).length;
     const fails = gravityOf(failure) > 0 && (failure.source !== 'library' || hasTriedLibraries);

@@ -1,13 +1,14 @@
-/** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
-
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
+import { acceptSentences } from '../../../cli/acceptRow.ts';
 import { causeAndFixTexts } from '../../../cli/causeAndFix.ts';
+import { failsBuild } from '../../../cli/exitStatus.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { adviceJson, causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
 import type { FailureAdvice } from '../../../diagnosis/repair/adviseOnFailure.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
+import { type KnownFailure, type Verdict, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
@@ -127,7 +128,10 @@ function failureMessage(finding: SearchFinding): string {
 
 const adviceTexts = (advice?: FailureAdvice): string[] => causeAndFixTexts(causeAndFixOfTest(advice));
 
-const detailsOf = (failure: KnownFailure): string[] => causeAndFixTexts(causeAndFixOfFailure(failure));
+const detailsOf = (failure: KnownFailure, verdict: Verdict): string[] => [
+  ...causeAndFixTexts(causeAndFixOfFailure(failure)),
+  ...acceptSentences(idsToAllow(verdict, [failure])),
+];
 
 function testCase(
   finding: SearchFinding,
@@ -168,13 +172,18 @@ function asInterrupted(cases: readonly JunitCase[], runs: number): JunitCase[] {
 /** A JUnit report with one test case per check, and one for each reason of a WARN. */
 export function testJunit(
   { summary: search, verdict, saved, knownFailures, advice, operations }: ExplainedTest,
-  { target, failOn }: TestRequest,
+  request: TestRequest,
 ): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
   const warnings = verdictFields(verdict, knownFailures).knownFailures.map(
     (each): JunitCase =>
-      failOn === 'warning' || verdict !== 'WARN'
-        ? { name: each.code, status: 'failed', message: each.text, details: detailsOf(each).join('\n') }
+      verdict !== 'WARN' || failsBuild(verdict, request)
+        ? {
+            name: each.code,
+            status: 'failed',
+            message: each.text,
+            details: detailsOf(each, verdict).join('\n'),
+          }
         : { name: each.code, status: 'skipped', message: each.text },
   );
   if (operations?.results.every(({ runs, failure }) => runs > 0 && failure === null))
@@ -188,21 +197,29 @@ export function testJunit(
       details: '',
     });
   const all = [...cases, ...warnings];
-  return junitXml('sentinelsim test', target, search.interrupted ? asInterrupted(all, search.runs) : all);
+  return junitXml(
+    'sentinelsim test',
+    request.target,
+    search.interrupted ? asInterrupted(all, search.runs) : all,
+  );
 }
 
 /** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */
 export function testAnnotations(test: ExplainedTest): string[] {
-  const { summary: search, verdict: overall, saved, knownFailures, advice } = test;
+  const { verdict: overall, knownFailures } = test;
   const decisive = verdictFields(overall, knownFailures).knownFailures;
-  if (decisive.length > 0)
-    return decisive.map(({ code, text, at }, index) =>
-      formatGitHubAnnotation(
-        overall === 'WARN' ? 'warning' : 'error',
-        { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
-        [text, ...detailsOf(decisive[index]!)].join('\n'),
-      ),
-    );
+  const known = decisive.map(({ code, text, at }, index) =>
+    formatGitHubAnnotation(
+      overall === 'WARN' ? 'warning' : 'error',
+      { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
+      [text, ...detailsOf(decisive[index]!, overall)].join('\n'),
+    ),
+  );
+  if (overall === 'WARN' || decisive.some(({ isUnreadFile }) => !isUnreadFile)) return known;
+  return [...checkAnnotations(test), ...known];
+}
+
+function checkAnnotations({ summary: search, verdict: overall, saved, advice }: ExplainedTest): string[] {
   if (overall === 'INCONCLUSIVE')
     return [
       formatGitHubAnnotation('error', { title: 'sentinelsim test: inconclusive' }, inconclusiveText(search)),

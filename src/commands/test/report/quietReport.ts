@@ -1,8 +1,10 @@
 /** The report of `sentinelsim test --quiet`, which has only the failures. */
 
+import { acceptRow } from '../../../cli/acceptRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { headlineOf, noteLines } from '../../../cli/screen.ts';
 import { causeRowOf, fixRowsOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import { verdictFields } from '../../../domain/verdict/verdict.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { ExplainedTest } from '../explainTest.ts';
@@ -29,6 +31,7 @@ export function quietReport(test: ExplainedTest, paint: Paint): TestReport {
       ...upToCause.slice(startLines),
       ...causeAndFixLines(fixRowsOf(advice)),
       ...hintLines(failed, test),
+      ...acceptRow(idsToAllow(verdict, knownFailures)),
     ],
   };
 }

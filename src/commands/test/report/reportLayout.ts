@@ -1,6 +1,7 @@
 /** Puts the two parts of a report of `sentinelsim test` together, and shortens them to the available lines. */
 
 import { dirname } from 'node:path';
+import { acceptRow } from '../../../cli/acceptRow.ts';
 import { afterLines } from '../../../cli/afterRow.ts';
 import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../../../cli/footer.ts';
 import { clampLines, fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
 import { causeRowOf, failedTitlesOf, fixRowsOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
+import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { paragraphOf } from '../../../util/text/clauses.ts';
@@ -269,6 +271,7 @@ class ReportLayout {
       ...(this.#isBrief && this.#knownLines.length === 0 ? savedLines(this.#runs) : []),
       ...method,
       ...(this.#isVerbose ? statisticsLines(summary) : []),
+      ...acceptRow(idsToAllow(this.#context.verdict, this.#context.knownFailures)),
       ...footer,
     ];
   }

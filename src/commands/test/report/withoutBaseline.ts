@@ -24,7 +24,10 @@ function noteOf(missing: MissingBaseline): string {
 
 export function withBaselineWarning<Test extends JudgedTest>(test: Test, missing: MissingBaseline): Test {
   if (missing.acceptance?.isAccepted !== false) return test;
-  const knownFailures = [COMMAND_EVIDENCE.noBaseline.warn(reasonText(missing)), ...test.knownFailures];
+  const knownFailures = [
+    COMMAND_EVIDENCE.noBaseline.warn(reasonText(missing), missing.acceptance.id),
+    ...test.knownFailures,
+  ];
   return { ...test, verdict: test.verdict === 'PASS' ? 'WARN' : test.verdict, knownFailures };
 }
 

@@ -16,6 +16,7 @@ import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import { worstAfterRun } from '../../../../verdict/followUpFailures.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
 import {
+  allowIdsOfStudy,
   failuresOfQuestion,
   qualificationsOf,
   remarkLines,
@@ -155,6 +156,7 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: extentItems(answer),
+    allowIds: allowIdsOfStudy(answer),
     next: nextStepsOf(answer, hasPage),
   });
   const advice = [...afterRowOf(answer), ...causeAndFixLines(causeAndFixOfStudy(answer))];

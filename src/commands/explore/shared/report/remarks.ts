@@ -1,5 +1,6 @@
 /** A remark is a known failure that a study was not asked about. Every report tells it below its table. */
 
+import { acceptSentences } from '../../../../cli/acceptRow.ts';
 import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { linesText } from '../../../../cli/positionText.ts';
 import {
@@ -10,6 +11,7 @@ import {
   labelledText,
 } from '../../../../cli/screen.ts';
 import { causeAndFixOfFailure } from '../../../../cli/testAdvice.ts';
+import { idsToAllow, RUN_RULES } from '../../../../domain/verdict/acceptance.ts';
 import type { Verdict } from '../../../../domain/verdict/verdict.ts';
 import { firstOfEach } from '../../../../util/sorted.ts';
 import { formatList, pluralize, withoutFullStop } from '../../../../util/text/format.ts';
@@ -18,15 +20,17 @@ import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import { isBesideQuestion, isInFiles, type StudyFailure } from '../studyFailures.ts';
 
 interface StudyWarnings {
+  readonly verdict?: Verdict | null;
   readonly knownFailures?: readonly StudyFailure[] | undefined;
   readonly warnsOfRuns?: true;
 }
 
 /** In the order of a report. */
-const SUBJECTS = ['failed-test', 'variant', 'library', 'files'] as const;
+const SUBJECTS = ['unread-file', 'failed-test', 'variant', 'library', 'files'] as const;
 
 /** Undefined for a failure of the question. */
 function subjectOf(failure: StudyFailure): (typeof SUBJECTS)[number] | undefined {
+  if (failure.isUnreadFile) return 'unread-file';
   if (failure.source === 'library') return 'library';
   if (failure.isOfFiles) return failure.code === 'test-fails' ? 'failed-test' : 'files';
   return isBesideQuestion(failure) ? 'variant' : undefined;
@@ -44,17 +48,23 @@ export const warnsOfVariants = ({ knownFailures = [] }: StudyWarnings): boolean 
   knownFailures.map(subjectOf).some((subject) => subject === undefined || subject === 'variant');
 
 function remarkText(remark: StudyFailure): string {
-  const { text, at, application, allow, isOfFiles } = remark;
+  const { text, at, application } = remark;
   return [
     ...(subjectOf(remark) === 'failed-test' ? ['The files fail sentinelsim test.'] : []),
     application && at ? `${withoutFullStop(text)} (${linesText([at])}).` : text,
     ...causeAndFixTexts(causeAndFixOfFailure(remark)),
-    ...(allow && !(isOfFiles && isInFiles(remark)) ? [`To accept this, pass --set allow=${allow}.`] : []),
   ].join(' ');
 }
 
-/** Each remark with its advice. */
-export const remarkTexts = (study: StudyWarnings): string[] => remarksOf(study).map(remarkText);
+export function allowIdsOfStudy({ verdict, knownFailures = [], warnsOfRuns }: StudyWarnings): string[] {
+  return idsToAllow(verdict, [...(warnsOfRuns ? [{ allow: RUN_RULES.worseVariant }] : []), ...knownFailures]);
+}
+
+/** Each remark with its advice, and how to accept all reasons for a WARN. */
+export const remarkTexts = (study: StudyWarnings): string[] => [
+  ...remarksOf(study).map(remarkText),
+  ...acceptSentences(allowIdsOfStudy(study)),
+];
 
 function warningRowsOf(shown: readonly StudyFailure[], all: readonly StudyFailure[]): string[] {
   const others = all.filter((each) => !shown.includes(each));
@@ -77,7 +87,7 @@ export function remarkLines(study: StudyWarnings, maxLines: number): string[] {
 
 function subjectText(remark: StudyFailure): string {
   if (subjectOf(remark) === 'library') return `the client ${remark.code}`;
-  return remark.isOfFiles ? 'the files' : (remark.variantNames ?? 'the change');
+  return remark.isOfFiles || remark.isUnreadFile ? 'the files' : (remark.variantNames ?? 'the change');
 }
 
 /** Stands beside a WARN, unless the answer has a reason of its own. `verdict` is the one that the report prints. */

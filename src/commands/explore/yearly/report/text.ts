@@ -7,7 +7,12 @@ import { capitalize, formatList, pluralize } from '../../../../util/text/format.
 import { shellQuote } from '../../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
-import { failuresOfQuestion, remarkLines, studyHeadlineOf } from '../../shared/report/remarks.ts';
+import {
+  allowIdsOfStudy,
+  failuresOfQuestion,
+  remarkLines,
+  studyHeadlineOf,
+} from '../../shared/report/remarks.ts';
 import type { Answer, VariantAnswer } from '../../shared/studyResult.ts';
 import { changesText, scopeOf } from '../changeTexts.ts';
 import { VERDICT_MARKS } from './figureTexts.ts';
@@ -126,6 +131,7 @@ function reportLines(
     ...footerLines({
       assumptions: answer.setup,
       alsoAssumes: studyAssumptions(answer),
+      allowIds: allowIdsOfStudy(answer.timelines ?? answer),
       next: nextSteps(answer, isVerbose),
     }),
   ];

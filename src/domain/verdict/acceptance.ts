@@ -1,0 +1,53 @@
+/** Each reason for a WARN has an id. A reason whose id the user allows no longer counts. */
+
+import { isAllowed } from '../deployment/allowedRules.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import type { KnownFailure, Verdict } from './verdict.ts';
+
+/** The ids for reasons that are no rule of `check`, and have no module of their own. */
+export const RUN_RULES = {
+  badEnd: 'bad-end',
+  clientLibrary: 'client-library',
+  falseStatement: 'false-statement',
+  lossNotMeasured: 'loss-not-measured',
+  noBaseline: 'no-baseline',
+  splitVote: 'split-vote',
+  staysDegraded: 'stays-degraded',
+  testFails: 'test-fails',
+  testInconclusive: 'test-inconclusive',
+  timelineNotRun: 'timeline-not-run',
+  unbounded: 'unbounded',
+  worseVariant: 'worse-variant',
+} as const;
+
+/** The result needs no quotes in a shell, a YAML list or a comment. */
+export function narrowId(rule: string, subject: string): string {
+  const words = subject.toLowerCase().match(/[a-z\d]+/g) ?? [];
+  return `${rule}/${words.join('-')}`;
+}
+
+type Acceptable = Pick<KnownFailure, 'allow'>;
+
+export const idsOf = (failures: readonly Acceptable[]): string[] => [
+  ...new Set(failures.flatMap(({ allow }) => allow.split(','))),
+];
+
+/** The ids that turn this verdict into a PASS. Empty unless it is a WARN. */
+export function idsToAllow(
+  verdict: Verdict | null | undefined,
+  failures: readonly Acceptable[] = [],
+): string[] {
+  return verdict === 'WARN' ? idsOf(failures) : [];
+}
+
+/** No id accepts what the user has required. */
+export function unlessAllowed<Failure extends KnownFailure>(
+  deployment: Pick<Deployment, 'allow'>,
+  failures: readonly Failure[],
+): Failure[] {
+  return failures.flatMap((failure) => {
+    if (failure.required) return failure;
+    const open = idsOf([failure]).filter((id) => !isAllowed(deployment, id));
+    return open.length === 0 ? [] : { ...failure, allow: open.join(',') };
+  });
+}
