@@ -6,14 +6,17 @@ inputs:
     description: A Compose file or project, a folder of .conf files, Kubernetes manifests or Helm values.
     default: .
   fail-on:
-    description: "Lowest severity of check that fails the job: error, warning, note or never. Default: error, or never with baseline."
+    description: "Lowest severity of check that fails the job: error, warning, note or never. Default: warning, or never with baseline."
     default: ""
   baseline:
     description: With true, a pull request, merge queue entry or push fails if sentinelsim test finds it worse than what it changes.
     default: "false"
   baseline-fail-on:
-    description: With warning, the comparison also fails on a new warning, such as a rollout that was not checked.
-    default: error
+    description: "What fails the comparison, if it is new: error, warning or never."
+    default: warning
+  allow:
+    description: The ids of warnings to accept, as the report prints them, separated by commas.
+    default: ""
   accept:
     description: The ids of changes to accept, as the report prints them, separated by spaces.
     default: ""
@@ -43,6 +46,7 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
         BASELINE: ${{ inputs.baseline }}
         BASELINE_FAIL_ON: ${{ inputs.baseline-fail-on }}
+        ALLOW: ${{ inputs.allow }}
         ACCEPT: ${{ inputs.accept }}
         SARIF: ${{ inputs.sarif }}
         PREPARE: ${{ inputs.prepare }}
@@ -68,16 +72,20 @@ runs:
           exit 2
         }
         [ "$BASELINE" != true ] || FAIL_ON=${FAIL_ON:-never}
-        FAIL_ON=${FAIL_ON:-error}
-        [ -z "$SARIF" ] || node "$CLI" check "$TARGET" --format sarif --fail-on never >"$SARIF"
+        FAIL_ON=${FAIL_ON:-warning}
+        BASELINE_FAIL_ON=${BASELINE_FAIL_ON:-warning}
+        allow=()
+        [ -z "$ALLOW" ] || allow=(--set "allow=$ALLOW")
+        [ -z "$SARIF" ] || node "$CLI" check "$TARGET" "${allow[@]}" --format sarif --fail-on never >"$SARIF"
         status=0
-        findings=$(node "$CLI" check "$TARGET" --verbose --fail-on "$FAIL_ON") || status=$?
+        findings=$(node "$CLI" check "$TARGET" "${allow[@]}" --verbose --fail-on "$FAIL_ON") || status=$?
         echo "$findings"
         printf '```text\n%s\n```\n' "$findings" >>"$GITHUB_STEP_SUMMARY"
         [ "$BASELINE" = true ] || exit "$status"
         if [ -z "$old" ]; then
-          echo '::warning::No earlier commit was found for this event, so nothing was compared.'
-          exit "$status"
+          echo '::warning::No earlier commit was found for this event, so the target is tested alone.'
+          old=$(mktemp -d)
+          PREPARE=
         fi
         # The comparison warns if it needs a commit that this does not get.
         OLD=$old git -C "$top" submodule --quiet foreach \
@@ -99,7 +107,7 @@ runs:
             old=$(mktemp -d)
           fi
         fi
-        options=(--fail-on "${BASELINE_FAIL_ON:-error}")
+        options=(--fail-on "$BASELINE_FAIL_ON" "${allow[@]}")
         for id in $ACCEPT; do options+=(--accept "$id"); done
         node "$CLI" test "$TARGET" --baseline "$old" --md "${options[@]}" | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
         exit "$status"

@@ -1,7 +1,6 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { hasTimeline } from '../domain/scenario/preparedRun.ts';
 import { narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
 import {
   notCheckedInRun,
@@ -175,9 +174,9 @@ export const EVIDENCE = {
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
   lint: {
-    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. A finding does not decide a run of your own faults.',
+    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning. In `run`, a finding counts only for the failover test.',
     find: ({ prepared, lintContext, run }) =>
-      run && hasTimeline(prepared) ? [] : lintFailures(prepared, lintContext()),
+      run?.tests.length === 0 ? [] : lintFailures(prepared, lintContext()),
     rank: ({ isError, source }) => (isError || source === 'snapshot' ? 'certain' : 'possible'),
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
