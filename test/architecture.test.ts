@@ -152,9 +152,9 @@ test('no command, and nothing else above the diagnosis, makes a warning of its o
   expect(makers.filter((file) => layerOf(file) < LAYERS.indexOf('src/diagnosis'))).toEqual([]);
 });
 
-test('models/ imports no package', () => {
+test('models/ imports no package but those for SHA-256 and the order of versions', () => {
   const specifiers = sources.filter((file) => file.startsWith('models/')).flatMap(specifiersIn);
-  expect(specifiers.filter((specifier) => !specifier.startsWith('.'))).toEqual([]);
+  expect(specifiers.filter((each) => !/^(?:\.|@noble\/hashes\/|compare-versions$)/.test(each))).toEqual([]);
 });
 
 const commandOf = (file) => /^src\/commands\/([^/]+)\//.exec(file)?.[1];

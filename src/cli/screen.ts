@@ -1,5 +1,6 @@
 /** The parts that all terminal reports share: the verdict, and the limit on their length. */
 
+import { uniqBy } from 'es-toolkit';
 import { notCheckedId } from '../domain/deployment/allowedRules.ts';
 import { LOGIN_ITEM } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
@@ -9,7 +10,6 @@ import {
   type KnownFailure,
   type Verdict,
 } from '../domain/verdict/verdict.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { divisionsOf, paragraphOf, type Sentence } from '../util/text/clauses.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { pluralize, withoutFullStop } from '../util/text/format.ts';
@@ -40,7 +40,7 @@ const MAX_FURTHER_FAILURES = 2;
 export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
   if (first === undefined) return [];
   const unread = others.filter(({ isUnreadFile }) => isUnreadFile);
-  const distinct = firstOfEach(others, ({ code }) => code).filter(
+  const distinct = uniqBy(others, ({ code }) => code).filter(
     ({ code, isUnreadFile }) => code !== first.code && !isUnreadFile,
   );
   const [ofCheck, ofRuns] = [true, false].map((isLinted) =>

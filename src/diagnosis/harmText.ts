@@ -1,5 +1,6 @@
 /** The sentence of a headline that gives the write downtime and the loss. */
 
+import { sum } from 'es-toolkit';
 import { lostWritesClause } from '../domain/metrics/countedLoss.ts';
 import { lostKeysOf } from '../domain/metrics/lostDataset.ts';
 import { lostLoadOf } from '../domain/metrics/resyncs.ts';
@@ -20,7 +21,7 @@ import type { Harm } from './harms.ts';
 function downtimeClause(document: RunDocument, { ms, isOpen }: WriteDowntime): string {
   const writers = applicationClientsOf(document).filter(isWriter);
   if (ms === 0) {
-    const failed = writers.flatMap(({ refused }) => Object.values(refused)).reduce((a, b) => a + b, 0);
+    const failed = sum(writers.flatMap(({ refused }) => Object.values(refused)));
     return `there was no downtime${failed === 0 ? '' : ` (${pluralize(failed, 'request')} failed)`}`;
   }
   const {

@@ -1,5 +1,6 @@
 /** The harms of a run: those that decide its verdict, then the gravest. The Cause and the Fix concern the first. */
 
+import { uniqBy } from 'es-toolkit';
 import { majority } from '../../models/sentinel/quorum.ts';
 import { type Deployment, maxMasterSetting } from '../domain/deployment/deployment.ts';
 import { mainFullResyncOf } from '../domain/metrics/resyncs.ts';
@@ -14,7 +15,6 @@ import { mainPartOf } from '../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
 import { masterGroupOf, masterGroupsOf, replicationRootOf } from '../simulation/run/masterGroups.ts';
 import { worstOutcomeOf } from '../simulation/run/runOutcome.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { lostMsOf } from '../verdict/search/runEnding.ts';
 import { separateFailoverPartOf } from './failoverPart.ts';
 import type { ReplayedRun } from './replay.ts';
@@ -148,7 +148,7 @@ export function harmsOf(run: ReplayedRun, missed: readonly FigureName[] = []): H
   const harms = [...grave, ...ordinary].flatMap(([figure, applies], index) =>
     applies ? { figure, needsFix: index < grave.length } : [],
   );
-  return firstOfEach(harms, ({ figure }) => figure);
+  return uniqBy(harms, ({ figure }) => figure);
 }
 
 /** The deployment with only the master, replicas and Sentinels of the client that has the longest outage. */

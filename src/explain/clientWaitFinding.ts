@@ -2,6 +2,7 @@
  * Explains a client's long waits: what it waited for, and what ended the wait.
  */
 
+import { sum } from 'es-toolkit';
 import type { Gap } from '../domain/metrics/writeOutage.ts';
 import type { RunClient } from '../domain/runResult/runDocument.ts';
 import { formatMs, pluralize } from '../util/text/format.ts';
@@ -64,7 +65,7 @@ function overlapsGap({ from, until }: ClientWait, [start, end]: Gap): boolean {
  */
 function coverMostOfGap(waits: readonly ClientWait[], [start, end]: Gap): boolean {
   const within = waits.map(({ from, until }) => Math.min(until ?? end, end) - Math.max(from, start));
-  return within.reduce((sum, each) => sum + each, 0) >= (end - start) / 2;
+  return sum(within) >= (end - start) / 2;
 }
 
 const lengthOf = ({ from, until }: ClientWait) => (until ?? Number.MAX_VALUE) - from;

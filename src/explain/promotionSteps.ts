@@ -3,10 +3,10 @@
  * switch.
  */
 
+import { uniqBy } from 'es-toolkit';
 import { parseInstance, parseSwitch } from '../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
 import { failedSwitchesOf } from '../domain/runResult/stateSpans.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { formatExactMs, formatList, formatMs, formatTime } from '../util/text/format.ts';
 import { nextAttemptText } from './electionSteps.ts';
 import { eventsIn, type RunEvidence, viewAt } from './evidence.ts';
@@ -127,7 +127,7 @@ export function switchSteps(evidence: RunEvidence, failover: RunFailover): Step[
     return event.t >= promotedAt && event.node !== leader && change.master === master && change.to === to;
   });
   const failed = failedSwitchesOf(evidence.document.events);
-  const attempts = firstOfEach(others, ({ node }) => node);
+  const attempts = uniqBy(others, ({ node }) => node);
   const first = attempts.filter((event) => !failed.has(event));
   const groups = groupByTime(first, 50);
   return [

@@ -17,7 +17,7 @@ import {
   throwIfErrors,
   toInputError,
 } from '../util/parsing/problems.ts';
-import { readText } from '../util/parsing/readFiles.ts';
+import { requireText } from '../util/parsing/readFiles.ts';
 import { validateYaml } from '../util/parsing/validateYaml.ts';
 import { child, childText, readYaml, type YamlNode } from '../util/parsing/yamlTree.ts';
 import type { LayoutInput, SimulatedInput } from './labInput.ts';
@@ -199,16 +199,7 @@ export function loadLesson(
   simulate?: (prepared: PreparedRun, seed: number) => { readonly document: RunDocument },
   warnings: Problems = [],
 ): SimulatedInput | LayoutInput {
-  const opened = readText(file);
-  if ('error' in opened) {
-    const problems: Problems = [];
-    addError(problems, fileStart(file), opened.error, {
-      expected: 'a readable text file',
-      hint: opened.hint,
-    });
-    throw toInputError(problems);
-  }
-  const lesson = parseLesson(opened.text, file, warnings);
+  const lesson = parseLesson(requireText(file, 'a readable text file'), file, warnings);
   const { head, title, ask, answer } = lesson;
   const prepared = withoutSecrets(prepare(targetFrom(dirname(file), childText(head, 'scenario')!)));
   const goal = child(head, 'goal');

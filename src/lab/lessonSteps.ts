@@ -1,9 +1,9 @@
 /** The steps of a lesson, and their times in a run. */
 
+import { clamp } from 'es-toolkit';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import type { Expectation } from '../domain/scenario/scenario.ts';
 import type { MessageTopic } from '../explain/trace/messageLabels.ts';
-import { clamp } from '../util/clamp.ts';
 import type { RichText } from './richText.ts';
 import type { VisibleParts } from './visibleParts.ts';
 

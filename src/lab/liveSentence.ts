@@ -1,5 +1,6 @@
 /** What the sandbox says at an instant: whether writes succeed, with the reason or the cost, and what happens. */
 
+import { sum } from 'es-toolkit';
 import type { Trace } from '../explain/trace/recordTrace.ts';
 import type { UnmetCondition } from '../simulation/conditions/breakdown.ts';
 import { groupBy } from '../util/sorted.ts';
@@ -59,7 +60,7 @@ export function liveStatusAt(view: TracedAnalysis, t: number): LiveStatus {
   const step = stepAt(narration, t);
   const isRecent = step !== undefined && t - step.t < EVENT_SHOWN_MS;
   const missing = missingWrites === undefined ? {} : trackEntryAt(missingWrites, t).snapshot;
-  const lostWrites = Object.values(missing).reduce((sum, count) => sum + count, 0);
+  const lostWrites = sum(Object.values(missing));
   const everLost = trace.losses.reduce((sum, { count, foundAt }) => (foundAt! <= t ? sum + count : sum), 0);
   return {
     stopped,

@@ -1,6 +1,7 @@
 /** Finds what is not checked in the Compose containers of nodes: their keys, their storage, and services that reach into them. */
 
 import { posix } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { addNotChecked } from '../domain/deployment/coverage.ts';
 import type { RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { ComposeService } from '../input/compose/composeProject.ts';
@@ -18,7 +19,6 @@ import { reportMountedDataFile } from '../platforms/containers/mountedDataFile.t
 import type { Diagnostic, Position } from '../util/parsing/diagnostic.ts';
 import type { Problems } from '../util/parsing/problems.ts';
 import { child } from '../util/parsing/yamlTree.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { changesOwners } from './fileOwnership.ts';
 import type { LintContext } from './lintContext.ts';
 import { directivePosition, serversOf } from './lintContext.ts';
@@ -173,5 +173,5 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
         );
     }
   }
-  return firstOfEach(problems, ({ notChecked }) => notChecked);
+  return uniqBy(problems, ({ notChecked }) => notChecked);
 }

@@ -1,7 +1,8 @@
 /** Recognizes config files that go into an image. Its start command decides what they become, so they are no nodes. */
+
 import { basename, dirname, join, relative } from 'node:path';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
-import { segmentPattern } from '../platforms/containers/serverFiles.ts';
+import { matchesName } from '../util/fileGlobs.ts';
 import { listFolder, readText } from '../util/parsing/readFiles.ts';
 
 const DOCKERFILE = /(?:^|\.)(?:Docker|Container)file(?:$|[-._])/i;
@@ -25,8 +26,8 @@ function copies(dockerfile: string, file: string): boolean {
     .flatMap(([, words]) => (words!.match(/[^\s"',[\]]+/g) ?? []).slice(0, -1))
     .some((source) => {
       const parts = source.split('/').filter((part) => part !== '.' && part !== '');
-      if (/\.(?:conf|sh)$/.test(source)) return segmentPattern(parts.at(-1)!).test(basename(file));
-      return runsRedis && parts.every((part, index) => segmentPattern(part).test(segments[index] ?? ''));
+      if (/\.(?:conf|sh)$/.test(source)) return matchesName(basename(file), parts.at(-1)!);
+      return runsRedis && parts.every((part, index) => matchesName(segments[index] ?? '', part));
     });
 }
 

@@ -1,6 +1,7 @@
 /** Finds the files that the repository shows to be templates, so that what they lack is not called an error. */
 
 import { basename, dirname } from 'node:path';
+import { escapeRegExp } from 'es-toolkit';
 import { PLACEHOLDER_ITEM, SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import { findStartupHintFiles } from '../input/compose/projectHints.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
@@ -8,7 +9,6 @@ import { RULES_OF_LINES } from '../lint/unknownRoles.ts';
 import type { Diagnostic } from '../util/parsing/diagnostic.ts';
 import { addNote, fileStart, UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
 import { pathKind, readText } from '../util/parsing/readFiles.ts';
-import { escapeRegExp } from '../util/text/escapeRegExp.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { DOCUMENT, type TextFile } from './sentinelMentions.ts';
 import { lacksRoles } from './setupFiles.ts';

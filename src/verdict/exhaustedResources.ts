@@ -1,5 +1,6 @@
 /** Names the limits on memory and disk that a run has reached. */
 
+import { uniqBy } from 'es-toolkit';
 import { allowsDataLoss, allowsNotChecked, notCheckedId } from '../domain/deployment/allowedRules.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -13,7 +14,6 @@ import { placeSuffix } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { isAllowedAt } from '../lint/readAllowed.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { formatBytes, pluralize, withoutFullStop } from '../util/text/format.ts';
 
 /** What the timeline has caused, which no forecast covers. */
@@ -64,7 +64,7 @@ export function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
       !(each.effect === 'eviction' && allowsDataLoss(scenario.deployment)),
   );
   const codeOf = ({ rule, notChecked }: Shortage) => (notChecked ? notCheckedId(notChecked) : rule);
-  return firstOfEach(shortages, codeOf).map((each) => ({
+  return uniqBy(shortages, codeOf).map((each) => ({
     source: each.notChecked ? 'input' : 'check',
     code: codeOf(each),
     text: shortageText(each),
@@ -93,5 +93,5 @@ export function exhaustedResourcesOf(scenario: Scenario, document: RunDocument):
       finding: { rule: each.rule, at: lineOf(each) },
     }));
   const observed = observedTexts(scenario, document).map(([effect, text]) => ({ effect, text }));
-  return firstOfEach<ExhaustedResource>([...forecast, ...observed], ({ effect }) => effect);
+  return uniqBy<ExhaustedResource, unknown>([...forecast, ...observed], ({ effect }) => effect);
 }

@@ -1,5 +1,6 @@
 /** A run whose actions have made a further fault clearly worse gets no plain PASS. */
 
+import { uniqBy } from 'es-toolkit';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { type AfterRun, FOLLOW_UP_FAULTS } from '../domain/runResult/followUp.ts';
 import { followUpHarmText } from '../domain/runResult/followUpText.ts';
@@ -9,7 +10,6 @@ import { spoiltText } from '../domain/runResult/nextCrashText.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { afterRunOf } from '../experiment/followUps/afterRun.ts';
-import { firstOfEach } from '../util/sorted.ts';
 import { capitalize } from '../util/text/format.ts';
 
 /** So many runs are tried even if all end alike. */
@@ -29,7 +29,7 @@ export function afterRunsOf(
   prepared: PreparedRun,
   runs: readonly { readonly seed: number; readonly endState: string }[],
 ): AfterRun {
-  const tried = new Set([...runs.slice(0, MIN_TRIED_RUNS), ...firstOfEach(runs, ({ endState }) => endState)]);
+  const tried = new Set([...runs.slice(0, MIN_TRIED_RUNS), ...uniqBy(runs, ({ endState }) => endState)]);
   const results: AfterRun[] = [];
   for (const { seed } of tried) {
     const { nextCrash, followUp } = afterRunOf(prepared, seed);

@@ -1,5 +1,6 @@
 /** Finds out whether a failed check depends on unknown directives, by simulating other values of them. */
 
+import { cartesianProduct } from 'es-toolkit';
 import { type Change, isSettingOfNode } from '../domain/deployment/changes/changes.ts';
 import { lineOf } from '../domain/deployment/config/settingOrigin.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../domain/deployment/deployment.ts';
@@ -11,7 +12,6 @@ import type { CheckStatus } from '../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../experiment/requirements/runThresholds.ts';
 import { type RunCheck, runChecksOf } from '../simulation/run/runChecks.ts';
 import { simulate } from '../simulation/run/simulate.ts';
-import { combinations } from '../util/combinations.ts';
 import { unlessInputError } from '../util/parsing/diagnostic.ts';
 
 const MAX_COMBINATIONS = 100;
@@ -36,7 +36,9 @@ export function withOtherValues(prepared: PreparedRun): PreparedRun[] | null {
   const { deployment } = prepared.scenario;
   const names = unknownDirectivesOf(deployment);
   if (names.length === 0) return [];
-  const changes = combinations(names.map((name) => changesOf(name, deployment))).map((each) => each.flat());
+  const changes = cartesianProduct(...names.map((name) => changesOf(name, deployment))).map((each) =>
+    each.flat(),
+  );
   if (changes.length === 0 || changes.length > MAX_COMBINATIONS) return null;
   return unlessInputError(() =>
     changes.map((change) => ({

@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { uniqBy } from 'es-toolkit';
 import { expect, test } from 'vitest';
 import { evaluateProperties, subjectProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
@@ -17,7 +18,6 @@ import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { lazy } from '../../src/util/memoize.ts';
-import { firstOfEach } from '../../src/util/sorted.ts';
 import { builtInChecksOf, judgeCase, judgeRun } from '../../src/verdict/search/judgeRun.ts';
 import { runCli } from '../support/cli.ts';
 import { runInFormats } from '../support/stages.ts';
@@ -86,7 +86,7 @@ test.each([
         each.nodes.includes(each.master) &&
         isDeepStrictEqual(runOf(each, false).timeline, runOf(each, true).timeline),
     );
-    const continued = firstOfEach(cases, ({ kind, isAfterFailover }) => `${kind} ${isAfterFailover}`).filter(
+    const continued = uniqBy(cases, ({ kind, isAfterFailover }) => `${kind} ${isAfterFailover}`).filter(
       (each) => {
         const judged = judgeCase(base, each, checks);
         if (judged.run.prepared.scenario.durationUs === runOf(each, false).durationUs) return false;

@@ -1,8 +1,9 @@
 /** Checks the table in docs/reference/clients.md. `UPDATE_GOLDEN=1` regenerates it. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
+import { compareVersions } from 'compare-versions';
 import { expect, test } from 'vitest';
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
-import { compareVersions } from '../../models/client/libraries/versions.ts';
 import type { RunClient } from '../../src/domain/runResult/runDocument.ts';
 import { formatRoughTime } from '../../src/util/text/format.ts';
 import { simulateTimeline } from '../support/simulateTimeline.ts';

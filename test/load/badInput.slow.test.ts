@@ -425,7 +425,7 @@ const COMPOSE: readonly Case[] = [
     name: 'a binary configuration file',
     files: confFile(new Uint8Array([0x1f, 0x8b, 8, 0])),
     read: '.',
-    expect: [['docker-compose.yml:4:14', 'compressed with gzip']],
+    expect: [['docker-compose.yml:4:14', 'not text']],
   },
   {
     name: 'R-CONF-1: a trailing comment in a file',

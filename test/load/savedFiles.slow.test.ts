@@ -35,6 +35,30 @@ test.for(Object.entries(SAVED_AS))('scenarios, rules and study parts open in %s'
   expect([...readResults([fileWith('p.jsonl', save(STUDY_PART))]).keys()]).toEqual(['0a1b', '2c3d']);
 });
 
+test('a byte that is not UTF-8 changes nothing in a comment', () => {
+  const text = `# Grüße\nabout: it's one # "für" alle\n${SCENARIO}`;
+  expect(loadScenario(fileWith('s.yaml', latin1(text))).about).toBe("it's one");
+});
+
+const MANIFEST = 'apiVersion: v1\nkind: Secret\nmetadata: {name: redis-sentinel}\n';
+
+test.for([
+  ['s.yaml', `# ä\nabout: Grüße\n${SCENARIO}`, 2, 10, loadScenario],
+  ['s.yaml', `about: "no #1 für"\n${SCENARIO}`, 1, 16, loadScenario],
+  ['k.yaml', `${MANIFEST}stringData: {password: päss}\n`, 4, 25, (file: string) => loadDeployment(file)],
+] as const)('elsewhere it is an error with its place: %s %#', ([name, text, line, column, read]) => {
+  const file = fileWith(name, latin1(text));
+  expect(diagnosticsOf(() => read(file))).toMatchObject([{ at: { file, line, column } }]);
+});
+
+test('a replacement character in UTF-8 is no error', () => {
+  expect(loadScenario(fileWith('s.yaml', `about: a\uFFFD\n${SCENARIO}`)).about).toBe('a\uFFFD');
+});
+
+test('a manifest in UTF-16 without a mark is not left out', () => {
+  expect(refusalOf({ 'a.yaml': MANIFEST, 'b.yaml': utf16(MANIFEST) })).toMatch(/b\.yaml.*NUL byte/);
+});
+
 test('a runbook from a web page has the same steps', () => {
   const { steps } = parseMarkdownRunbook('r.md', RUNBOOK.replaceAll(' ', '\u00a0'));
   expect(steps).toEqual(parseMarkdownRunbook('r.md', RUNBOOK).steps);
@@ -174,7 +198,7 @@ test.for([
   [`\uFEFF${COMPOSE}`, null],
   [utf16(`\uFEFF${COMPOSE}`).swap16(), null],
   [COMPOSE.replaceAll('\n', '\r'), null],
-  [utf16(COMPOSE), 'UTF-16 without a byte order mark'],
+  [utf16(COMPOSE), 'not UTF-8'],
   [
     latin1(`# Gr\xfc\xdfe\n${COMPOSE}`),
     'compose.yaml:1:5: error: Docker Compose refuses a file that is not UTF-8',

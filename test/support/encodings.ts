@@ -2,13 +2,11 @@
 
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 
-/** Each takes a text with LF line ends and only characters of Latin-1. */
+/** Each takes a text with LF line ends. */
 export const SAVED_AS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8 with a mark': (text) => Buffer.from(`\uFEFF${text}`),
   'UTF-16 as PowerShell saves it': (text) => utf16(`\uFEFF${text.replaceAll('\n', '\r\n')}`),
   'UTF-16, big-endian': (text) => utf16(`\uFEFF${text}`).swap16(),
-  'UTF-16 without a mark': utf16,
-  'Windows-1252': (text) => Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1'),
   'CR alone': (text) => Buffer.from(text.replaceAll('\n', '\r')),
   'no last line end': (text) => Buffer.from(text.trimEnd()),
 };

@@ -3,6 +3,7 @@
  * application with one of them.
  */
 
+import { compareVersions } from 'compare-versions';
 import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
 import { smallInteger } from '../../smallInteger.ts';
@@ -29,7 +30,7 @@ import { redisClient } from './redisClient/redisClient.ts';
 import { redisPy } from './redisPy/redisPy.ts';
 import { redisson } from './redisson/redisson.ts';
 import { stackExchangeRedis } from './stackExchangeRedis/stackExchangeRedis.ts';
-import { compareVersions, matchesVersion, nearestVersion } from './versions.ts';
+import { matchesVersion, nearestVersion } from './versions.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each library has its own state type
 type AnyLibrary = Library<any>;

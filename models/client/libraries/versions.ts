@@ -2,16 +2,6 @@
 
 const partsOf = (version: string) => version.split('.').map(Number);
 
-/** Orders dotted versions. A missing part counts as 0. */
-export function compareVersions(one: string, other: string): number {
-  const [ones, others] = [partsOf(one), partsOf(other)];
-  for (let part = 0; part < Math.max(ones.length, others.length); part++) {
-    const difference = (ones[part] ?? 0) - (others[part] ?? 0);
-    if (difference !== 0) return difference;
-  }
-  return 0;
-}
-
 /** True if one version is a prefix of the other: 5 and 5.4 match 5, and 6 matches 6.2, but 6.1 does not. */
 export function matchesVersion(wanted: string, known: string): boolean {
   return `${wanted}.`.startsWith(`${known}.`) || `${known}.`.startsWith(`${wanted}.`);

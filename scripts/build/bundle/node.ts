@@ -12,6 +12,8 @@ const COMMON_OPTIONS: BuildOptions = {
   bundle: true,
   platform: 'node',
   target: 'node20',
+  // The `main` of jsonc-parser loads its parts in a way that esbuild cannot follow.
+  mainFields: ['module', 'main'],
   // Identifiers stay, so that a stack trace names functions even without the source map.
   minifySyntax: true,
   minifyWhitespace: true,

@@ -20,6 +20,7 @@ export function buildPrograms(work: string, kind: 'kubernetes' | 'docker'): void
     bundle: true,
     format: 'esm',
     platform: 'node',
+    mainFields: ['module', 'main'],
   });
 }
 

@@ -1,5 +1,6 @@
 /** The decisive events of a run, one sentence each, for the default screen. */
 
+import { uniqBy } from 'es-toolkit';
 import type { LossPart } from '../../diagnosis/lossParts.ts';
 import { hasFailedStart } from '../../domain/metrics/failedServers.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
@@ -32,7 +33,7 @@ import {
   isFirstReport,
   votesFor,
 } from '../../explain/eventContext.ts';
-import { firstOfEach, groupBy } from '../../util/sorted.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { commandText, restartPredicate } from './actionTexts.ts';
 import { podEvents, type StoryEvent } from './podStory.ts';
@@ -79,7 +80,7 @@ export function storySection(
   const usualCount = events.length < steps.length ? USUAL_EVENTS - 2 : USUAL_EVENTS;
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
   // The steps of the first failover are the subject of the report, so only a failure and its fix displace them.
-  const firstSteps = firstOfEach(
+  const firstSteps = uniqBy(
     events.filter(({ step }) => step),
     ({ step }) => step!,
   );

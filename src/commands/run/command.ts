@@ -1,5 +1,6 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
+import { uniqBy } from 'es-toolkit';
 import { acceptRow } from '../../cli/acceptRow.ts';
 import { afterLines } from '../../cli/afterRow.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
@@ -65,7 +66,6 @@ import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import { EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
@@ -355,7 +355,7 @@ async function runMany(
   // After an interruption the file has the runs that finished, each on a complete line.
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
-  for (const { seed, unmet } of firstOfEach(runs, (run) => run.unmet.map(({ text }) => text).join())) {
+  for (const { seed, unmet } of uniqBy(runs, (run) => run.unmet.map(({ text }) => text).join())) {
     const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);
     context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
   }

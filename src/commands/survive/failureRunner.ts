@@ -3,6 +3,7 @@
  * machine can reuse most runs.
  */
 
+import { chunk } from 'es-toolkit';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
@@ -138,7 +139,7 @@ export class FailureRunner {
     });
     const uncached = runs.filter(({ fault, seedIndex }) => entryOf(fault).outcomes[seedIndex] === undefined);
     const tasks = [...groupBy(uncached, ({ seedIndex }) => seedIndex)].flatMap(([seedIndex, sameSeed]) =>
-      chunksOf(sameSeed, MAX_RUNS_PER_TASK).map(
+      chunk(sameSeed, MAX_RUNS_PER_TASK).map(
         (chunk): FailureTask => ({
           cluster,
           injections: chunk.map(({ fault }) => entryOf(fault).injection),
@@ -157,9 +158,4 @@ export class FailureRunner {
     }
     return stop.aborted ? [] : runs.map(({ fault, seedIndex }) => entryOf(fault).outcomes[seedIndex]!);
   }
-}
-
-function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
-  const length = Math.ceil(items.length / size);
-  return Array.from({ length }, (_, index) => items.slice(index * size, (index + 1) * size));
 }

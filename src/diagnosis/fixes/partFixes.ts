@@ -1,12 +1,12 @@
 /** Candidate fixes for a part of the downtime, listed by the settings that govern that part. */
 
+import { uniqBy } from 'es-toolkit';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { type DowntimePart, largePartsOf, settingsOfPart } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { formatExactMs, spellCount } from '../../util/text/format.ts';
 import { harmedGroupOf, isSerious } from '../harms.ts';
 import type { ReplayedRun } from '../replay.ts';
@@ -145,7 +145,7 @@ export function partFixes(run: ReplayedRun, parts: readonly DowntimePart[]): Fix
       .flatMap((name) => [...(CANDIDATES[name]?.(harmedGroupOf(run), part, run) ?? [])])
       .map((fix) => ({ ...fix, condition: part.condition })),
   );
-  return firstOfEach(fixes, ({ text }) => text);
+  return uniqBy(fixes, ({ text }) => text);
 }
 
 /** The largest part that a fix leaves, unless that is what an ordinary failover costs. */

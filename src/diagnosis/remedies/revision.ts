@@ -20,8 +20,9 @@ import { PER_NODE_SETTING } from '../../lint/repairs/reverts.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { prepare } from '../../load/prepare.ts';
 import { lazy } from '../../util/memoize.ts';
+import { normalizeText } from '../../util/parsing/decodeText.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { currentFileOverrides, readText, withFileOverrides } from '../../util/parsing/readFiles.ts';
+import { currentFileOverrides, readForEditing, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../../verdict/check/findings.ts';
 import { loadLintContext } from '../../verdict/check/loadLintContext.ts';
 import { withDeployment } from '../../verdict/search/replayRun.ts';
@@ -159,8 +160,8 @@ export class Revision {
   withRemedies(remedies: readonly Remedy[]): Revision {
     const files = new Map(this.files);
     for (const { editFile, at } of remedies) {
-      const opened = editFile && this.read(() => readText(at.file));
-      if (opened && 'text' in opened) files.set(resolve(at.file), editFile(opened.text));
+      const opened = editFile && this.read(() => readForEditing(at.file));
+      if (opened) files.set(resolve(at.file), editFile(normalizeText(opened.text)));
     }
     const { source, context, repairs, loads } = this;
     const edited = remedies.some(({ editFile }) => editFile)

@@ -1,5 +1,6 @@
 /** Applies any selection of repairs to one revision, in a fixed order. */
 
+import { uniqBy } from 'es-toolkit';
 import { minimizeChanges } from '../../experiment/changeSearch.ts';
 import { deploymentOf } from '../../lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
@@ -8,7 +9,6 @@ import { revertRepairs } from '../../lint/repairs/reverts.ts';
 import { tableRepairs } from '../../lint/repairs/table.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import type { Revision } from './revision.ts';
 
 export type SelectedRepairs = readonly RepairCandidate[];
@@ -54,7 +54,7 @@ export class RepairSelector {
     const effective: RepairCandidate[] = [];
     let revision = this.base;
     const ordered = [...this.#order.filter((each) => has(selection, each)), ...selection];
-    for (const candidate of firstOfEach(ordered, ({ key }) => key)) {
+    for (const candidate of uniqBy(ordered, ({ key }) => key)) {
       const next = this.withheld.has(candidate.key) ? null : revision.with(candidate);
       const added = next?.repairs.slice(revision.repairs.length) ?? [];
       if (added.length === 0 || added.some((each) => this.withheld.has(each.candidate.key))) continue;

@@ -1,5 +1,6 @@
 /** The Fix of a failed `test`: the repairs with which the whole test has run again. */
 
+import { uniqBy } from 'es-toolkit';
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
@@ -10,7 +11,6 @@ import type { DowntimePart } from '../../simulation/conditions/breakdown.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../../verdict/check/simulateCost.ts';
 import { filesOf } from '../../verdict/filesOf.ts';
 import type { RecordedSearch } from '../../verdict/search/recordedSearch.ts';
@@ -94,7 +94,7 @@ function objectionsTo(revision: Revision): FailureAdvice['objections'] {
   const undoes = ({ setting, direction }: SettingMove) =>
     revision.repairs.some(({ move }) => move?.setting === setting && move.direction !== direction);
   const opposed = revision.findings().filter(({ advice }) => advice.some(undoes));
-  return firstOfEach(opposed, ({ rule }) => rule.id).map(({ rule, fault }) => ({
+  return uniqBy(opposed, ({ rule }) => rule.id).map(({ rule, fault }) => ({
     rule: rule.id,
     simulated: (fault && revision.read(() => simulateCost(revision.context, fault))?.text) ?? null,
   }));

@@ -1,11 +1,11 @@
 /** The diagnosis of a failed test. It takes a few replays, and nothing in it depends on the search for a Fix. */
 
+import { uniqBy } from 'es-toolkit';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { FigureName } from '../../explain/figures.ts';
 import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { lazy } from '../../util/memoize.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { failedWorstFirst } from '../../verdict/faultSummary.ts';
 import { figureOfCheck } from '../../verdict/search/checkAdvice.ts';
 import type { RecordedSearch } from '../../verdict/search/recordedSearch.ts';
@@ -87,9 +87,7 @@ async function otherDefectsOf(
     counterexample ? { ...counterexample, missed: figureOfCheck(check) } : [],
   );
   const defects: Defect[] = [];
-  for (const { missed, ...run } of firstOfEach(failures, ({ index, missed }) => `${index} ${missed}`).slice(
-    1,
-  ))
+  for (const { missed, ...run } of uniqBy(failures, ({ index, missed }) => `${index} ${missed}`).slice(1))
     if (missed !== undefined)
       defects.push(...(await interruptibly(() => defectsBehind(run, missed, revision))));
   // While a defect stays that no replay removes, a change that is no finding of `check` may only hide it.

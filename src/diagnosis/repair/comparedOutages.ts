@@ -1,5 +1,6 @@
 /** The operations, and the outages of `check`, on which a deployment is compared before and after its repairs. */
 
+import { uniqBy } from 'es-toolkit';
 import {
   type OperationCase,
   operationCasesOf,
@@ -7,7 +8,6 @@ import {
 } from '../../experiment/runner/operationRuns.ts';
 import type { FindingFault, OutageName } from '../../lint/findingFault.ts';
 import { nameOf } from '../../lint/lintContext.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { OUTAGES } from '../../verdict/check/outages/allOutages.ts';
 import { CLIENT_OUTAGES } from '../../verdict/check/outages/clientOutages.ts';
 import type { Revision } from '../remedies/revision.ts';
@@ -38,7 +38,7 @@ export function comparedOutages(before: Revision, after: Revision): ComparedOuta
       fault !== null && isComparable(fault) ? { text: `the outage of ${rule.id}`, fault } : [],
     ),
   ];
-  return firstOfEach(outages, outageKeyOf);
+  return uniqBy(outages, outageKeyOf);
 }
 
 export function outageKeyOf(compared: ComparedOutage): string {

@@ -1,10 +1,10 @@
 /** Chooses what `check --fix` writes: the plan that `test` advises, and then the repairs of the warnings. */
 
+import { uniqBy } from 'es-toolkit';
 import { fixFlagFor } from '../../lint/edit/writeOperation.ts';
 import { isUnsafeRepair, type Repair, type RepairCandidate } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { isOperationFailure } from '../../verdict/operationFailures.ts';
 import type { Revision } from '../remedies/revision.ts';
 import type { WithheldRepair } from '../remedies/selection.ts';
@@ -116,7 +116,7 @@ export async function fixDeployment(
     planned,
     revision,
     unsurvived: await unsurvivedIn(revision),
-    withheld: firstOfEach([...withheld, ...unwritableIn(revision, open)], ({ repair }) => repair.text).filter(
+    withheld: uniqBy([...withheld, ...unwritableIn(revision, open)], ({ repair }) => repair.text).filter(
       ({ repair }) => !revision.repairs.some(({ text }) => text === repair.text),
     ),
     hasMoreIfUnsafe: needsFlag || (!allowsUnsafe && [...open, { repairs: forOperations }].some(isUnsafe)),

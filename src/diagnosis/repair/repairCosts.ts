@@ -1,7 +1,7 @@
 /** Measures what repairs cost: the worst figures of `test` that they worsen. */
 
+import { uniqBy } from 'es-toolkit';
 import type { LintFinding } from '../../lint/runRules.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { formatBytes, formatDowntime, formatNumber } from '../../util/text/format.ts';
 import type { SearchSummary } from '../../verdict/search/search.ts';
 import type { Revision } from '../remedies/revision.ts';
@@ -51,7 +51,7 @@ export function repairCostsOf(before: SearchSummary, after: SearchSummary): Repa
 /** The findings that `check` has only after the repairs, one for each rule. */
 export function newFindingsOf(before: Revision, after: Revision): LintFinding[] {
   const severeOf = (each: Revision) => each.findings().filter(({ severity }) => severity !== 'note');
-  return firstOfEach(severeOf(after), ({ rule }) => rule.id).filter(
+  return uniqBy(severeOf(after), ({ rule }) => rule.id).filter(
     ({ rule }) => !severeOf(before).some((each) => each.rule === rule),
   );
 }

@@ -1,7 +1,9 @@
 /** Turns the name of a library or framework into a modelled version, and names the result in reports. */
 
+import { compareVersions } from 'compare-versions';
+import { isEqual } from 'es-toolkit';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
-import { compareVersions, matchesVersion } from '../../../models/client/libraries/versions.ts';
+import { matchesVersion } from '../../../models/client/libraries/versions.ts';
 import { isRecord } from '../../util/parsing/options.ts';
 import type { UsedLibrary } from '../deployment/deployment.ts';
 import type { LibraryPlan } from './libraryPlan.ts';
@@ -67,7 +69,7 @@ export function planOfUsed({
 
 /** Resolves `redis-py`, `redis-py@7.4`, `celery` or `celery@5.5`. Null if nothing of that name is modelled. */
 export function chooseLibrary(text: string, origin: NameOrigin): LibraryChoice | null {
-  const [, written = '', version = null] = /^([^@]+)(?:@v?(\d+(?:\.\d+)*))?$/.exec(text) ?? [];
+  const [, written = '', version = null] = /^([^@]+)(?:@v?(\d+(?:\.\d+){0,3}))?$/.exec(text) ?? [];
   // Package names such as `StackExchange.Redis` are accepted too.
   const name = written.toLowerCase().replace('.', '-');
   if (!clientNames().includes(name)) return null;
@@ -118,9 +120,7 @@ export function mergeOptions(
 export function isSameOptions(one: LibraryOptionValues, other: LibraryOptionValues): boolean {
   return Object.keys({ ...one, ...other }).every((name) => {
     const [first, second] = [one[name], other[name]];
-    return isRecord(first) && isRecord(second)
-      ? isSameOptions(first, second)
-      : JSON.stringify(first) === JSON.stringify(second);
+    return isRecord(first) && isRecord(second) ? isSameOptions(first, second) : isEqual(first, second);
   });
 }
 

@@ -1,5 +1,5 @@
 /** The addresses and names that sentinelsim chose where the files leave the choice to Docker, Kubernetes or the user. */
-import { escapeRegExp } from '../../util/text/escapeRegExp.ts';
+import { escapeRegExp } from 'es-toolkit';
 import type { Wiring } from './deployment.ts';
 
 export const addressPlaceholder = (subject: string): string => `<address of ${subject}>`;

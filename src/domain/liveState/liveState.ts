@@ -1,4 +1,5 @@
 /** What the nodes of a real cluster say about themselves, from pasted replies or from a snapshot. */
+import { compare, validate } from 'compare-versions';
 import type { HostPort } from '../../../models/network/address.ts';
 
 /** The fields of a reply, under the names that Redis gives them. A field that was cut off is absent. */
@@ -266,9 +267,8 @@ export function settingsInInfo({ info }: NodeState): Fields {
 }
 
 /** Whether a node has the features of a version of Redis. True if `INFO` lacks its version. */
-export function isAtLeast(info: Fields, major: number, minor: number): boolean {
-  const [own = Number.NaN, ownMinor = 0] = info.redis_version?.split('.').map(Number) ?? [];
-  return !(own < major || (own === major && ownMinor < minor));
+export function isAtLeast({ redis_version: own = '' }: Fields, version: string): boolean {
+  return !validate(own) || compare(own, version, '>=');
 }
 
 /** The data is absent if there is none, and the load if it could not be measured. */

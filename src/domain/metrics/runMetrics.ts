@@ -1,7 +1,7 @@
 /** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
+import { sum } from 'es-toolkit';
 import { isPodEvent } from '../../../models/events.ts';
-import { sum } from '../../util/sum.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
 import { isPowerLoss } from '../scenario/actionTable.ts';

@@ -1,4 +1,5 @@
 /** Formats replies as redis-cli 7.0.15 prints them. */
+import { sum } from 'es-toolkit';
 import type { Message, Push, Reply } from '../../../models/commands.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import { type Resp2Value as Resp, toResp2 } from '../resp/respValue.ts';
@@ -40,7 +41,7 @@ export function formatCliReply(
 export function formatLatencies(latenciesUs: readonly number[], format: CliOptions['format']): string {
   const latenciesMs = latenciesUs.map((us) => Math.floor(us / 1000));
   const count = latenciesMs.length;
-  const avg = (latenciesMs.reduce((sum, ms) => sum + ms, 0) / count).toFixed(2);
+  const avg = (sum(latenciesMs) / count).toFixed(2);
   const [min, max] = [Math.min(...latenciesMs), Math.max(...latenciesMs)];
   if (format === 'standard') return `min: ${min}, max: ${max}, avg: ${avg} (${count} samples)\n`;
   if (format === 'json') return `{"min": ${min}, "max": ${max}, "avg": ${avg}, "count": ${count}}\n`;

@@ -3,8 +3,7 @@
  * Unicode text, which is converted here.
  */
 import type { Message, Reply } from '../../../models/commands.ts';
-import { decodeVerbatim } from '../../util/parsing/decodeText.ts';
-import { NOT_ASCII, textAsBytes } from '../../util/text/rawBytes.ts';
+import { decodeVerbatim, NOT_ASCII, textAsBytes } from '../../util/text/rawBytes.ts';
 
 /** Commands whose words the models compare with text from configuration files and scenarios. */
 const TEXT_COMMANDS =

@@ -1,7 +1,7 @@
 /** The limits on one run: its duration, its clients, and the product of the two. */
+import { sum } from 'es-toolkit';
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { sum } from '../../util/sum.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { lineOf } from '../deployment/config/settingOrigin.ts';

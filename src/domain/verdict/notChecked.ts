@@ -1,8 +1,8 @@
 /** Turns what the simulation leaves out into known failures, so that the verdict is WARN at best. */
 
+import { uniqBy } from 'es-toolkit';
 import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { withoutFullStop } from '../../util/text/format.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
@@ -44,7 +44,7 @@ function optionNotesOf({ deployment, clients }: Scenario, others: ClientsWithLib
   const notes = [...clients, ...others].flatMap(({ library }) =>
     library ? uncheckedOptionsOf(library) : [],
   );
-  return firstOfEach(notes, ({ notChecked }) => notChecked).filter(
+  return uniqBy(notes, ({ notChecked }) => notChecked).filter(
     ({ notChecked }) => !allowsNotChecked(deployment, notChecked!),
   );
 }

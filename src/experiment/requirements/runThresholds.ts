@@ -1,5 +1,6 @@
 /** The thresholds of `--require` for the commands that judge each run alone: `run` and `explain`. */
 
+import { uniqBy } from 'es-toolkit';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -7,7 +8,6 @@ import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { withWritingClient } from '../faults/testClients.ts';
 import { type ApplicationUnderTest, withClientLibraries } from '../runner/applications.ts';
@@ -123,7 +123,7 @@ export function withNamedRuns(result: RunResult, namedRuns: readonly PreparedRun
   if (namedRuns.length === 0) return result;
   const named = namedRuns.map((each) => simulate(each, result.document.seed).document);
   const documents = [result.document, ...named];
-  const ineffectiveActions = firstOfEach(
+  const ineffectiveActions = uniqBy(
     documents.flatMap((each) => each.ineffectiveActions ?? []),
     (each) => JSON.stringify(each),
   );

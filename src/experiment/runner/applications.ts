@@ -3,6 +3,7 @@
  * modelled ones.
  */
 
+import { uniqBy } from 'es-toolkit';
 import { LIBRARIES } from '../../../models/client/libraries/index.ts';
 import {
   clientArgumentOf,
@@ -15,7 +16,6 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseLibrary } from '../../domain/scenario/conditionSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 
 export interface ApplicationUnderTest {
   /** The name shown in reports. */
@@ -69,7 +69,7 @@ export function untestedLibrariesOf({
 }: PreparedRun): ApplicationUnderTest[] {
   if (deployment.sentinels.length === 0 || clients.some(({ library }) => library)) return [];
   const own = selectApplications([], deployment).filter(({ isOwn }) => isOwn);
-  return firstOfEach(own, ({ library }) => JSON.stringify(library));
+  return uniqBy(own, ({ library }) => JSON.stringify(library));
 }
 
 /** Replaces each client of the scenario with one copy per library. */

@@ -1,5 +1,6 @@
 /** Simulates leader elections alone: many short ones to count the split votes, and one whose timing forces a split. */
 
+import { uniqBy } from 'es-toolkit';
 import { type Conditions, pathOf } from '../../../models/network/conditions.ts';
 import { createStream, drawBelow } from '../../../models/random.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
@@ -16,7 +17,6 @@ import { createCluster } from '../../simulation/run/cluster.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { maxOf } from '../../util/extremes.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Fault } from '../faults/catalogue.ts';
 import { listSingleFaults } from '../faults/faultList.ts';
@@ -61,7 +61,7 @@ export function electionFaultsOf(deployment: Deployment, group: MasterGroup): El
       voters: group.sentinels.filter((name) => !nodes.includes(name)),
     }))
     .filter(({ voters }) => voters.length >= Math.max(2, votesNeeded(group.sentinels.length, quorum)));
-  return firstOfEach(faults, ({ kind, voters }) => `${kind} ${voters}`);
+  return uniqBy(faults, ({ kind, voters }) => `${kind} ${voters}`);
 }
 
 /** The worst conditions on the links between these nodes. */

@@ -3,11 +3,11 @@
  * that seed has also decided the nodes and the times of the failover.
  */
 
+import { uniqBy } from 'es-toolkit';
 import type { EventName } from '../../../models/events.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { SENTINEL_EVENTS } from '../arbitraries/failoverSteps.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
@@ -39,7 +39,7 @@ function* afterEvents(run: ArbitraryRun): Generator<TimelineEntries> {
   const timed = simulation.timeline.entries;
   simulation.runTo(Math.min(simulation.endUs - 1, Math.max(0, ...timed.map(({ atUs }) => atUs))));
   // An entry waits from the action before the event on, so only the first event of each kind after an action counts.
-  const events = firstOfEach(
+  const events = uniqBy(
     simulation.recorder.announcements.flatMap(({ event, atUs }) => {
       const eventUs = atUs - simulation.zeroUs;
       const fromUs = timed.findLast((entry) => entry.atUs < eventUs)?.atUs;

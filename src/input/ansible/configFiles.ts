@@ -1,7 +1,8 @@
 /** Tells which files of a machine configure a server or a Sentinel. */
+
 import { posix } from 'node:path';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
-import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
+import { matchesName } from '../../util/fileGlobs.ts';
 import type { AnsibleMachine, HostFile, PlaybookWalk } from './hosts.ts';
 import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS } from './jinja/values.ts';
@@ -34,10 +35,11 @@ export const linesNamed = (lines: readonly RenderedLine[], directive: string): R
   lines.filter((line) => directiveOf(line) === directive);
 
 export function pathsMatching({ files }: AnsibleMachine, pattern: string): string[] {
-  const name = segmentPattern(posix.basename(pattern));
   const isInFolder = (path: string): boolean =>
     !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
-  return [...files.keys()].filter((path) => isInFolder(path) && name.test(posix.basename(path))).sort();
+  return [...files.keys()]
+    .filter((path) => isInFolder(path) && matchesName(posix.basename(path), posix.basename(pattern)))
+    .sort();
 }
 
 function withIncluded(machine: AnsibleMachine, path: string, seen: Set<string>): RenderedLine[] {

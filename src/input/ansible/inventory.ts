@@ -1,6 +1,8 @@
 /** Reads inventories in INI and YAML, and selects hosts by pattern. */
-import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
+
+import { matchesName } from '../../util/fileGlobs.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { requireText } from '../../util/parsing/readFiles.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import { type Dict, type JinjaValue, withRegex } from './jinja/values.ts';
@@ -114,7 +116,7 @@ export class Inventory {
     const matching = (names: string[]): string[] => {
       if (name.startsWith('~'))
         return withRegex(name.slice(1), 'y', (regex) => names.filter((each) => each.search(regex) === 0));
-      return names.filter((each) => segmentPattern(name).test(each));
+      return names.filter((each) => matchesName(each, name));
     };
     const members = matching(['all', ...this.groups.keys()]).flatMap((group) => this.membersOf(group));
     const named = this.groups.has(name) ? [] : matching([...this.hosts.keys()]);
@@ -230,7 +232,7 @@ export function readInventory(files: AnsibleFiles, sources: readonly string[]): 
   const inventory = new Inventory();
   const uses = new Map<string, Position>();
   for (const file of sources) {
-    const text = files.textOf(file);
+    const text = files.textOf(file) && requireText(file);
     if (inventoryFormatOf(text, true) === 'yaml') readYamlGroups(inventory, files.yamlOf(file));
     else readIni(inventory, file, text, uses);
   }

@@ -2,7 +2,7 @@
 
 import { basename, dirname, join, relative, resolve as resolvePath } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { pathFrom, readText } from '../../util/parsing/readFiles.ts';
+import { pathFrom, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import {
   type AnsibleHost,
@@ -90,7 +90,7 @@ export function openFile(scope: TaskScope, from: Position, part: string, name: s
       scope.walk.project.files.textOf(file),
     );
   }
-  return opened;
+  return { ...opened, text: requireText(file) };
 }
 
 function firstFound(terms: JinjaValue[], scope: TaskScope, at: Position): JinjaValue[] {

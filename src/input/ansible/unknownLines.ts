@@ -1,5 +1,6 @@
 /** Decides what becomes of a directive that depends on an unknown value. */
 
+import { uniqBy } from 'es-toolkit';
 import {
   SENTINEL_DIRECTIVE_COVERAGE,
   SERVER_DIRECTIVE_COVERAGE,
@@ -8,7 +9,6 @@ import { parseServerName } from '../../domain/deployment/versions/serverVersion.
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { directiveOf, type HostConfigFile, wordsOf } from './configFiles.ts';
 import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS, RECURSIVE_SOURCE, type Unknown, unknownIn } from './jinja/values.ts';
@@ -133,7 +133,7 @@ export function knownLinesFor(
 ): (lines: readonly RenderedLine[], config: HostConfigFile) => RenderedLine[] {
   const all = configs.flatMap(({ allLines }) => allLines);
   const standIn = standInFor(all, problems);
-  for (const line of firstOfEach(all.filter(unknownOf), directiveOf))
+  for (const line of uniqBy(all.filter(unknownOf), directiveOf))
     reportUnknown(line, unknownOf(line)!, problems);
   return (lines, config) => {
     const leftOut = new Set(config.allLines.filter(unknownOf).map(directiveOf));

@@ -1,6 +1,7 @@
 /** Names the services that send commands to the cluster, which no run simulates. */
 
 import { posix } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
 import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
 import type { Container } from '../../platforms/containers/container.ts';
@@ -9,7 +10,6 @@ import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { containerOf } from './containerSpec.ts';
@@ -121,7 +121,7 @@ export function reportCommandingServices(
     sent && changedSettings(sent.before, sent.after).includes('replicaof') ? instance : [],
   );
   const others = instances.filter((each) => !servers.includes(each) && !failed.includes(each.service.name));
-  for (const instance of firstOfEach(others, ({ service }) => service.name)) {
+  for (const instance of uniqBy(others, ({ service }) => service.name)) {
     const { service } = instance;
     const image = imageOf(service, builds, []);
     const text = [

@@ -4,6 +4,7 @@
  */
 
 import { basename, resolve } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
@@ -11,7 +12,6 @@ import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { draftFromNodes, type UnplacedNode } from '../conf/draftFromNodes.ts';
 import type { HostReference } from '../conf/nodePlacement.ts';
 import { HOST_GATEWAY } from './extraHosts.ts';
@@ -150,7 +150,7 @@ function mergedExtensionOf(machines: readonly ComposeDeployment[]): YamlNode | n
   const sections = machines.flatMap(({ project: { extension } }) =>
     extension?.kind === 'mapping' ? extension : [],
   );
-  const distinct = firstOfEach(sections, (section) => JSON.stringify(toPlain(section)));
+  const distinct = uniqBy(sections, (section) => JSON.stringify(toPlain(section)));
   return distinct.length === 0 ? null : distinct.reduce(merge);
 }
 

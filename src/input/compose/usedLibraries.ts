@@ -1,11 +1,11 @@
 /** Detects the Redis client libraries of a project's applications, with their versions and frameworks. */
 
+import { uniqBy } from 'es-toolkit';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { predates } from '../../domain/clients/libraryChoice.ts';
 import type { Framework, LibraryProfile } from '../../domain/clients/libraryProfile.ts';
 import { PROFILES } from '../../domain/clients/profiles.ts';
 import type { PinnedApplication, UsedLibrary } from '../../domain/deployment/deployment.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import type { ComposeService } from './composeProject.ts';
 import { type Dependencies, projectDependencies } from './dependencies/projectDependencies.ts';
 import { newestIn, versionIn } from './dependencies/versionRange.ts';
@@ -82,7 +82,7 @@ export function distinctLibraries(
   all: readonly UsedLibrary[],
   pinned: readonly PinnedApplication[] = [],
 ): UsedLibrary[] {
-  return firstOfEach(all, ({ service, ...usage }) =>
+  return uniqBy(all, ({ service, ...usage }) =>
     JSON.stringify([usage, usage.options ? service : pinned.some((each) => each.service === service)]),
   );
 }

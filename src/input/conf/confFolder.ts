@@ -19,7 +19,7 @@ import {
   supportsName,
 } from '../../domain/deployment/versions/versionSupport.ts';
 import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
-import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
+import { matchesName } from '../../util/fileGlobs.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -138,8 +138,7 @@ function localPathOf(path: string, file: string): string {
 /** Returns the pattern itself if the files of its folder are unknown. */
 function matchesOf(pattern: string, file: string): string[] {
   const folder = dirname(localPathOf(pattern, file));
-  const matcher = segmentPattern(basename(pattern));
-  const names = listFolder(folder).filter((name) => matcher.test(name));
+  const names = listFolder(folder).filter((name) => matchesName(name, basename(pattern)));
   // A pattern that would include the file itself is meant for another folder.
   const isOtherFolder =
     pattern.startsWith('/') &&

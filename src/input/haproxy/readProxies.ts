@@ -1,5 +1,6 @@
 /** Turns the HAProxy containers of a Compose project or of manifests into the proxies of a deployment. */
 
+import { compare } from 'compare-versions';
 import type { HostPort } from '../../../models/network/address.ts';
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
@@ -38,12 +39,10 @@ export function runsHaproxy(image: string, command: readonly string[]): boolean 
 
 /** A tag without a version stands for the latest. In another image, the version is unknown. */
 function programOf({ image, command }: HaproxyService): HaproxyProgram {
-  const rank = (version: string) =>
-    version.split('.').reduce((major, minor) => 100 * major + Number(minor), 0);
   const [, major, minor = '99'] = /:v?(\d+)(?:\.(\d+))?[^/]*$/.exec(image.replace(/@.*/, '')) ?? [];
   return {
     isAtLeast: (version) =>
-      runsHaproxy(image, []) && (major === undefined || rank(`${major}.${minor}`) >= rank(version)),
+      runsHaproxy(image, []) && (major === undefined || compare(`${major}.${minor}`, version, '>=')),
     isWrapped: !/^(?:-.*|(?:.*\/)?haproxy|docker-entrypoint\.sh|)$/.test(command[0] ?? ''),
   };
 }

@@ -1,6 +1,6 @@
 /** Recognizes Kubernetes manifests, and finds those of a folder. Kept apart from the reader, which loads on demand. */
 import { basename, join } from 'node:path';
-import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
+import { listFolder, pathKind, readText, readVerbatim, requireText } from '../../util/parsing/readFiles.ts';
 
 export interface ManifestFile {
   readonly file: string;
@@ -24,7 +24,11 @@ export function isKustomization(file: string): boolean {
 
 function manifestIn(file: string): ManifestFile[] {
   const opened = readText(file);
-  return 'text' in opened && (isManifestText(opened.text) || isKustomization(file)) ? [opened] : [];
+  if ('text' in opened) return isManifestText(opened.text) || isKustomization(file) ? [opened] : [];
+  // A manifest with NUL bytes, as in UTF-16 without a mark, must not be left out in silence.
+  const damaged = readVerbatim(file);
+  const isManifest = 'text' in damaged && isManifestText(damaged.text.replaceAll('\0', ''));
+  return isManifest ? [{ file, text: requireText(file) }] : [];
 }
 
 /** A file if it is a manifest, or the manifests directly in a folder, as `kubectl apply -f` reads them. */

@@ -1,7 +1,11 @@
 /** Parses manifests into Kubernetes objects, and decides the namespace of those that name none. */
+
+import { maxBy } from 'es-toolkit';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { reportInvalidByte } from '../../util/parsing/readFiles.ts';
 import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { splitAppended } from './appendedObjects.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { ManifestFile } from './manifestFiles.ts';
@@ -45,6 +49,7 @@ function withoutSkippedDocuments(text: string): string {
 const isList = (root: YamlNode) => textAt(root, 'kind')?.endsWith('List') === true;
 
 function documentsOf({ file, text }: ManifestFile, problems: Problems): readonly YamlNode[] {
+  reportInvalidByte(file, text, problems);
   const found: Problems = [];
   const documents = Array.from(splitAppended(text), (part, index) => {
     const roots = readGoYaml(withoutSkippedDocuments(part), file, found);
@@ -72,9 +77,7 @@ function documentsOf({ file, text }: ManifestFile, problems: Problems): readonly
 }
 
 function mostFrequent(values: readonly string[]): string | undefined {
-  const counts = new Map<string, number>();
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
+  return maxBy([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
 }
 
 const SERVICE_NAME = /(?<![\w-])([a-z\d-]+)\.([a-z\d-]+)\.svc\b(?:\.([a-z\d-]+(?:\.[a-z\d-]+)+))?/g;

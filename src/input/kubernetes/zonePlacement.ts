@@ -2,8 +2,8 @@
  * Finds the placement in zones that the scheduler permits and that leaves the least after the loss of one zone. The rules
  * are those of its plugins `podtopologyspread` and `interpodaffinity` (`Filter` in filtering.go), on the final placement.
  */
+import { sum } from 'es-toolkit';
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { sum } from '../../util/sum.ts';
 
 export interface ZoneRule {
   readonly kind: 'spread' | 'anti-affinity' | 'affinity';

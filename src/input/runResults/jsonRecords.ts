@@ -7,12 +7,12 @@ import { type Position, positionAt } from '../../util/parsing/diagnostic.ts';
 import {
   findJsonSyntaxError,
   findTooDeepJson,
+  type JsonPath,
   jsonElementOffsets,
   jsonValueOffset,
 } from '../../util/parsing/jsonOffsets.ts';
-import type { JsonPath } from '../../util/parsing/jsonScanner.ts';
 import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
-import { readText } from '../../util/parsing/readFiles.ts';
+import { readText, reportInvalidByte } from '../../util/parsing/readFiles.ts';
 
 const SYNTAX_ERRORS_MAX = 5;
 
@@ -47,6 +47,7 @@ export function readJsonRecords(file: string, problems: Problems): JsonRecord[] 
     return [];
   }
   const errors: Problems = [];
+  reportInvalidByte(file, opened.text, errors);
   const records = recordsOf({ file, text: opened.text, line: 1 }, errors);
   problems.push(...errors.slice(0, SYNTAX_ERRORS_MAX));
   if (errors.length > 0) return [];

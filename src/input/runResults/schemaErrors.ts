@@ -1,6 +1,6 @@
 /** Validates the JSON records of a file against a schema and reports violations with their positions. */
 import type * as z from 'zod';
-import type { JsonPath } from '../../util/parsing/jsonScanner.ts';
+import type { JsonPath } from '../../util/parsing/jsonOffsets.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { EXPECTED_RUN_FILE, type JsonRecord, RUN_FILE_HINT } from './jsonRecords.ts';
 

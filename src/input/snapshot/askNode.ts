@@ -78,7 +78,7 @@ type Ask = (...command: string[]) => Promise<unknown>;
 async function askSentinel(ask: Ask, info: Fields): Promise<MasterReport[]> {
   const all = await ask('SENTINEL', 'MASTERS');
   const masters = all === null ? mastersInInfo(info) : entriesOf(all, LIMITS.masters);
-  const listReplicas = isAtLeast(info, 5, 0) ? 'REPLICAS' : 'SLAVES';
+  const listReplicas = isAtLeast(info, '5') ? 'REPLICAS' : 'SLAVES';
   const listOf = async (...command: string[]) => {
     const reply = await ask('SENTINEL', ...command);
     return reply === null ? null : entriesOf(reply, LIMITS.nodes);
@@ -118,7 +118,7 @@ async function askLogs(
       ? result.reply.slice(0, MAX_LOG_ENTRIES).filter(Array.isArray)
       : undefined;
   };
-  const denials = isAtLeast(info, 6, kind === 'sentinel' ? 2 : 0) ? await listOf('ACL', 'LOG') : undefined;
+  const denials = isAtLeast(info, kind === 'sentinel' ? '6.2' : '6') ? await listOf('ACL', 'LOG') : undefined;
   const commands = kind === 'server' ? await listOf('SLOWLOG', 'GET') : undefined;
   return {
     aclLog: denials
@@ -175,7 +175,7 @@ export async function askNode(
       answer = { ...answer, ...(await askLogs(send, answer)) };
       return;
     }
-    const id = isAtLeast(info, 6, 2) ? await ask('SENTINEL', 'MYID') : null;
+    const id = isAtLeast(info, '6.2') ? await ask('SENTINEL', 'MYID') : null;
     const masters = await askSentinel(ask, info);
     answer = {
       ...answer,

@@ -76,7 +76,7 @@ function sentinelLines(node: NodeState, layout: SnapshotLayout): string[] {
   const groups = layout.groups.filter(({ monitors }) => monitors.has(node));
   const hasNames = groups.some(({ master }) => !isNumeric(layout.endpointOf(master).host));
   return [
-    ...(hasNames && isAtLeast(node.info, 6, 2) ? ['sentinel resolve-hostnames yes'] : []),
+    ...(hasNames && isAtLeast(node.info, '6.2') ? ['sentinel resolve-hostnames yes'] : []),
     ...groups.flatMap(({ name, master, monitors }) => {
       const { entry, absent } = monitors.get(node)!;
       const { host, port } = layout.endpointOf(master);

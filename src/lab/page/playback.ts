@@ -4,7 +4,7 @@
  */
 
 import { batch, computed, effect, signal } from '@preact/signals';
-import { clamp } from '../../util/clamp.ts';
+import { clamp } from 'es-toolkit';
 import type { NarrationStep } from '../narration.ts';
 import { LIMIT_MS } from '../sandbox.ts';
 import { currentPopover } from './Popover.tsx';

@@ -1,5 +1,7 @@
 /** Shortens node names for display by removing the prefix that all nodes of the deployment share. */
+
 import { computed } from '@preact/signals';
+import { escapeRegExp } from 'es-toolkit';
 import { prepared } from './store.ts';
 
 function commonPrefix(names: readonly string[]): string {
@@ -15,8 +17,6 @@ function commonPrefix(names: readonly string[]): string {
 
 /** A name is not shortened to a bare role, which would mislead once roles change in a failover. */
 const ROLE = /^(master|primary|slave|replica|sentinel)$/i;
-
-const escapeRegExp = (text: string) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** A function that replaces the full node names in a text with the short ones. */
 export const shortenNames = computed((): ((text: string) => string) => {

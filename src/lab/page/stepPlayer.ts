@@ -2,8 +2,9 @@
  * Plays a step of a lesson. The run advances to each round of the step's messages and waits there while they travel,
  * because a real message takes too little time to be seen.
  */
+
 import { batch, signal } from '@preact/signals';
-import { clamp } from '../../util/clamp.ts';
+import { clamp } from 'es-toolkit';
 import { firstSentAt, type StepMessage } from '../stepMessages.ts';
 import { fromAutoScreen, isPlaying, now, prefersReducedMotion, seek, toAutoScreen } from './playback.ts';
 import { shownView } from './store.ts';

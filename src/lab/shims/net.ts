@@ -1,8 +1,7 @@
 /** Browser shim for the part of node:net that the deployment loaders use. */
-import { isNumeric } from '../../../models/network/address.ts';
+import ipaddr from 'ipaddr.js';
 
 export function isIP(text: string): 0 | 4 | 6 {
-  if (!isNumeric(text)) return 0;
-  if (text.includes(':')) return 6;
-  return text.split('.').every((part) => Number(part) <= 255) ? 4 : 0;
+  if (ipaddr.IPv4.isValidFourPartDecimal(text)) return 4;
+  return ipaddr.IPv6.isValid(text) ? 6 : 0;
 }

@@ -1,6 +1,6 @@
 /** Finds and edits a directive in source text: a line of a config, a string that a script prints, or an option. */
 
-import { escapeRegExp } from '../../util/text/escapeRegExp.ts';
+import { escapeRegExp } from 'es-toolkit';
 import { replaceRange } from './yamlEdits.ts';
 
 const VARIABLE = String.raw`\\?\$+(?:\{[^}\n]*\}|\([^)\n]*\))`;

@@ -2,9 +2,9 @@
 
 import { resolve } from 'node:path';
 import { diffArrays } from 'diff';
-import { decodeVerbatim } from '../../util/parsing/decodeText.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readForEditing } from '../../util/parsing/readFiles.ts';
+import { decodeVerbatim } from '../../util/text/rawBytes.ts';
 import type { TextRange, YamlPath } from './yamlEdits.ts';
 import { appendYaml, replaceRange, setYaml, yamlPathAt, yamlRangeAt, yamlValueAt } from './yamlEdits.ts';
 

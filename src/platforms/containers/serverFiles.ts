@@ -9,6 +9,7 @@ import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
+import { matchesName } from '../../util/fileGlobs.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';
@@ -139,19 +140,6 @@ function missingFileError(
   return { error, hint: `add the volume ./${relative(folder, nearby)}:${path}`, meant: nearby };
 }
 
-/** Compiles a glob (`*`, `?`) for one path component. */
-export function segmentPattern(segment: string): RegExp {
-  const source = segment
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '.*')
-    .replace(/\?/g, '.');
-  try {
-    return new RegExp(`^${source}$`);
-  } catch {
-    return /(?!)/;
-  }
-}
-
 export function serverFileView(
   { files, folder, input }: StartedServer,
   context: DiagnosticContext,
@@ -182,10 +170,9 @@ export function serverFileView(
     expand: (pattern) => {
       const full = absolute(pattern);
       const folder = posix.dirname(full);
-      const matches = segmentPattern(posix.basename(full));
       try {
         return listNames(files, folder)
-          .filter((name) => matches.test(name) && !name.startsWith('.'))
+          .filter((name) => matchesName(name, posix.basename(full)) && !name.startsWith('.'))
           .map((name) => posix.join(folder, name));
       } catch {
         return [];

@@ -9,6 +9,7 @@ import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.t
 import type { FirstCall } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
+import { matchesName } from '../../util/fileGlobs.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import {
   type ContainerFiles,
@@ -18,7 +19,6 @@ import {
   unlessFileError,
 } from '../containers/containerFiles.ts';
 import { parseServerCommandLine } from '../containers/serverCommandLine.ts';
-import { segmentPattern } from '../containers/serverFiles.ts';
 import { createReadingCache } from './cachedReading.ts';
 
 export type ServerCall = Omit<FirstCall, 'node'>;
@@ -47,9 +47,8 @@ function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileV
     },
     expand(pattern) {
       const full = posix.resolve(folder, pattern);
-      const matches = segmentPattern(posix.basename(full));
       return unlessFileError(() => listNames(files, posix.dirname(full)), [])
-        .filter((name) => matches.test(name) && !name.startsWith('.'))
+        .filter((name) => matchesName(name, posix.basename(full)) && !name.startsWith('.'))
         .map((name) => posix.join(posix.dirname(full), name));
     },
   };

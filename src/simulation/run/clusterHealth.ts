@@ -1,9 +1,9 @@
 /** The definitions of a healthy, a serving and a recovered cluster, by which all checks and analyses judge. */
 
+import { uniqBy } from 'es-toolkit';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
 import { canReach } from './clientReach.ts';
@@ -173,7 +173,7 @@ export function hasPartition(cluster: Cluster): boolean {
   const running = cluster.world.state.processes.filter(
     ({ name, status }) => status === 'running' && !name.startsWith(OPERATOR_PREFIX),
   );
-  const names = firstOfEach(running, ({ machine }) => machine).map(({ name }) => name);
+  const names = uniqBy(running, ({ machine }) => machine).map(({ name }) => name);
   return names.some((one) => names.some((other) => !canReach(cluster, one, other)));
 }
 

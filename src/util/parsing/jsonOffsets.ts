@@ -2,7 +2,20 @@
  * Finds offsets in JSON text. JSON.parse reports neither where a value is nor, on all platforms, where
  * parsing failed.
  */
-import { type JsonPath, JsonScanner } from './jsonScanner.ts';
+import { type JSONVisitor, printParseErrorCode, visit } from 'jsonc-parser';
+
+/** Keys and indices that lead to a value. */
+export type JsonPath = readonly PropertyKey[];
+
+const EXPECTED: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+  PropertyNameExpected: 'a name in double quotes',
+  ColonExpected: ':',
+  CommaExpected: 'a comma',
+  CloseBraceExpected: '}',
+  CloseBracketExpected: ']',
+  EndOfFileExpected: 'nothing after the value',
+  InvalidSymbol: 'a JSON value or a name in double quotes',
+};
 
 /** The offset of a syntax error, and what was expected there. */
 export interface JsonSyntaxError {
@@ -12,13 +25,12 @@ export interface JsonSyntaxError {
 
 /** Returns the first syntax error. Null if the text is exactly one valid JSON value. */
 export function findJsonSyntaxError(text: string): JsonSyntaxError | null {
-  const scanner = new JsonScanner(text);
-  while (!scanner.isDone) {
-    const token = scanner.next();
-    if (token === null) return { offset: scanner.start, expected: scanner.expected };
-    if (token === 'value') scanner.enter();
-  }
-  return scanner.skipSpace() ? { offset: scanner.start, expected: scanner.expected } : null;
+  let first: JsonSyntaxError | null = null;
+  const onError: JSONVisitor['onError'] = (code, offset) => {
+    first ??= { offset, expected: EXPECTED[printParseErrorCode(code)] ?? 'a JSON value' };
+  };
+  visit(text, { onError }, { disallowComments: true });
+  return first;
 }
 
 /** Returns the offset of the first bracket that is nested deeper than `maxDepth`, or null. */
@@ -42,8 +54,8 @@ export function findTooDeepJson(text: string, maxDepth: number): number | null {
  */
 export function jsonValueOffset(text: string, from: number, path: JsonPath): number {
   let offset = from;
-  forEachValue(text, from, (at, currentPath) => {
-    if (currentPath.every((key, depth) => key === path[depth])) offset = at;
+  forEachValue(text.slice(from), (at, currentPath) => {
+    if (currentPath.every((key, depth) => key === path[depth])) offset = from + at;
   });
   return offset;
 }
@@ -51,7 +63,7 @@ export function jsonValueOffset(text: string, from: number, path: JsonPath): num
 /** Returns the offset of each element of the array at `path`. */
 export function jsonElementOffsets(text: string, path: JsonPath): number[] {
   const offsets: number[] = [];
-  forEachValue(text, 0, (at, currentPath) => {
+  forEachValue(text, (at, currentPath) => {
     const isElement =
       currentPath.length === path.length + 1 && path.every((key, depth) => key === currentPath[depth]);
     if (isElement) offsets.push(at);
@@ -60,11 +72,12 @@ export function jsonElementOffsets(text: string, path: JsonPath): number[] {
 }
 
 /** Visits every value in document order. `text` must be valid JSON. */
-function forEachValue(text: string, from: number, visit: (offset: number, path: JsonPath) => void): void {
-  const scanner = new JsonScanner(text, from);
-  while (!scanner.isDone) {
-    if (scanner.next() !== 'value') continue;
-    visit(scanner.start, scanner.path);
-    scanner.enter();
-  }
+function forEachValue(text: string, onValue: (offset: number, path: JsonPath) => void): void {
+  const onBegin: JSONVisitor['onArrayBegin'] = (offset, _length, _line, _column, pathOf) =>
+    onValue(offset, pathOf());
+  visit(text, {
+    onObjectBegin: onBegin,
+    onArrayBegin: onBegin,
+    onLiteralValue: (_, ...place) => void onBegin(...place),
+  });
 }

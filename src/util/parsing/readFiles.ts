@@ -8,11 +8,10 @@ import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { firstReadOf, rememberRead } from '../firstReads.ts';
 import { LIMITS } from '../limits.ts';
 import { type RecordedRead, recorded, startRecording } from '../recordedReads.ts';
-import { encodeVerbatim } from '../text/rawBytes.ts';
-import { decodeForEditing, decodeText, decodeVerbatim, type EditableText } from './decodeText.ts';
-import type { Position } from './diagnostic.ts';
-import { recognizeBinary, recognizeNul } from './notText.ts';
-import { addError, fileStart, type Problems, toInputError } from './problems.ts';
+import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../text/rawBytes.ts';
+import { decodeForEditing, decodeText, type EditableText, isUtf16, normalizeText } from './decodeText.ts';
+import { type Position, positionAt } from './diagnostic.ts';
+import { addError, fileStart, type Problems, throwIfErrors, toInputError } from './problems.ts';
 
 interface ReadFailure {
   readonly error: string;
@@ -171,20 +170,50 @@ export const pathKind = recorded('kind', (path: string): PathKind => {
   }
 });
 
-/** Reads the bytes of a file that is not in a known binary format. */
+/** Archives, pictures, programs and dumps begin with control characters. A NUL may also come from UTF-16. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ESC colours a log.
+const BINARY_START = /[^\0\t-\r\x1b -\uffff]/;
+const START_BYTES = 32;
+
+/** Reads the bytes of a file that is not binary. */
 export function readTextBytes(file: string, maxBytes: number = LIMITS.configFileBytes): BytesReadResult {
   const opened = readBytes(file, maxBytes);
-  const binary = 'bytes' in opened ? recognizeBinary(opened.bytes) : null;
-  return binary === null ? opened : { ...binary, isRefused: true };
+  if ('error' in opened || !BINARY_START.test(decodeText(opened.bytes.subarray(0, START_BYTES))))
+    return opened;
+  const hint = 'unpack it if it is compressed, or save it as plain text';
+  return { error: 'the file is not text', hint, isRefused: true };
 }
 
-/** Reads a file in any encoding of {@link decodeText}. Its lines end in `\n`. */
+/** Reads a file with {@link decodeText}. Where its values are used, also call {@link reportInvalidByte}. */
 export function readText(file: string, maxBytes: number = LIMITS.configFileBytes): FileReadResult {
   const opened = readTextBytes(file, maxBytes);
   if ('error' in opened) return opened;
   const text = decodeText(opened.bytes);
-  const damage = recognizeNul(text);
-  return damage === null ? { file, text } : { ...damage, isRefused: true };
+  const nul = text.indexOf('\0');
+  if (nul < 0) return { file, text };
+  return {
+    error: `the file is not text: it has a NUL byte on line ${positionAt(file, text, nul).line}`,
+    hint: 'save the whole file as UTF-8 (UTF-16 needs a byte order mark), or restore it if it is damaged',
+    isRefused: true,
+  };
+}
+
+/** Quoted text, which may hold a `#`, or a comment. */
+const QUOTED_OR_COMMENT = /"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|((?<!\S)#.*)/g;
+
+/** Adds an error for the first byte outside a `#` comment that is not UTF-8. `text` is from {@link readText}. */
+export function reportInvalidByte(file: string, text: string, problems: Problems): void {
+  const opened = text.includes('\uFFFD') ? readBytes(file, Number.POSITIVE_INFINITY) : null;
+  if (opened === null || 'error' in opened || isUtf16(opened.bytes)) return;
+  const code = normalizeText(decodeVerbatim(opened.bytes)).replace(QUOTED_OR_COMMENT, (all, comment) =>
+    comment === undefined ? all : '',
+  );
+  const index = code.search(RAW_BYTE);
+  if (index < 0) return;
+  addError(problems, positionAt(file, code, index), 'this character is not in UTF-8', {
+    code: 'no-deployment',
+    hint: 'save the file as UTF-8',
+  });
 }
 
 /** Like {@link readText}, where the reason for a failure does not matter. */
@@ -204,14 +233,14 @@ export const folderOf = (path: string): string => (pathKind(path) === 'folder' ?
  */
 export function requireText(file: string, expected = '', maxBytes?: number): string {
   const opened = readText(file, maxBytes);
-  if ('text' in opened) return opened.text;
   const problems: Problems = [];
-  addError(problems, fileStart(file), opened.error, {
-    code: 'no-deployment',
-    expected,
-    hint: opened.hint,
-  });
-  throw toInputError(problems);
+  if ('error' in opened) {
+    addError(problems, fileStart(file), opened.error, { code: 'no-deployment', expected, hint: opened.hint });
+    throw toInputError(problems);
+  }
+  reportInvalidByte(file, opened.text, problems);
+  throwIfErrors(problems);
+  return opened.text;
 }
 
 /** Reads a file as another program sees it: a mark, line ends and invalid bytes stay in the text. */
@@ -220,7 +249,7 @@ export function readVerbatim(file: string): FileReadResult {
   return 'error' in opened ? opened : { file, text: decodeVerbatim(opened.bytes) };
 }
 
-/** Reads a file that will be changed and written back. Null if it cannot be read. */
+/** Reads a file that will be changed and written back. Null if it cannot be read, or not written back as it was. */
 export function readForEditing(file: string): EditableText | null {
   const opened = readTextBytes(file);
   return 'error' in opened ? null : decodeForEditing(opened.bytes);

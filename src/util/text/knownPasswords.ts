@@ -2,6 +2,7 @@
  * The passwords that this process has read, and their removal from output. Readers remember them, and every
  * escaper masks them, so a report needs no code of its own for that.
  */
+
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { findPasswords } from './findPasswords.ts';
 import { isPasswordPosition, mayHavePassword, STORED_PASSWORD } from './passwordSyntax.ts';
@@ -16,6 +17,7 @@ import {
   withoutKnownTokens,
   wordsOf,
 } from './randomTokens.ts';
+import { textAsBytes } from './rawBytes.ts';
 import { quoteRedisString } from './redisCliQuoting.ts';
 
 /** As in Sentinel's own log. */
@@ -177,7 +179,7 @@ function spellingsOf(password: string): string[] {
     quoteRedisString(password).slice(1, -1),
     password.replaceAll("'", "'\\''"),
     encodeURIComponent(new TextDecoder().decode(bytes)),
-    btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')),
+    btoa(textAsBytes(password)),
     sha256(password),
   ];
 }

@@ -1,4 +1,5 @@
 /** Wraps text to a width. Widths are measured before colour codes are added. */
+import wordWrap from 'word-wrap';
 import { escapeLine } from './escapes.ts';
 
 export const PAGE_WIDTH = 100;
@@ -12,18 +13,8 @@ export function wrap(text: string, width: number): string[] {
 }
 
 function breakLines(text: string, width: number): string[] {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(' ')) {
-    if (line === '') line = word;
-    else if (line.length + 1 + word.length <= width) line += ` ${word}`;
-    else {
-      lines.push(line);
-      line = word;
-    }
-  }
-  if (line !== '') lines.push(line);
-  return lines;
+  const wrapped = wordWrap(text.trimStart(), { width: Math.max(1, width), indent: '', trim: true });
+  return wrapped === '' ? [] : wrapped.split('\n');
 }
 
 /** Wraps text without separating a number from its unit. */

@@ -1,5 +1,6 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
+import { uniqBy } from 'es-toolkit';
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
@@ -16,7 +17,6 @@ import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { badOutcomesOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { expectedHarmsOf } from './expectedHarms.ts';
 
 export type BadEnd = StatedOutcome & { readonly seed: number };
@@ -52,7 +52,7 @@ export function cutOffReplicasOf({ final, seed }: RunDocument, cluster: Cluster)
 /** Each outcome once, with its lowest seed. The worst comes first. */
 export function distinctEnds(ends: readonly BadEnd[]): BadEnd[] {
   const bySeed = ends.toSorted((a, b) => a.seed - b.seed);
-  return worstFirst(firstOfEach(bySeed, ({ outcome }) => outcome));
+  return worstFirst(uniqBy(bySeed, ({ outcome }) => outcome));
 }
 
 /** True if a partition at the end explains each second master and each replica that is out of sync. */

@@ -3,16 +3,16 @@
  * other runs of a search. The faults take turns, and each round has the next seed.
  */
 
+import { uniqBy } from 'es-toolkit';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { underNamedFaults } from '../../experiment/requirements/namedFaults.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { allowsEarlyStop, type JudgedRun, judgeRun, type RunChecks } from './judgeRun.ts';
 
 const DEFAULT_SEEDS = { everyRun: 40, percentile: 100 };
 
 const faultListsOf = (requirements: readonly Requirement[]) =>
-  firstOfEach(
+  uniqBy(
     requirements.flatMap(({ faults }) => (faults ? [faults] : [])),
     String,
   );

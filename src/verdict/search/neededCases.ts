@@ -1,10 +1,11 @@
 /** Decides which single faults run next, for `test` and `propertiesOf`. */
 
+import { uniqBy } from 'es-toolkit';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampler.ts';
 import { type SingleFaultPlan, variedIndexOf } from '../../experiment/runner/singleFaults.ts';
-import { firstOfEach, groupBy } from '../../util/sorted.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { allowsSampling } from './judgeRun.ts';
 
 /** With another seed, a figure above this share of its limit may exceed it. */
@@ -69,13 +70,13 @@ export function* variationsNearLimits(
   ];
   // Most runs of a race end like any other, so its rank says little. A case after a failover cannot change its seed.
   const candidates = rankings().flatMap((ranking) => [...ranking, ...plan.cases.keys()]);
-  const races = firstOfEach(
+  const races = uniqBy(
     candidates.filter((index) => caseOf(index).isRace),
     kindOf,
   );
   const raceRuns = varied(races, 1, RACE_VARIATIONS);
   yield raceRuns;
   done.push(...raceRuns);
-  const worstKinds = rankings().flatMap((ranking) => firstOfEach(ranking, kindOf).slice(0, WORST_KINDS));
+  const worstKinds = rankings().flatMap((ranking) => uniqBy(ranking, kindOf).slice(0, WORST_KINDS));
   yield varied(worstKinds, 1 + RACE_VARIATIONS, WORST_VARIATIONS);
 }

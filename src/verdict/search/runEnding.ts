@@ -1,5 +1,6 @@
 /** How a run ends, and whether another ends clearly otherwise. */
 
+import { uniqBy } from 'es-toolkit';
 import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -8,7 +9,6 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { type BadOutcome, OUTCOME_TEXTS, outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
 
 interface FinishedRun {
@@ -53,7 +53,7 @@ export function endingOf(run: FinishedRun): RunEnding {
     lostWrites: lostWritesOf(document.clients),
     lostMs: lostMsOf(run),
     failovers: promotions.length,
-    promoted: firstOfEach(promotions, ({ master }) => master).map(({ master, to }) => ({ master, to })),
+    promoted: uniqBy(promotions, ({ master }) => master).map(({ master, to }) => ({ master, to })),
   };
 }
 

@@ -1,6 +1,4 @@
-import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { sha256 } from '../../../models/acl/sha256.ts';
 import {
   applicationCredentials,
   operatorCredentials,
@@ -66,11 +64,4 @@ test('1 master, 1 replica, 3 Sentinels with SHA-256 passwords: the built-in fail
   const deployment = deploymentOf(lines, ['sentinel auth-user m watch', 'sentinel auth-pass m pw']);
   const run = simulate({ scenario: failoverTestScenario(deployment), isDeployment: true, path: '' }, 1);
   expect(run.tests.flatMap(({ steps }) => steps).map(({ verdict }) => verdict)).not.toContain(false);
-});
-
-test('sha256 matches node:crypto for inputs of various lengths', () => {
-  for (const length of [0, 1, 55, 56, 63, 64, 65, 119, 120, 1000]) {
-    const text = 'ü'.repeat(length);
-    expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));
-  }
 });

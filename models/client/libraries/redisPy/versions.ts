@@ -1,5 +1,5 @@
 /** What differs between the releases of redis-py. Each minor version stands for its last patch release. */
-import { compareVersions } from '../versions.ts';
+import { compareVersions } from 'compare-versions';
 
 /** The number of minor versions of each major version from 5 on. */
 const MINOR_COUNTS = { 5: 4, 6: 5, 7: 5, 8: 2 };

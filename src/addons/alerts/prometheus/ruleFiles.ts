@@ -1,15 +1,15 @@
 /** Resolves the `rule_files` patterns of a prometheus.yml to files. */
+
 import { basename, dirname, isAbsolute, join } from 'node:path';
+import { matchesName } from '../../../util/fileGlobs.ts';
 import { addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../../util/parsing/readFiles.ts';
 import type { PrometheusConfig } from './config.ts';
 
 function expandGlob(pattern: string): string[] {
   const folder = dirname(pattern);
-  const escaped = basename(pattern).replace(/[.+^${}()|\\]/g, '\\$&');
-  const name = new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`);
   return listFolder(folder)
-    .filter((file) => name.test(file))
+    .filter((file) => matchesName(file, basename(pattern)))
     .map((file) => join(folder, file))
     .filter((path) => pathKind(path) === 'file');
 }

@@ -3,7 +3,7 @@
  * bottom k series of each group.
  */
 
-import { sum } from '../../../util/sum.ts';
+import { sum } from 'es-toolkit';
 import type { Aggregation } from './expression.ts';
 import { labelsKey, NAME_LABEL, omitLabels, pickLabels, type SeriesLabels } from './labels.ts';
 import { average, maximum, minimum, quantile, variance } from './statistics.ts';

@@ -1,6 +1,6 @@
 /** The supported PromQL functions: their signatures and implementations. */
 
-import { sum } from '../../../util/sum.ts';
+import { sum } from 'es-toolkit';
 import type { PromqlCall, PromqlExpression, PromqlType, Selector } from './expression.ts';
 import { dropMetricName, NAME_LABEL, type SeriesLabels } from './labels.ts';
 import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';

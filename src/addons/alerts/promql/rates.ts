@@ -1,6 +1,6 @@
 /** The math behind `rate`, `increase`, `delta` and related functions: how a series changed within a range. */
 
-import { sum } from '../../../util/sum.ts';
+import { sum } from 'es-toolkit';
 import type { Samples } from './seriesStore.ts';
 
 /**

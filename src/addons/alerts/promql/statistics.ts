@@ -1,5 +1,5 @@
 /** Summary statistics, computed as Prometheus computes them. */
-import { sum } from '../../../util/sum.ts';
+import { sum } from 'es-toolkit';
 
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 

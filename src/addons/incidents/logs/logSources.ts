@@ -1,10 +1,10 @@
 /** Parses log files into one source for each node that wrote into them. */
 
 import { basename } from 'node:path';
+import { sum } from 'es-toolkit';
 import type { LoggedEvent } from '../../../domain/runResult/cutEvents.ts';
 import { EventCompleter } from '../../../domain/runResult/cutEvents.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { sum } from '../../../util/sum.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { isMixed } from './contradictions.ts';
 import { DEFAULT_YEAR } from './formats/prefix.ts';

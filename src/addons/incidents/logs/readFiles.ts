@@ -4,14 +4,8 @@ import { LIMITS } from '../../../util/limits.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import type { Diagnostic, Position } from '../../../util/parsing/diagnostic.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
-import {
-  addError,
-  fileStart,
-  type Problems,
-  throwIfErrors,
-  toInputError,
-} from '../../../util/parsing/problems.ts';
-import { readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import { addError, fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
+import { readBytes, requireText } from '../../../util/parsing/readFiles.ts';
 import { readYaml } from '../../../util/parsing/yamlTree.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { LogFile } from './textLines.ts';
@@ -61,15 +55,11 @@ export interface NameEntry {
 /** Reads the names file: a YAML mapping from addresses, hosts, ids, files or containers to node names. */
 export function readNamesFile(path: string): NameEntry[] {
   const problems: Problems = [];
-  const opened = readText(path);
-  if ('error' in opened) {
-    addError(problems, fileStart(path), opened.error, { hint: opened.hint });
-    throw toInputError(problems);
-  }
-  const tree = readYaml(opened.text, path, problems);
+  const text = requireText(path);
+  const tree = readYaml(text, path, problems);
   throwIfErrors(problems);
   if (tree?.kind !== 'mapping') {
-    throw new InputError([notAMappingError(fileStart(path), opened.text.split('\n')[0] ?? '')]);
+    throw new InputError([notAMappingError(fileStart(path), text.split('\n')[0] ?? '')]);
   }
   const entries: NameEntry[] = [];
   for (const [key, { keyAt, value }] of tree.entries) {

@@ -1,12 +1,12 @@
 /** Applies what a document says about the Compose project before it loads: its name and its `.env` file. */
 
 import { basename, join, resolve } from 'node:path';
+import { escapeRegExp } from 'es-toolkit';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { listRepository } from '../../../load/repositoryFiles.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { textOrNull } from '../../../util/parsing/readFiles.ts';
-import { escapeRegExp } from '../../../util/text/escapeRegExp.ts';
 import { type DeploymentChoice, folderOf } from './findDeployment.ts';
 
 const ENV_TEMPLATES = ['.env.example', '.env.sample', '.env.template', '.env.dist', 'env.example'];

@@ -1,6 +1,7 @@
 /** One finding of `sentinelsim check` as text: its position, message, simulated cost, fix and trade-off. */
 
 import { dirname, relative } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { positionText } from '../../../cli/positionText.ts';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
@@ -8,7 +9,6 @@ import type { Severity } from '../../../lint/rule.ts';
 import type { LintFinding } from '../../../lint/runRules.ts';
 import { readLineAt } from '../../../lint/sourceLine.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
@@ -58,7 +58,7 @@ function joinedText({ rule, at, statement }: LintFinding): string {
 
 function fixOf(fact: FindingGroup): string {
   const own = fact.filter(({ causedBy }) => causedBy === undefined);
-  const distinct = firstOfEach(own, ({ fixWithoutRemark }) => fixWithoutRemark);
+  const distinct = uniqBy(own, ({ fixWithoutRemark }) => fixWithoutRemark);
   return distinct.map(({ fix }) => fix).join(' ');
 }
 
@@ -69,7 +69,7 @@ export function findingLines(
 ): string[] {
   const [finding, ...joined] = fact;
   const { at, message, played, fix } = finding;
-  const advice = firstOfEach(
+  const advice = uniqBy(
     fact.flatMap((each) => each.advice),
     describeTradeOff,
   );

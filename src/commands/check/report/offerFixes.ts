@@ -15,7 +15,7 @@ import type { LintFinding } from '../../../lint/runRules.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
-import { pathKind, requireText } from '../../../util/parsing/readFiles.ts';
+import { pathKind, textOrEmpty } from '../../../util/parsing/readFiles.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { encodeVerbatim } from '../../../util/text/rawBytes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
@@ -103,7 +103,7 @@ export async function offerFixes(
   print(startErrorLines(revision));
   const files = [...revision.files]
     .map(([path, text]) => {
-      const [before, after] = [base, revision].map((each) => each.read(() => requireText(path)));
+      const [before, after] = [base, revision].map((each) => each.read(() => textOrEmpty(path)));
       return {
         path,
         file: isAbsolute(main) ? path : relative('', path),

@@ -1,5 +1,6 @@
 /** A study that judges its variants by named faults, or by the single faults of `test`, instead of a year. */
 
+import { cartesianProduct } from 'es-toolkit';
 import { isRestartRequirement } from '../../../domain/scenario/operations.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { serializeCluster } from '../../../experiment/pool/serializeCluster.ts';
@@ -9,7 +10,6 @@ import {
   isYearlyThreshold,
   projectThresholdsOf,
 } from '../../../experiment/requirements/requirements.ts';
-import { combinations } from '../../../util/combinations.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
@@ -145,7 +145,7 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
         text: settingOf(each).text + remarkOn(each),
       }));
   const grid = sources.flatMap((source, index) =>
-    combinations(lists).map((settings) => ({
+    cartesianProduct(...lists).map((settings) => ({
       ...configurationOf(
         [labels[index] ?? [], ...settings.map(fullTitleOf)].flat().join(', '),
         source,

@@ -1,6 +1,6 @@
 /** What has become worse in the targets that are compared with the first, under named faults or timelines. */
+import { uniqBy } from 'es-toolkit';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { CLIENT } from '../shared/dimensions.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
@@ -43,7 +43,7 @@ export function regressionSentences(
     const lead = `“${variant.configuration}” is worse than “${before.configuration}”${at} ${scope}`;
     return texts.length === 0 ? [] : { variant, isNewFailure, text: `${lead}: ${formatList(texts)}.` };
   });
-  return firstOfEach(found, ({ variant }) => variant.configuration)
+  return uniqBy(found, ({ variant }) => variant.configuration)
     .sort((a, b) => Number(b.isNewFailure) - Number(a.isNewFailure))
     .map(({ text }) => text);
 }

@@ -1,5 +1,6 @@
 /** Runs a study with named faults or a range. */
 
+import { uniqBy } from 'es-toolkit';
 import { isAllowed } from '../../../domain/deployment/allowedRules.ts';
 import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -11,7 +12,7 @@ import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
@@ -103,7 +104,7 @@ function rangeAnswerSentences(
 /** Leaves out the hosts and the workload if they are varied. */
 function commonAssumptions(runs: readonly PreparedRun[]): Assumptions {
   const all = runs.map(({ scenario }) => assumptionsOf(scenario));
-  const distinct = <Item>(items: readonly Item[]) => firstOfEach(items, (item) => JSON.stringify(item));
+  const distinct = <Item>(items: readonly Item[]) => uniqBy(items, (item) => JSON.stringify(item));
   const common = Object.entries(all[0]!).filter(
     ([key]) => distinct(all.map((each) => each[key as keyof Assumptions])).length === 1,
   );

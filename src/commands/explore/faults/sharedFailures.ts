@@ -1,8 +1,9 @@
 /** Says each failure once, with the variants that have it. */
 
+import { uniqBy } from 'es-toolkit';
 import { idsOf } from '../../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
 import {
   failureOfFiles,
@@ -62,7 +63,7 @@ export function failureSentences(listed: readonly Judged[]): string[] {
   const keysOf = ({ trial }: Judged): string[] =>
     trial.unmetFindings.map(({ check, verdict }) => `${verdict} ${check.name}`);
   const failed = listed.filter(({ variant }) => variant.failure !== null);
-  return firstOfEach(failed, (each) => keysOf(each)[0]).flatMap((first) => {
+  return uniqBy(failed, (each) => keysOf(each)[0]).flatMap((first) => {
     const alike = failed
       .filter((each) => keysOf(each).includes(keysOf(first)[0]!))
       .map(({ variant }) => variant);

@@ -1,5 +1,6 @@
 /** Turns the result of a goal search into the lines to change, what they cost, and the verdict. */
 
+import { uniqBy } from 'es-toolkit';
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { repairCostsOf } from '../../../diagnosis/repair/repairCosts.ts';
@@ -22,7 +23,6 @@ import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { instructionFor } from '../../../lint/repairs/instruction.ts';
 import { repairClause } from '../../../lint/repairs/repair.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { failureText } from '../../../verdict/faultSummary.ts';
 import { measuredText } from '../../../verdict/measuredValues.ts';
@@ -74,7 +74,7 @@ function editOf(change: Change, { repaired, prepared }: GoalResult): DescribedEd
   const steps = name === 'appendonly' ? (['enable-aof'] as const) : [];
   return {
     text: repairClause({ text: repaired.read(() => instructionFor(context, settings)), steps }),
-    at: firstOfEach(
+    at: uniqBy(
       settings.map(({ at }) => at),
       ({ file, line }) => `${file} ${line}`,
     ),

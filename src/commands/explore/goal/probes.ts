@@ -1,6 +1,7 @@
 /** Judges settings on the few runs that were the worst in earlier tests, which costs far less than a test. */
 
 import { setImmediate } from 'node:timers/promises';
+import { uniqBy } from 'es-toolkit';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
@@ -10,7 +11,6 @@ import { type SingleFaultCase, variationOf, variedIndexOf } from '../../../exper
 import { withChanges } from '../../../library/defineCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import { judgeCase } from '../../../verdict/search/judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault } from '../../../verdict/search/namedFaultRuns.ts';
 import {
@@ -29,7 +29,7 @@ import type { Tunable } from './tunables.ts';
 export type TunedValues = ReadonlyMap<Tunable, number>;
 
 export const changesOf = (choice: TunedValues): Change[] =>
-  firstOfEach(
+  uniqBy(
     [...choice].flatMap(([tunable, value]) => tunable.changesOf(value)).reverse(),
     ({ name }) => name,
   ).reverse();
@@ -125,7 +125,7 @@ export class Probes {
           ? upperBoundOf(run) <= upperBoundOf(atPercentile)
           : verdict !== 'falsified' || run.violation !== null,
       );
-      const distinct = check.requirement?.faults ? runs : firstOfEach(runs, ({ faultClass }) => faultClass);
+      const distinct = check.requirement?.faults ? runs : uniqBy(runs, ({ faultClass }) => faultClass);
       const added = distinct.slice(0, PROBES_PER_TEST).map(({ index }) => ({ plan: test.plan, index }));
       this.#byCheck.set(check.name, {
         check: this.#byCheck.get(check.name)?.check ?? check,

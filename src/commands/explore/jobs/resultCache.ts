@@ -1,7 +1,7 @@
 /** Caches job results on disk as JSON lines, so that a stopped or killed study can resume. */
 import { existsSync, readFileSync } from 'node:fs';
 import { appendToFile, writeFile } from '../../../util/files/writeFiles.ts';
-import { detectEncoding } from '../../../util/parsing/decodeText.ts';
+import { isUtf16 } from '../../../util/parsing/decodeText.ts';
 import { VERSION } from '../../../util/version.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 import { type CachedResults, readResults } from './readResults.ts';
@@ -14,7 +14,7 @@ function openCache(file: string): CachedResults {
   if (!existsSync(file)) return new Map();
   const cached = readResults([file]);
   const bytes = readFileSync(file);
-  if (detectEncoding(bytes) !== 'utf-8' || (bytes.length > 0 && bytes.at(-1) !== 0x0a)) {
+  if (isUtf16(bytes) || (bytes.length > 0 && bytes.at(-1) !== 0x0a)) {
     writeFile(file, [...cached.values()].map((line) => `${line}\n`).join(''));
   }
   return cached;

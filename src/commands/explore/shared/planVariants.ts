@@ -1,5 +1,6 @@
 /** Lists the variants of a study: the grid, the named variants, and the current configuration. */
 
+import { cartesianProduct } from 'es-toolkit';
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SITE_LATENCY } from '../../../domain/deployment/changes/placementChanges.ts';
 import { withNodeNames } from '../../../domain/scenario/networkConditions.ts';
@@ -16,7 +17,6 @@ import {
 } from '../../../experiment/runner/applications.ts';
 import { prepare } from '../../../load/prepare.ts';
 import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
-import { combinations } from '../../../util/combinations.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';
 import type { DeploymentSource } from './configuration.ts';
 import { withClientSetting } from './configuration.ts';
@@ -77,7 +77,7 @@ export function deploymentNames(sources: readonly DeploymentSource[]): (string |
 const CURRENT_NAME = 'current';
 
 function gridOf(base: VariantBase, label: string | null, { dimensions }: StudyRequest, problems: Problems) {
-  return combinations(dimensions).map((settings): Variant => {
+  return cartesianProduct(...dimensions).map((settings): Variant => {
     const choices = settings.filter((setting) =>
       dimensions.some((all) => all.length > 1 && all.includes(setting)),
     );

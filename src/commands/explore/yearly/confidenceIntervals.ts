@@ -1,7 +1,7 @@
 /** Confidence intervals for yearly figures, estimated from small samples that are weighted by fault rates. */
 
+import { sum } from 'es-toolkit';
 import { normalQuantile } from '../../../experiment/faults/durationDistributions.ts';
-import { sum } from '../../../util/sum.ts';
 import type { Estimate } from '../shared/studyResult.ts';
 
 /**
@@ -27,7 +27,7 @@ interface Moments {
 
 export function momentsOf(rounds: Rounds): Moments {
   const count = rounds.length;
-  const mean = rounds.reduce((sum, each) => sum + each, 0) / Math.max(1, count);
+  const mean = sum(rounds) / Math.max(1, count);
   const squares = rounds.reduce((sum, each) => sum + (each - mean) ** 2, 0);
   const cubes = rounds.reduce((sum, each) => sum + (each - mean) ** 3, 0);
   const skew = squares === 0 ? 0 : cubes / squares / count;
@@ -103,7 +103,7 @@ export function estimateDifference(parts: readonly Rounds[], alpha = 0.05): Esti
 export function unobservedEventBound(weights: readonly number[], rounds: number, alpha = 0.05): number {
   const bounds = weights.map((_, first) => {
     const longer = weights.slice(first);
-    const share = longer.reduce((sum, weight) => sum + weight, 0);
+    const share = sum(longer);
     return share * (1 - (alpha / 2) ** (1 / (rounds * longer.length)));
   });
   return Math.max(...bounds);

@@ -1,5 +1,6 @@
 /** The accumulated outcomes of one variant under one fault case. */
 
+import { sum } from 'es-toolkit';
 import { stratumWeights } from '../../../experiment/faults/durationDistributions.ts';
 import type { Outcome, YearFigure } from '../../../experiment/runner/outcome.ts';
 import type { FaultCase } from '../jobs/runJob.ts';
@@ -98,7 +99,7 @@ export class Sample {
       const [shorter = mean, longer = mean] = [means[index - 1], means[index + 1]];
       return (this.#weights[index]! * Math.hypot(shorter - mean, longer - mean)) ** 2 / 2;
     });
-    return count === 0 ? 0 : steps.reduce((sum, step) => sum + step, 0) / count ** 2;
+    return count === 0 ? 0 : sum(steps) / count ** 2;
   }
 
   /** Adds outcomes, which must form complete rounds in run order. */

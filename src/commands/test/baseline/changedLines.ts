@@ -1,6 +1,7 @@
 /** What differs between the files of two deployments. */
 
 import { join, relative, resolve } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { linesText } from '../../../cli/positionText.ts';
 import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
@@ -9,7 +10,7 @@ import { textAt } from '../../../input/kubernetes/fields.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { folderOf, pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { readGoYaml } from '../../../util/parsing/yamlTree.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { leavesOf } from './rollout/changes/treeEdits.ts';
 
 export interface ChangedLines {
@@ -67,7 +68,7 @@ function nodeChanges<Node extends RedisNode | SentinelNode>(
     ...[...groupBy(changes, ({ text }) => text)].map(([text, alike]) => ({
       text,
       undo: alike.flatMap(({ undo }) => undo),
-      at: firstOfEach(
+      at: uniqBy(
         alike.map(({ at }) => at),
         ({ file, line }) => `${file} ${line}`,
       ),

@@ -3,6 +3,7 @@
  * draws, so the fault behind each difference is repeated on both sides with new seeds.
  */
 
+import { uniqBy } from 'es-toolkit';
 import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
 import { compareFigure, PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
@@ -10,7 +11,7 @@ import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import {
   caseOfRun,
   type RecordedVerdict,
@@ -42,7 +43,7 @@ const MAX_SUSPECTS = 3;
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
 const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== null;
-const suspectsAmong = (runs: readonly RecordedVerdict[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
+const suspectsAmong = (runs: readonly RecordedVerdict[]) => uniqBy(runs, ({ faultClass }) => faultClass);
 
 /** If a node does not start, the test ends at its first failure, so its runs are too few to compare. */
 export const isCutShort = (test: JudgedTest): boolean =>

@@ -1,5 +1,6 @@
 /** The differences between two tests, in words: of checks, split votes and known failures. */
 
+import { uniqBy } from 'es-toolkit';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
@@ -21,7 +22,6 @@ import {
 } from '../../../experiment/runner/operationRuns.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize, withoutFullStop } from '../../../util/text/format.ts';
 import { EVIDENCE, gatherEvidence } from '../../../verdict/evidence.ts';
 import { counterexampleSummary, failureText } from '../../../verdict/faultSummary.ts';
@@ -194,7 +194,7 @@ function operationDifferences(
     differences.push(reported(failure!, statusOfOperation(result, before)));
     if (differences.some(isRegression)) break;
   }
-  return firstOfEach(differences, ({ status }) => status);
+  return uniqBy(differences, ({ status }) => status);
 }
 
 /** 2: a node does not start. 1: an error of `check`, or a library that fails. 0: any other warning. */
@@ -239,7 +239,7 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): BaselineDiffer
     ({ code, source }) =>
       (hasTriedAll || source === 'check') && after.knownFailures.every((each) => each.code !== code),
   );
-  return firstOfEach(gone, ({ code }) => code).map(({ code }) => ({
+  return uniqBy(gone, ({ code }) => code).map(({ code }) => ({
     label: code,
     status: 'fixed',
     before: 'reported',

@@ -1,5 +1,6 @@
 /** The reports of `test --baseline`, and the row of `test --watch`. */
 
+import { uniqBy } from 'es-toolkit';
 import {
   type CauseAndFix,
   causeAndFixLines,
@@ -18,7 +19,6 @@ import { hangingLines } from '../../../cli/runScreen/screenLayout.ts';
 import { clampLines, fitBlocks, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
 import { formatList, joinSentences, pluralize } from '../../../util/text/format.ts';
@@ -84,7 +84,7 @@ function adviceOf({ differences, result }: BaselineResult, isVerbose: boolean): 
     const same = tried.find(({ defect }) => defect && defect === (own.statedDefect ?? own.cause));
     return { ...difference, own, advice: same ?? own };
   });
-  const distinct = firstOfEach(advised, ({ advice }) => causeAndFixTexts(advice).join());
+  const distinct = uniqBy(advised, ({ advice }) => causeAndFixTexts(advice).join());
   return distinct.map(({ own, advice, ...difference }, index) => {
     const finding = result.includes(difference.text) ? undefined : sentenceOf(difference);
     // The screen has room for the account of one run.

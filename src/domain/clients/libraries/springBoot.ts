@@ -2,7 +2,7 @@
  * Lettuce's options as Spring Boot sets them (`LettuceConnectionConfiguration`). Spring Data Redis calls
  * `MasterReplica.connect` only if `readFrom` is set (`StandaloneConnectionProvider`).
  */
-import { compareVersions } from '../../../../models/client/libraries/versions.ts';
+import { compareVersions } from 'compare-versions';
 import type { Framework, LibraryOptionValues } from '../libraryProfile.ts';
 import { socketOptionCalls, socketOptionsOf } from './javaSyntax.ts';
 

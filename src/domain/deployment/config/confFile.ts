@@ -5,7 +5,6 @@
 
 import type { AclFile } from '../../../../models/acl/user.ts';
 import { LIMITS } from '../../../util/limits.ts';
-import { decodeVerbatim } from '../../../util/parsing/decodeText.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import {
   addError,
@@ -20,7 +19,7 @@ import { type FileReadResult, readVerbatim } from '../../../util/parsing/readFil
 import { findPasswordsInConfLine } from '../../../util/text/findPasswords.ts';
 import { formatNumber } from '../../../util/text/format.ts';
 import { rememberPasswords } from '../../../util/text/knownPasswords.ts';
-import { encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
+import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
 import { INCLUDE_ITEM } from '../coverage.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
 

@@ -1,9 +1,8 @@
 /** Splits a config file into lines as Redis does, which differs from an editor at NUL and a lone CR. */
-import { decodeVerbatim } from '../../../util/parsing/decodeText.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
 import { addWarning, LOOKALIKE_RULE, type Problems } from '../../../util/parsing/problems.ts';
-import { encodeVerbatim } from '../../../util/text/rawBytes.ts';
+import { decodeVerbatim, encodeVerbatim } from '../../../util/text/rawBytes.ts';
 
 /** Redis reads a file with `fgets` in pieces of at most this size, and a NUL byte ends each piece. */
 const READ_BUFFER_BYTES = 1024;

@@ -1,6 +1,6 @@
 /** The actions of a run that did not take effect, and their words in reports. */
 
-import { firstOfEach } from '../../../util/sorted.ts';
+import { uniqBy } from 'es-toolkit';
 import { formatList } from '../../../util/text/format.ts';
 import { toMs } from '../../../util/time.ts';
 import type { Action, Scenario, TimelineEntry } from '../../scenario/scenario.ts';
@@ -30,7 +30,7 @@ export const INEFFECTIVE_REASONS = Object.keys(TEXTS) as IneffectiveAction['reas
 
 /** The first with each reason. */
 export function distinctActions(actions: readonly IneffectiveAction[]): IneffectiveAction[] {
-  return firstOfEach(actions, ({ reason }) => reason);
+  return uniqBy(actions, ({ reason }) => reason);
 }
 
 /** Kept outside the entries, because a random run must equal its saved scenario. */

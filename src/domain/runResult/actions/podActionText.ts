@@ -1,5 +1,6 @@
 /** Describes an action on pods by what it does there: `kill` takes a whole pod down, and `power-off` its node. */
 
+import { uniq } from 'es-toolkit';
 import { formatList } from '../../../util/text/format.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 import { podOfNode } from '../../deployment/platforms/pods.ts';
@@ -16,14 +17,13 @@ const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
   ['@sentinels', 'each Sentinel'],
 ]);
 
-const distinct = (names: readonly string[]) => [...new Set(names)];
 const wordText = (word: string) => ROLE_TEXTS.get(word) ?? word;
 
 type DescribePodAction = (target: readonly string[], deployment: Deployment) => string;
 
 function ofPods(outcome: string): DescribePodAction {
   return (target, deployment) => {
-    const pods = distinct(target.map((word) => podOfNode(deployment, word)?.pod.name ?? word));
+    const pods = uniq(target.map((word) => podOfNode(deployment, word)?.pod.name ?? word));
     const isNamed = target.every((word) => podOfNode(deployment, word) !== undefined);
     const article = SINGLE_ROLE_TEXTS.has(pods[0]!) ? 'the' : 'each';
     if (!isNamed) return `${article} pod of ${formatList(pods.map(wordText))} is ${outcome}`;
@@ -62,7 +62,7 @@ const DESCRIPTIONS: Readonly<Record<Exclude<KubeletActionName, 'start'>, Describ
     const names = target.map(
       (word) => podOfNode(deployment, word)?.workload.name ?? `the workload of ${wordText(word)}`,
     );
-    return `a rolling update replaces the pods of ${formatList(distinct(names))}`;
+    return `a rolling update replaces the pods of ${formatList(uniq(names))}`;
   },
 };
 

@@ -1,5 +1,6 @@
 /** What must hold across all nodes, whichever log, reply or config file tells of them. */
 
+import { uniq, uniqBy } from 'es-toolkit';
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import type { Cause } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
@@ -9,7 +10,7 @@ import {
   replicaMonitored,
 } from '../../../domain/causes/sentinelCauses.ts';
 import { isMasked } from '../../../domain/liveState/liveState.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { adviceFor } from './advice.ts';
 import type { Fact, Facts, MemberEntry, SentinelId } from './fact.ts';
@@ -28,7 +29,6 @@ interface InvariantViolation {
 
 const MAX_VIOLATIONS = 3;
 
-const distinct = <T>(items: readonly T[]) => [...new Set(items)];
 /** The same address means the same server only if it is neither hidden nor each host's own. */
 function isIdentifying({ address }: MemberEntry, all: readonly MemberEntry[]): boolean {
   const { host, port } = splitAddress(address);
@@ -44,7 +44,7 @@ const overlap = ({ period: a }: MemberEntry, { period: b }: MemberEntry) =>
 
 /** A group whose first master was a replica of another without being told to, and that has no server of its own. */
 function monitoredReplicas(servers: readonly MemberEntry[]): InvariantViolation[] {
-  const masters = firstOfEach(
+  const masters = uniqBy(
     servers.filter(({ role }) => role === 'master'),
     ({ name }) => name,
   );
@@ -72,7 +72,7 @@ function sharedAddresses(all: readonly MemberEntry[]): InvariantViolation[] {
   const servers = all.filter((each) => isIdentifying(each, all));
   const violations = [...groupBy(servers, ({ address }) => address)].flatMap(
     ([address, group]): InvariantViolation[] => {
-      const seen = firstOfEach(
+      const seen = uniqBy(
         group,
         ({ node, name, role, wasConverted }) => `${node} ${name} ${role} ${wasConverted}`,
       );
@@ -113,10 +113,10 @@ function sharedAddresses(all: readonly MemberEntry[]): InvariantViolation[] {
       ];
     },
   );
-  return firstOfEach(
+  return uniqBy(
     [...monitoredReplicas(servers), ...violations.sort((x, y) => Number(y.isCertain) - Number(x.isCertain))],
     ({ memberEntries }) =>
-      distinct(memberEntries.map(({ name }) => name))
+      uniq(memberEntries.map(({ name }) => name))
         .sort()
         .join(),
   );
@@ -130,7 +130,7 @@ const installationOf = ({ address }: MemberEntry) =>
 function mixedInstallations(all: readonly MemberEntry[]): InvariantViolation[] {
   const pods = all.filter((each) => installationOf(each) !== undefined);
   return [...groupBy(pods, ({ node, name }) => `${node} ${name}`).values()].flatMap((members) => {
-    const memberEntries = firstOfEach(members, (each) => installationOf(each)!.split('.')[1]!);
+    const memberEntries = uniqBy(members, (each) => installationOf(each)!.split('.')[1]!);
     if (memberEntries.length < 2) return [];
     const follows = `${members[0]!.name} has servers from ${formatList(memberEntries.map((each) => installationOf(each)!))}. That is right only if the group is meant to span these namespaces`;
     return [{ cause: clustersMerged, kind: 'groups-overlap', memberEntries, follows, isCertain: false }];
@@ -154,7 +154,7 @@ function factsOf({ cause, kind, memberEntries }: InvariantViolation): Fact[] {
 
 function findingOf(violation: InvariantViolation): DraftFinding {
   const { cause, memberEntries, follows, isCertain } = violation;
-  const names = formatList(distinct(memberEntries.map(({ name }) => name)));
+  const names = formatList(uniq(memberEntries.map(({ name }) => name)));
   return {
     kind: 'cause',
     subject: memberEntries[0]!.node,
@@ -174,7 +174,7 @@ function findingOf(violation: InvariantViolation): DraftFinding {
 
 /** Sentinels have different IDs. A log and a reply may be of one Sentinel, so only two of a kind are compared. */
 function idFacts(ids: readonly SentinelId[], memberEntries: readonly MemberEntry[]): Fact[] {
-  const own = firstOfEach(ids, ({ node, id }) => `${node} ${id}`);
+  const own = uniqBy(ids, ({ node, id }) => `${node} ${id}`);
   const twins = [
     ...groupBy(
       own.filter(({ isLogged }) => !isLogged),
@@ -187,7 +187,7 @@ function idFacts(ids: readonly SentinelId[], memberEntries: readonly MemberEntry
   const latest = own.filter((each) => each === own.findLast(({ node }) => node === each.node));
   const count = Math.max(
     ...[...groupBy(latest, ({ isLogged, isConfig }) => `${isLogged} ${isConfig}`).values()].map(
-      (group) => distinct(group.map(({ id }) => id)).length,
+      (group) => uniq(group.map(({ id }) => id)).length,
     ),
   );
   const quorum = Math.max(...memberEntries.map((each) => each.quorum ?? 0));
@@ -206,7 +206,7 @@ function namingFacts(
   asked: readonly { name?: string | undefined; address?: string | undefined }[],
 ): Fact[] {
   const masters = memberEntries.filter(({ role }) => role === 'master');
-  const names = distinct(masters.map(({ name }) => name));
+  const names = uniq(masters.map(({ name }) => name));
   const current = masters.filter(({ isReply }) => isReply);
   const at = ({ node, source }: MemberEntry) => ({ node, source });
   if (masters[0] === undefined) return [];
@@ -214,7 +214,7 @@ function namingFacts(
   const count = Math.max(
     ...[true, undefined].map(
       (isReply) =>
-        distinct(
+        uniq(
           masters
             .filter((each) => each.isReply === isReply && (isReply || each.period))
             .map(({ node }) => node),
@@ -231,7 +231,7 @@ function namingFacts(
           } as const,
         ]
       : []),
-    ...distinct(asked.flatMap(({ name }) => name ?? [])).map(
+    ...uniq(asked.flatMap(({ name }) => name ?? [])).map(
       (name): Fact => ({
         ...at(masters[0]!),
         name,
@@ -240,7 +240,7 @@ function namingFacts(
       }),
     ),
     ...current.slice(0, 1).flatMap((first) =>
-      distinct(asked.flatMap(({ address }) => address ?? [])).flatMap((address): Fact[] => {
+      uniq(asked.flatMap(({ address }) => address ?? [])).flatMap((address): Fact[] => {
         const isMaster = current.some((each) => each.address === address);
         // A hostname and an IP address may lead to one server.
         const isComparable = current.every(
@@ -269,9 +269,9 @@ export function checkInvariants(
 ): { readonly allFacts: Facts; readonly findings: readonly DraftFinding[] } {
   const violations = [
     ...sharedAddresses(memberEntries),
-    ...firstOfEach(mixedInstallations(memberEntries), ({ follows }) => follows),
+    ...uniqBy(mixedInstallations(memberEntries), ({ follows }) => follows),
   ].slice(0, MAX_VIOLATIONS);
-  const sentinels = distinct(
+  const sentinels = uniq(
     memberEntries.filter(({ isReply, role }) => isReply && role === 'master').map(({ node }) => node),
   );
   return {

@@ -1,9 +1,10 @@
 /** Words the evaluation of a symptom. */
 
+import { uniqBy } from 'es-toolkit';
 import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
-import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber, withoutFullStop } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explanation.ts';
 import { adviceFor, adviceOnDenials, type DiagnosisAdvice, reworded } from './advice.ts';
@@ -71,9 +72,9 @@ function stepsOf({ facts, ruleFindings }: CauseEvaluation): Step[] {
       ({ kind }) => kind,
     ).values(),
   ].map(([first]) => first!);
-  const firstOfEachRule = firstOfEach(ruleFindings, ({ rule }) => rule);
+  const firstOfEachRule = uniqBy(ruleFindings, ({ rule }) => rule);
   return [
-    ...firstOfEach(firstOfEachKind.map(factStep), ({ node, what }) => `${node} ${what}`),
+    ...uniqBy(firstOfEachKind.map(factStep), ({ node, what }) => `${node} ${what}`),
     ...firstOfEachRule.map(ruleStep),
   ];
 }

@@ -1,5 +1,6 @@
 /** The version ranges of npm, pip, Poetry, Maven, Gradle, NuGet and Bundler. Their notations do not conflict. */
-import { compareVersions, matchesVersion } from '../../../../models/client/libraries/versions.ts';
+import { compareVersions } from 'compare-versions';
+import { matchesVersion } from '../../../../models/client/libraries/versions.ts';
 
 /** The versions from `min` up to but excluding `limit`. Null for no bound. */
 interface VersionInterval {
@@ -47,7 +48,7 @@ function withOperators(range: string): string {
   return [min && `>=${min}`, max && `${end === ')' ? '<' : '<='}${max}`].join(' ');
 }
 
-const COMPARISON = /(?:^|[\s,])(===?|[<>!~]=|~>|[<>=^~]?)\s*v?(\d+(?:\.\d+)*)(\.[*x+])?/g;
+const COMPARISON = /(?:^|[\s,])(===?|[<>!~]=|~>|[<>=^~]?)\s*v?(\d{1,9}(?:\.\d{1,9}){0,3})(\.[*x+])?/g;
 
 /** Null if the text names no version, as a URL or `latest` does. */
 function parseInterval(range: string): VersionInterval | null {

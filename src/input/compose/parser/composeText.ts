@@ -1,11 +1,11 @@
 /** Decodes a Compose file as Docker Compose does, which is stricter than `readText`. */
 
-import { decodeText, decodeVerbatim, detectEncoding } from '../../../util/parsing/decodeText.ts';
+import { decodeText, isUtf16 } from '../../../util/parsing/decodeText.ts';
 import { type Position, positionAt } from '../../../util/parsing/diagnostic.ts';
 import { addError, fileStart, type Problems, warnOfLookalike } from '../../../util/parsing/problems.ts';
 import { readTextBytes } from '../../../util/parsing/readFiles.ts';
 import { child, entriesOf, itemsOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import { RAW_BYTE } from '../../../util/text/rawBytes.ts';
+import { decodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
 
 /** ASCII control characters other than tab, line ends and DEL. */
 const CONTROL_CHARACTER = /[^\t\n\r -\uffff]/;
@@ -25,26 +25,17 @@ export function readComposeText(file: string, namedAt: Position | null, problems
     return null;
   }
   const { bytes } = opened;
-  const encoding = detectEncoding(bytes);
-  if (encoding.startsWith('utf-32') || (encoding !== 'utf-8' && bytes[0]! < 0xfe)) {
-    const name = encoding.startsWith('utf-32') ? 'UTF-32' : 'UTF-16 without a byte order mark';
-    addError(problems, fileStart(file), `Docker Compose refuses a file in ${name}`, {
-      code: 'refused-by-docker',
-      hint: 'save the file as UTF-8',
-    });
-    return null;
-  }
   const text = withLineFeeds(
-    encoding === 'utf-8' ? decodeVerbatim(bytes).replace(/^\uFEFF+/, '') : decodeText(bytes),
+    isUtf16(bytes) ? decodeText(bytes) : decodeVerbatim(bytes).replace(/^\uFEFF+/, ''),
   );
   const refused = RAW_BYTE.exec(text) ?? CONTROL_CHARACTER.exec(text);
   if (refused === null) return text;
-  const isEncoding = RAW_BYTE.test(refused[0]);
+  const isEncoding = refused[0] === '\0' || RAW_BYTE.test(refused[0]);
   addError(
     problems,
     positionAt(file, text, refused.index),
     `Docker Compose refuses ${isEncoding ? 'a file that is not UTF-8' : 'control characters'}, even in a comment`,
-    { code: 'refused-by-docker', source: refused[0] },
+    { code: 'refused-by-docker', source: refused[0], hint: isEncoding ? 'save the file as UTF-8' : '' },
   );
   return null;
 }

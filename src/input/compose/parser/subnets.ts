@@ -1,7 +1,10 @@
 /** IPv4 address arithmetic and validation of network subnets. */
+import ipaddr from 'ipaddr.js';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { textOf } from './yamlNodes.ts';
+
+const { IPv4 } = ipaddr;
 
 export function ipToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
@@ -15,14 +18,9 @@ export function subnetSizeOf(subnet: string): number {
   return 2 ** (32 - Number(subnet.split('/')[1] ?? 32));
 }
 
-/** The network address, as a number, of the subnet with `size` addresses that contains `address`. */
-function networkAddressOf(address: string, size: number): number {
-  return Math.floor(ipToNumber(address) / size) * size;
-}
-
 export function isInSubnet(address: string, subnet: string): boolean {
-  const size = subnetSizeOf(subnet);
-  return networkAddressOf(address, size) === networkAddressOf(subnet.split('/')[0]!, size);
+  if (!IPv4.isValid(address) || !IPv4.isValidCIDR(subnet)) return false;
+  return IPv4.parse(address).match(IPv4.parseCIDR(subnet));
 }
 
 /** The first IPv4 entry under `ipam` of a network. */
@@ -39,9 +37,8 @@ export function checkSubnet(name: string, model: YamlMapping, problems: Problems
   const network = child(child(model, 'networks'), name);
   const node = child(ipamOf(network), 'subnet');
   const subnet = textOf(node);
-  const match = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(subnet);
-  if (match === null || Number(match[2]) > 32 || child(network, 'external') !== undefined) return;
-  const corrected = `${numberToIp(networkAddressOf(match[1]!, subnetSizeOf(subnet)))}/${match[2]}`;
+  if (!IPv4.isValidCIDRFourPartDecimal(subnet) || child(network, 'external') !== undefined) return;
+  const corrected = `${IPv4.networkAddressFromCIDR(subnet)}/${subnet.split('/')[1]}`;
   if (corrected === subnet) return;
   const dockerMessage = `invalid subnet ${subnet}: it should be ${corrected}`;
   addError(problems, node!.at, `Docker refuses to create the network ${name}: '${dockerMessage}'`, {

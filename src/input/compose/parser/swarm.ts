@@ -1,4 +1,5 @@
 /** Reads swarm placement settings and infers the number of machines, which compose files do not state. */
+import { sum } from 'es-toolkit';
 import {
   child,
   entriesOf,
@@ -80,8 +81,6 @@ export function estimateSwarmSize(model: YamlMapping): number {
       needed.set(property, values.set(value, Math.max(values.get(value) ?? 0, minMachinesFor(service))));
     }
   }
-  const sums = [...needed.values()].map((values) =>
-    [...values.values()].reduce((sum, each) => sum + each, 0),
-  );
+  const sums = [...needed.values()].map((values) => sum([...values.values()]));
   return Math.max(MACHINES_MIN, ...sums, ...services.map(minMachinesFor));
 }

@@ -1,7 +1,7 @@
 /** Lists the files of a chart that Helm reads. */
 
 import { dirname, join } from 'node:path';
-import { segmentPattern } from '../../../platforms/containers/serverFiles.ts';
+import { matchesName } from '../../../util/fileGlobs.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
 import { isWithin, realPathOf } from '../../../util/paths.ts';
@@ -20,19 +20,18 @@ function repositoryOf(folder: string): string | null {
 
 function ignoreRuleOf(line: string): IgnoreRule {
   const pattern = line.replace(/\/$/, '');
-  const parts = pattern
-    .replace(/^\//, '')
-    .split('/')
-    .map((part) => new RegExp(segmentPattern(part), 'u'));
+  const parts = pattern.replace(/^\//, '').split('/');
   return (names, isFolder) => {
     if (line.endsWith('/') && !isFolder) return false;
     const compared = pattern.includes('/') ? names : names.slice(-1);
-    return compared.length === parts.length && parts.every((part, index) => part.test(compared[index]!));
+    return (
+      compared.length === parts.length && parts.every((part, index) => matchesName(compared[index]!, part))
+    );
   };
 }
 
 /**
- * A rule that is left out hides no file from us. That is done to those with `[` or `\`, and to all up to the last `!`.
+ * A rule that is left out hides no file from us. That is done to those with `?`, `[` or `\`, and to all up to the last `!`.
  * Helm decodes nothing, and ends a line only at a line feed.
  */
 function ignoreRulesOf(chart: string): IgnoreRule[] {
@@ -44,7 +43,7 @@ function ignoreRulesOf(chart: string): IgnoreRule[] {
     .map((line) => line.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, ''));
   return lines
     .slice(lines.findLastIndex((line) => line.startsWith('!')) + 1)
-    .filter((line) => !/^$|^#|[[\]\\]/.test(line))
+    .filter((line) => !/^$|^#|[?[\]\\]/.test(line))
     .map(ignoreRuleOf);
 }
 

@@ -1,8 +1,8 @@
 /** The messages in flight, and their legend. A click on a message shows its fields. */
 
 import type { ReadonlySignal } from '@preact/signals';
+import { clamp } from 'es-toolkit';
 import type { JSX } from 'preact';
-import { clamp } from '../../../util/clamp.ts';
 import { MESSAGE_GROUPS } from '../../visibleParts.ts';
 import { openInspector } from '../inspector.tsx';
 import { lessonStepIndex, replayStep, stepRounds, visibleParts } from '../lessonProgress.ts';

@@ -1,6 +1,6 @@
 /** The messages of a lesson's step. Each arrow grows as its message travels, and then stays. */
+import { clamp } from 'es-toolkit';
 import type { JSX } from 'preact';
-import { clamp } from '../../../util/clamp.ts';
 import { isStopped } from '../../stepMessages.ts';
 import { playedLegs } from '../stepPlayer.ts';
 import type { Arrow } from './arrowLayout.ts';

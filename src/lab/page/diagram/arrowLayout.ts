@@ -1,5 +1,5 @@
 /** Lays out the messages of a step as numbered arrows, with labels that cover no card and no other label. */
-import { clamp } from '../../../util/clamp.ts';
+import { clamp } from 'es-toolkit';
 import { RECENT_MS, type StepMessage } from '../../stepMessages.ts';
 import type { Box, DiagramLayout, Point } from './diagramLayout.ts';
 import { isOnSideOf, messageRoute, type SideArea, stopOn } from './partitionAreas.ts';

@@ -2,8 +2,8 @@
  * Lays out the cluster diagram in rows: Sentinels, servers, clients. Each node is a card that holds its labels, and
  * messages travel only in the gaps between the cards, so that nothing crosses a label.
  */
+import { clamp } from 'es-toolkit';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import { clamp } from '../../../util/clamp.ts';
 import { columnsOf } from '../../diagramColumns.ts';
 import type { SelectableDomain } from '../../failureDomains.ts';
 

@@ -1,6 +1,6 @@
 /** The area that each side of a partition covers in the diagram, and where a message stops. */
+import { clamp } from 'es-toolkit';
 import type { PartitionSnapshot } from '../../../explain/trace/partitionSnapshot.ts';
-import { clamp } from '../../../util/clamp.ts';
 import type { DiagramLayout, NodePosition, Point } from './diagramLayout.ts';
 import { detoursOf, type Polyline, pointOn, routeBetween } from './routes.ts';
 

@@ -3,11 +3,11 @@
  */
 
 import { basename, dirname, join, posix, relative } from 'node:path';
+import { matchesName } from '../../../util/fileGlobs.ts';
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
 import { isWithin } from '../containerFiles.ts';
-import { segmentPattern } from '../serverFiles.ts';
 import type { BuildConfig } from './buildConfig.ts';
 import {
   type DockerfileInstruction,
@@ -93,11 +93,10 @@ function startStage({ text }: DockerfileInstruction, { stages, globalArgs }: Bui
 /** Expands a COPY source that may contain `*`, `?` or `[` to paths in the build context. */
 function expandGlob(folder: string, pattern: string): readonly string[] {
   if (!/[*?[]/.test(pattern)) return [join(folder, pattern)];
-  const matches = segmentPattern(posix.basename(pattern));
   const parents = expandGlob(folder, posix.dirname(pattern));
   return parents.flatMap((parent) =>
     listFolder(parent)
-      .filter((name) => matches.test(name))
+      .filter((name) => matchesName(name, posix.basename(pattern)))
       .map((name) => join(parent, name)),
   );
 }

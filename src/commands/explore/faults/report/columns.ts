@@ -1,6 +1,6 @@
 /** What all reports of a study with named faults or a range show. */
 
-import { firstOfEach } from '../../../../util/sorted.ts';
+import { uniqBy } from 'es-toolkit';
 import { formatNumber, pluralize } from '../../../../util/text/format.ts';
 import type {
   FaultAnswer,
@@ -28,7 +28,7 @@ export function figureColumnsOf({ variants }: FaultAnswer): FigureColumn[] {
     .flatMap(({ requirements }) => requirements)
     .filter(({ limit }) => limit !== null);
   const missed = thresholds.filter(({ verdict }) => verdict === 'missed');
-  return firstOfEach([...missed, ...thresholds, ...(variants[0]?.figures ?? [])], ({ label }) => label).map(
+  return uniqBy([...missed, ...thresholds, ...(variants[0]?.figures ?? [])], ({ label }) => label).map(
     (first) => ({
       label: first.label,
       isDeciding: missed.some(({ label }) => label === first.label),
@@ -69,7 +69,7 @@ function thresholdColumnsOf(answer: FaultAnswer): TextColumn[] {
   const thresholds = variants.flatMap((variant) =>
     variant.requirements.filter((each) => each.limit !== null && !isShown(each, variant)),
   );
-  return firstOfEach(thresholds, ({ text }) => text).map((first) => {
+  return uniqBy(thresholds, ({ text }) => text).map((first) => {
     const isAmbiguous =
       variants[0]!.figures.some(({ label }) => label === keyOf(first)) ||
       thresholds.some((each) => each.text !== first.text && keyOf(each) === keyOf(first));

@@ -1,5 +1,6 @@
 /** A remark is a known failure that a study was not asked about. Every report tells it below its table. */
 
+import { uniqBy } from 'es-toolkit';
 import { acceptSentences } from '../../../../cli/acceptRow.ts';
 import { causeAndFixTexts } from '../../../../cli/causeAndFix.ts';
 import { linesText } from '../../../../cli/positionText.ts';
@@ -13,7 +14,6 @@ import {
 import { causeAndFixOfFailure } from '../../../../cli/testAdvice.ts';
 import { idsToAllow, RUN_RULES } from '../../../../domain/verdict/acceptance.ts';
 import type { Verdict } from '../../../../domain/verdict/verdict.ts';
-import { firstOfEach } from '../../../../util/sorted.ts';
 import { formatList, pluralize, withoutFullStop } from '../../../../util/text/format.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
@@ -80,7 +80,7 @@ function warningRowsOf(shown: readonly StudyFailure[], all: readonly StudyFailur
 /** The rows `Warning`: all without a limit, or else the first of each subject, as far as they fit. One is always shown. */
 export function remarkLines(study: StudyWarnings, maxLines: number): string[] {
   const all = remarksOf(study);
-  const shown = maxLines === Infinity ? all : firstOfEach(all, subjectOf);
+  const shown = maxLines === Infinity ? all : uniqBy(all, subjectOf);
   while (shown.length > 1 && warningRowsOf(shown, all).length > maxLines) shown.pop();
   return warningRowsOf(shown, all);
 }

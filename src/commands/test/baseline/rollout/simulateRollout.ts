@@ -1,5 +1,6 @@
 /** Simulates the step from the baseline to the change, before and after a failover. */
 
+import { uniqBy } from 'es-toolkit';
 import { settingChangesOf } from '../../../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../../../domain/deployment/deployment.ts';
@@ -22,7 +23,6 @@ import {
 } from '../../../../experiment/runner/operationRuns.ts';
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { savedConfigOf } from '../../../../simulation/run/nodeFiles.ts';
-import { firstOfEach } from '../../../../util/sorted.ts';
 import { failedOperationsOf } from '../../../../verdict/operationFailures.ts';
 import { type RolloutCause, type RolloutRemedy, rolloutCausesOf } from './rolloutCauses.ts';
 import type { RolloutPlan } from './rolloutPlan.ts';
@@ -171,10 +171,7 @@ function findFix(
   const tries = runWith(remedies);
   if (!tries.some(isBad))
     return { causes, fix: { remedies, downtimeMs: Math.max(...tries.map(downtimeOf)) } };
-  const all = firstOfEach(
-    [...causes, ...tries.filter(isBad).flatMap((each) => each.causes)],
-    ({ code }) => code,
-  );
+  const all = uniqBy([...causes, ...tries.filter(isBad).flatMap((each) => each.causes)], ({ code }) => code);
   const further = all.length > causes.length ? findFix(all, runWith, isBad) : null;
   return further?.fix ? further : { causes, fix: null };
 }

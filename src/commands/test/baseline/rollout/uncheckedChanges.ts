@@ -1,12 +1,13 @@
 /** The differences between two versions that no run shows, and that are not known to be irrelevant. */
 
+import { uniqBy } from 'es-toolkit';
 import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
 import type { RenderedTask } from '../../../../domain/deployment/deploymentDraft.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
-import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
+import { groupBy } from '../../../../util/sorted.ts';
 import { filesOf } from '../../../../verdict/filesOf.ts';
 import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
@@ -113,7 +114,7 @@ export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFac
   const all = [...ofPlatform, ...nodeChanges(comparison, facts.isUnapplied ?? (() => false))];
   return [...groupBy(all, ({ text }) => text).values()].map((alike) => ({
     ...alike[0]!,
-    at: firstOfEach(
+    at: uniqBy(
       alike.flatMap(({ at }) => at),
       ({ file, line }) => `${file} ${line}`,
     ),

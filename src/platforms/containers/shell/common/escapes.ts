@@ -1,6 +1,5 @@
 /** Backslash escapes, and text as bytes. */
-import { decodeVerbatim } from '../../../../util/parsing/decodeText.ts';
-import { NOT_ASCII, textAsBytes } from '../../../../util/text/rawBytes.ts';
+import { decodeVerbatim, NOT_ASCII, textAsBytes } from '../../../../util/text/rawBytes.ts';
 
 export const fromBytes = (bytes: string): string =>
   NOT_ASCII.test(bytes) ? decodeVerbatim(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0))) : bytes;

@@ -1,4 +1,5 @@
 /** Translates shell patterns and POSIX regular expressions to JavaScript's. */
+import { escapeRegExp } from 'es-toolkit';
 import { LimitedRegex } from './limitedRegex.ts';
 import { refuse, requireKnown } from './shellErrors.ts';
 
@@ -29,7 +30,6 @@ const REGEX_ESCAPES: Readonly<Record<string, string>> = {
 const MAX_CACHED = 2000;
 const compiled = new Map<string, RegExp>();
 
-export const escapeRegex = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const escapeGlob = (text: string): string => text.replace(/[\\*?[\]()|!^-]/g, '\\$&');
 
 function compile(key: string, flags: string, source: () => string): RegExp {
@@ -63,9 +63,9 @@ function bracketSource(token: string, items: RegExp): string {
 export function globRegex(pattern: string, isExtended = false, flags = ''): RegExp {
   return compile(`glob ${isExtended} ${pattern}`, flags, () => {
     const groups: string[] = [];
-    const single = (letter: string) => ({ '*': '.*', '?': '.' })[letter] ?? escapeRegex(letter);
+    const single = (letter: string) => ({ '*': '.*', '?': '.' })[letter] ?? escapeRegExp(letter);
     const source = pattern.replace(GLOB_TOKEN, (token) => {
-      if (token[0] === '\\') return escapeRegex(token.at(-1)!);
+      if (token[0] === '\\') return escapeRegExp(token.at(-1)!);
       if (token.length > 2) return bracketSource(token.replace(/^\[!/, '[^'), /\[:\w+:\]|\\.|\]/gs);
       if (token.length === 2 && isExtended) {
         groups.push(token === '!(' ? refuse('the pattern !(…)') : token[0]!.replace('@', ''));
@@ -86,7 +86,7 @@ function regexSource(pattern: string, isExtended: boolean): string {
     const isEscaped = token[0] === '\\';
     const bare = token.replace(/\\(.)/gs, '$1');
     if (/^[(){|+?]/.test(bare)) {
-      if (isEscaped === isExtended) return escapeRegex(bare);
+      if (isEscaped === isExtended) return escapeRegExp(bare);
       return bare === '{' || (isAtStart && bare === '?')
         ? refuse('a pattern that may be invalid')
         : bare.replace('{,', '{0,');
@@ -94,7 +94,7 @@ function regexSource(pattern: string, isExtended: boolean): string {
     if (isEscaped && /(?![wsb])[a-z]/i.test(bare))
       refuse('an escape such as \\d, which the C libraries read differently');
     if (isEscaped)
-      return REGEX_ESCAPES[bare] ?? (/[wWsSbB1-9]/.test(bare) || token === bare ? token : escapeRegex(bare));
+      return REGEX_ESCAPES[bare] ?? (/[wWsSbB1-9]/.test(bare) || token === bare ? token : escapeRegExp(bare));
     const isLiteral = { '*': isAtStart, '^': !isAtStart, $: !/^(?:$|\\[)|])/.test(rest) }[token];
     return isLiteral && !isExtended ? `\\${token}` : token;
   };
@@ -130,7 +130,7 @@ export function posixRegex(
   return compile(`${syntax} ${around} ${patterns.join('\0')}`, ignoresCase ? 'gi' : 'g', () => {
     const sources = patterns.map((pattern) => {
       if (syntax === 'perl') return perlSource(pattern);
-      return syntax === 'fixed' ? escapeRegex(pattern) : regexSource(pattern, syntax === 'extended');
+      return syntax === 'fixed' ? escapeRegExp(pattern) : regexSource(pattern, syntax === 'extended');
     });
     return around.join(`(?:${sources.join('|')})`);
   });

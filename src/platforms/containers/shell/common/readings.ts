@@ -1,4 +1,5 @@
 /** Runs a program in each way that its versions may read it. */
+import { isEqual } from 'es-toolkit';
 import { refuse } from './shellErrors.ts';
 
 /** Picks one of the options. Within a run, the same question gets the same answer. */
@@ -21,7 +22,7 @@ export function inEveryReading<Result>(run: (choose: Choose) => Result): Result 
       return options[0]!;
     });
     first ??= result;
-    if (result !== first && JSON.stringify(result) !== JSON.stringify(first)) refuse(cause);
+    if (!isEqual(result, first)) refuse(cause);
   }
   return first!;
 }

@@ -1,6 +1,7 @@
 /** `test`, `[` and `[[`. */
+import { escapeRegExp } from 'es-toolkit';
 import { mountOf } from '../../containerFiles.ts';
-import { escapeRegex, globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
+import { globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
 import { refuse, requireKnown, ShellCommandError } from '../common/shellErrors.ts';
 import { expandNumber, expandPattern, expandText } from './expansion.ts';
 import type { Builtin, Shell } from './shell.ts';
@@ -62,7 +63,7 @@ export async function testCondition(shell: Shell, condition: TestExpression): Pr
   if (operator !== '=~') return compare(left, operator, requireKnown(await expandText(shell, second)));
   const { options, arrays } = shell.state;
   const match = longestMatch(
-    posixRegex([await expandText(shell, second, escapeRegex)], 'extended', options.has('nocasematch')),
+    posixRegex([await expandText(shell, second, escapeRegExp)], 'extended', options.has('nocasematch')),
     left,
   );
   arrays.set('BASH_REMATCH', arrayOf(match?.map((group) => group ?? '') ?? []));

@@ -1,8 +1,7 @@
 /** The files that a process sees: the container's own, and those that the kernel and the runtime provide. */
 
 import type { IFileSystem } from 'just-bash/browser';
-import { decodeVerbatim } from '../../../../util/parsing/decodeText.ts';
-import { encodeVerbatim } from '../../../../util/text/rawBytes.ts';
+import { decodeVerbatim, encodeVerbatim } from '../../../../util/text/rawBytes.ts';
 import { FileError, mountOf } from '../../containerFiles.ts';
 import { fromBytes } from '../common/escapes.ts';
 import { descriptorOf, readAll, writeTo } from '../common/streams.ts';

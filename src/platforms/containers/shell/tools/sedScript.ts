@@ -1,6 +1,7 @@
 /** Parses the script of `sed`. */
+import { escapeRegExp } from 'es-toolkit';
 import { withoutEscapes } from '../common/escapes.ts';
-import { escapeRegex, posixRegex, type RegexSyntax } from '../common/patterns.ts';
+import { posixRegex, type RegexSyntax } from '../common/patterns.ts';
 import { Scanner } from '../common/scanner.ts';
 import { refuse, ShellCommandError } from '../common/shellErrors.ts';
 
@@ -71,7 +72,7 @@ export class SedParser extends Scanner {
   }
 
   #delimited(delimiter: string, isRegex: boolean): string {
-    const end = escapeRegex(delimiter);
+    const end = escapeRegExp(delimiter);
     const bracket = isRegex ? '\\[\\^?\\]?(?:\\[:\\w+:\\]|[^\\]\\n])*\\]|' : '';
     const text = this.expect(new RegExp(`(?:${bracket}\\\\.|[^${end}\\n])*`, 'sy'));
     if (this.text[this.at++] !== delimiter) throw new ShellCommandError(`unmatched '${delimiter}'`);

@@ -5,6 +5,7 @@
 
 import { basename, join, relative } from 'node:path';
 import { diffArrays } from 'diff';
+import { uniqBy } from 'es-toolkit';
 import type { ChartRelease } from '../../../../../domain/deployment/chartRelease.ts';
 import { kindsIn, LOOKUP, mayMatter } from '../../../../../input/helm/charts/chartAssumptions.ts';
 import {
@@ -19,7 +20,6 @@ import { mergeValues } from '../../../../../input/helm/valuesFiles.ts';
 import type { Position } from '../../../../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../../../../util/parsing/readFiles.ts';
 import type { YamlNode } from '../../../../../util/parsing/yamlTree.ts';
-import { firstOfEach } from '../../../../../util/sorted.ts';
 import type { RolloutComparison, UncheckedChange } from './comparison.ts';
 import { drawsPassword, type Releases } from './renderedChanges.ts';
 import { treeEditsOf } from './treeEdits.ts';
@@ -39,7 +39,7 @@ const MAX_EDITS = 2000;
 function linesAround(release: ChartRelease, asks: RegExp): TemplateLine[] {
   const templates = templatesOf(release);
   if (!templates.some(({ text }) => asks.test(text))) return [];
-  const files = firstOfEach(templates, ({ file }) => file).filter((each) => {
+  const files = uniqBy(templates, ({ file }) => file).filter((each) => {
     if (NOT_RENDERED.test(basename(each.file))) return false;
     const used = templatesUsedBy([each], templates);
     const kinds = used.flatMap(({ text }) => kindsIn(text));
