@@ -3,7 +3,6 @@
  * zero.
  */
 
-import { isEqual } from 'es-toolkit';
 import type { RedisState } from '../../../models/redis/index.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -63,9 +62,23 @@ const MIN_SILENCE_MS = 1200;
 
 export function appendIfChanged<Snapshot>(track: Track<Snapshot>, t: number, snapshot: Snapshot): void {
   const last = track.at(-1);
-  if (last !== undefined && isEqual(last.snapshot, snapshot)) return;
+  if (last !== undefined && isSame(last.snapshot, snapshot)) return;
   if (last?.t === t) track.pop();
   track.push({ t, snapshot });
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, index) => isSame(item, b[index]));
+  let keyCount = 0;
+  for (const key in one) {
+    if (!isSame(one[key], other[key])) return false;
+    keyCount++;
+  }
+  return keyCount === Object.keys(other).length;
 }
 
 /** Logs the messages from shortly before time zero, or before the first action if that is earlier. */
