@@ -1,4 +1,5 @@
-import { minimatch } from 'minimatch';
+// The default entry point is a bundle, in which the build cannot see the packages that need a licence notice.
+import { minimatch } from 'minimatch/raw';
 
 /** Only `*`, `?` and `[…]` are special, and they also match a leading dot, as in Go and in Python's fnmatch. */
 export const matchesName = (name: string, pattern: string): boolean =>

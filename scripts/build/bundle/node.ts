@@ -14,6 +14,8 @@ const COMMON_OPTIONS: BuildOptions = {
   target: 'node20',
   // The `main` of jsonc-parser loads its parts in a way that esbuild cannot follow.
   mainFields: ['module', 'main'],
+  // This variant uses Node's own TextDecoder. The other one brings tables of legacy encodings, which slow the start.
+  alias: { '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js' },
   // Identifiers stay, so that a stack trace names functions even without the source map.
   minifySyntax: true,
   minifyWhitespace: true,

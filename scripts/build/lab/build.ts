@@ -249,10 +249,8 @@ export async function buildLab(folder: string): Promise<void> {
     `${folder}/example.js`,
     inputScript(sandboxOf(createLabInput(prepare('scripts/build/lab/sandbox.yaml'), 1))),
   );
-  writeFileSync(
-    `${folder}/index.html`,
-    page.replace('/*notices*/', () => escapeInlineScript(noticesText(labPackages))),
-  );
+  writeFileSync(`${folder}/notices.txt`, noticesText(labPackages));
+  writeFileSync(`${folder}/index.html`, page);
   if (resolve(folder) === resolve('dist/lab') && existsSync(NOTICES_FILE))
     writeFileSync(NOTICES_FILE, noticesText(labPackages, readFileSync(NOTICES_FILE, 'utf8')));
 }

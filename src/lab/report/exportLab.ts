@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { writeFile } from '../../util/files/writeFiles.ts';
 import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
-import { readLabFile } from './labFiles.ts';
+import { readLabFile, readStandalonePage } from './labFiles.ts';
 
 function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLessons: boolean): string {
   const read = (name: string) => readLabFile(labFolder, name);
@@ -19,7 +19,7 @@ function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLes
   ]);
   // Without a literal `<`, no text in the scripts can end the element.
   const json = JSON.stringify(scripts).replaceAll('<', '\\u003c');
-  return read('index.html').replace(
+  return readStandalonePage(labFolder).replace(
     '</head>',
     () => `<script>globalThis.sentinelsimScripts = ${json};</script>\n</head>`,
   );

@@ -54,3 +54,12 @@ export function readLabFile(labFolder: URL, name: string): string {
   const code = readFileSync(distFile(`${shared.bundle}.cjs`), 'utf8');
   return codeScript(code.replace('module.exports', `globalThis.${shared.globalName}`));
 }
+
+/** The page for a file that travels alone. It holds the third-party notices, to which the built page only links. */
+export function readStandalonePage(labFolder: URL): string {
+  return readLabFile(labFolder, 'index.html').replace(
+    /<link rel="license".*?>/,
+    () =>
+      `<script type="text/plain" id="third-party-notices">${readLabFile(labFolder, 'notices.txt')}</script>`,
+  );
+}

@@ -8,7 +8,7 @@ import { inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { LabInput } from '../labInput.ts';
 import { encodeShareLink } from '../shareLink.ts';
 import { embedLab, runLink } from './embeddedLab.ts';
-import { readLabFile } from './labFiles.ts';
+import { readLabFile, readStandalonePage } from './labFiles.ts';
 
 interface LabLinks {
   /** Maps a run's scenario file to the URL that opens it in the lab. */
@@ -29,12 +29,19 @@ export async function hostedLabLinks(
 /** Embeds the lab, without its lessons, in the report and links to it. `labFolder` holds the built lab. */
 export function embeddedLabLinks(inputs: ReadonlyMap<string, LabInput>, labFolder: URL): LabLinks {
   if (inputs.size === 0) return { links: new Map(), lab: null };
-  const files = ['index.html', ...scriptsNeededBy([...inputs.values()])].map(
+  const files = scriptsNeededBy([...inputs.values()]).map(
     (name) => [name, readLabFile(labFolder, name)] as const,
   );
   const links = new Map([...inputs.keys()].map((file, index) => [file, runLink(index + 1)]));
   return {
     links,
-    lab: embedLab(new Map([...files, ['lessons.js', ''], ...inputScriptsOf([...inputs.values()])])),
+    lab: embedLab(
+      new Map([
+        ['index.html', readStandalonePage(labFolder)],
+        ...files,
+        ['lessons.js', ''],
+        ...inputScriptsOf([...inputs.values()]),
+      ]),
+    ),
   };
 }

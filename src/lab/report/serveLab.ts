@@ -11,9 +11,10 @@ const HOST = '127.0.0.1';
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   html: 'text/html; charset=utf-8',
   js: 'text/javascript; charset=utf-8',
+  txt: 'text/plain; charset=utf-8',
 };
 /** Allowed request paths. Nothing but the lab's own files is served from disk. */
-const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
+const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js|txt)$/;
 /** A browser keeps a student's progress for each port separately. */
 const USUAL_PORT = 8637;
 

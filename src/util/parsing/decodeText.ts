@@ -1,5 +1,5 @@
 /** Turns the bytes of a file for sentinelsim into text. For the files of other programs, see `rawBytes.ts`. */
-import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js';
+import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 import { utf16fromStringLoose } from '@exodus/bytes/utf16.js';
 import { decodeVerbatim, encodeVerbatim } from '../text/rawBytes.ts';
 
