@@ -16,8 +16,6 @@ export interface Hash {
 export interface UnsortedSet {
   readonly type: 'set';
   readonly members: Set<string>;
-  /** @deprecated Use `members`. Maps each member to an empty string. */
-  readonly fields?: ReadonlyMap<string, string>;
 }
 
 export interface SortedSet {
@@ -25,8 +23,6 @@ export interface SortedSet {
   readonly scores: Map<string, number>;
   /** Ordered by score, then by name. */
   readonly members: string[];
-  /** @deprecated Use `scores`. Maps each member to its score as text. */
-  readonly fields?: ReadonlyMap<string, string>;
 }
 
 /** The milliseconds in the upper 64 bits, the sequence number in the lower 64. */
@@ -70,8 +66,6 @@ export interface ConsumerGroup {
 
 export interface Stream {
   readonly type: 'stream';
-  /** Declared so that `fields` can be read from any `Collection`. */
-  readonly fields?: undefined;
   /** Ordered by id. */
   readonly entries: StreamEntry[];
   readonly nodes: StreamNode[];

@@ -4,26 +4,14 @@
  */
 
 export type { Situation } from '../src/domain/metrics/situations.ts';
-export type {
-  ClusterConstraints,
-  RunConstraints,
-} from '../src/experiment/arbitraries/clusters.ts';
+export type { ClusterConstraints, RunConstraints } from '../src/experiment/arbitraries/clusters.ts';
 export { FAULT_KINDS, type FaultKind } from '../src/experiment/arbitraries/faultKinds.ts';
-export type { FaultConstraints } from '../src/experiment/arbitraries/faultTimelines.ts';
-export type { PhaseConstraints } from '../src/experiment/arbitraries/phases.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
-export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export { coverBoth, endSetUp, recordEvents } from '../src/library/clusterRun.ts';
 export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
-export type { Arbitrary, FastCheckArbitrary, FastCheckProperty } from '../src/library/fastCheckTypes.ts';
-export {
-  type CheckScope,
-  defineProperty,
-  type PropertyDefinition,
-  type PropertyScope,
-} from './definition/defineProperty.ts';
-export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './definition/property.ts';
-export { type JudgedRun, type Judgement, judgeRun, lawsOf, type Observed } from './deprecated.ts';
+export type { Arbitrary } from '../src/library/fastCheckTypes.ts';
+export { defineProperty, type PropertyDefinition, type PropertyScope } from './definition/defineProperty.ts';
+export type { Property } from './definition/property.ts';
 export { observeSentinels } from './records/observeSentinels.ts';
 export { observeServers } from './records/serverRecord.ts';
 export {
@@ -35,24 +23,11 @@ export {
   runOf,
 } from './runner/arbitraries.ts';
 export { assertAsyncProperty } from './runner/assertAsyncProperty.ts';
-export type { AssertOptions, Evidence } from './runner/assertOptions.ts';
+export type { AssertOptions } from './runner/assertOptions.ts';
 export { assertProperty } from './runner/assertProperty.ts';
-export {
-  type CheckedRun,
-  checkRun,
-  type EvaluatedRun,
-  evaluateRun,
-  type PropertyResult,
-} from './runner/checkRun.ts';
-export { around, between, type ClusterSettings } from './runner/clusterSettings.ts';
-export {
-  type ConfiguredDraws,
-  type DrawnCase,
-  type DrawnClusters,
-  drawnClusters,
-  type StartedCase,
-  type TargetSettings,
-} from './runner/drawnClusters.ts';
+export { checkRun, evaluateRun } from './runner/checkRun.ts';
+export { around, between } from './runner/clusterSettings.ts';
+export { type DrawnCase, drawnClusters, type StartedCase } from './runner/drawnClusters.ts';
 export { propertiesOf } from './runner/propertiesOf.ts';
 export { protocolPropertiesOf, violationOf } from './runner/protocolPropertiesOf.ts';
 export { catalogue } from './subjects/catalogue.ts';

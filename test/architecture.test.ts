@@ -231,9 +231,6 @@ test('no further file outside the Kubernetes folders tests deployment.kubernetes
   expect(testing.length).toBeLessThanOrEqual(MAX_FILES_TESTING_FOR_PODS);
 });
 
-/** Users can reach both types of each name through an entry point, so neither can be renamed. */
-const RELEASED_TWICE = ['Client', 'Duration', 'RecordedEvent', 'Simulation', 'StudyRequirement', 'Verdict'];
-
 test('no two types share a name', () => {
   const declaration =
     /^\s*(?:export )?(?:abstract )?(?:interface|type|class) ([A-Z]\w*)(?:<| [={]| extends| implements|$)/gm;
@@ -241,7 +238,7 @@ test('no two types share a name', () => {
     .flatMap((file) => [...textOf(file).matchAll(declaration)].map(([, name]) => name))
     .sort();
   expect(names.length).toBeGreaterThan(sources.length);
-  expect(names.filter((name, index) => name === names[index - 1])).toEqual(RELEASED_TWICE);
+  expect(names.filter((name, index) => name === names[index - 1])).toEqual([]);
 });
 
 test('test/ mirrors the source tree', () => {

@@ -25,8 +25,6 @@ export interface ExpiryIndex {
 
 export interface Keyspace extends ExpiryIndex {
   map: Map<string, Value>;
-  /** @deprecated True if `undo` is set. */
-  shared: boolean;
   /** While a snapshot shares `map`: the log that restores its earlier versions. */
   undo?: UndoLog<Value> | undefined;
   expiresUndo?: UndoLog<number> | undefined;
@@ -71,7 +69,6 @@ const POPULATED_NAME_BYTES = 10;
 export function createKeyspace(): Keyspace {
   return {
     map: new Map(),
-    shared: false,
     undo: undefined,
     expiresUndo: undefined,
     countedBytes: 0,
@@ -91,7 +88,6 @@ export function createKeyspace(): Keyspace {
 
 function ownMap(keyspace: Keyspace, map: Map<string, Value>): void {
   keyspace.map = map;
-  keyspace.shared = false;
   keyspace.undo = undefined;
 }
 
@@ -238,7 +234,6 @@ const withKeys = computedFields<Snapshot, 'keys' | 'expires'>({
 
 /** The data set at this instant. It shares the keys, and visits only the collections that have changed. */
 export function takeSnapshot(keyspace: Keyspace): Snapshot {
-  keyspace.shared = true;
   keyspace.undo ??= createUndoLog(keyspace.map);
   keyspace.expiresUndo ??= createUndoLog(keyspace.expires);
   keyspace.countedBytes = contentBytes(keyspace);

@@ -1,7 +1,7 @@
 /** The output buffer of a subscriber, and the `pubsub` class of `client-output-buffer-limit` (R-OBUF-2). */
 import type { Push } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
-import type { ConnectionId, Host, OutputFlow } from '../process.ts';
+import type { ConnectionId, Host } from '../process.ts';
 import { log } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import type { OutputBuffer, RedisState } from './state.ts';
@@ -15,11 +15,6 @@ type MessagePush = Extract<Push, { kind: 'message' }>;
 const SOCKET_BYTES = 256 * 1024;
 /** The array, the word `message` and the lengths around a channel and a payload. */
 const FRAME_BYTES = 30;
-
-/** A host that was written for 0.2.0 has no `outputFlow`. */
-function flowOf(host: Host, connection: ConnectionId): OutputFlow {
-  return host.outputFlow?.(connection) ?? 'flowing';
-}
 
 export function sendToSubscriber(
   state: RedisState,
@@ -38,7 +33,7 @@ export function sendToSubscriber(
 
 /** Adds a message to the subscriber's output buffer. Returns false if that disconnects the subscriber. */
 function fitsBuffer(state: RedisState, host: Host, connection: ConnectionId, bytes: number): boolean {
-  const flow = flowOf(host, connection);
+  const flow = host.outputFlow(connection);
   const { hardBytes } = state.config.outputBufferLimits.pubsub;
   if (flow === 'flowing' && state.batch === null && (bytes < hardBytes || hardBytes === 0)) return true;
   // Redis writes nothing during a command, so a transaction or script can overrun even a fast subscriber.
@@ -83,7 +78,7 @@ function closeIfOverLimit(
  */
 export function checkOutputBuffers(state: RedisState, host: Host): void {
   for (const [connection, buffer] of state.outputBuffers) {
-    if (flowOf(host, connection) !== 'waiting') state.outputBuffers.delete(connection);
+    if (host.outputFlow(connection) !== 'waiting') state.outputBuffers.delete(connection);
     else closeIfOverLimit(state, host, connection, buffer);
   }
 }

@@ -42,7 +42,7 @@ function blankState(
 ): SentinelState {
   return {
     spec,
-    traits: spec.traits ?? { ...DEFAULT_TRAITS, primaryNames: spec.saysPrimary ?? false },
+    traits: spec.traits ?? DEFAULT_TRAITS,
     disk,
     lastFlush: null,
     bootedAtUs: host.nowUs,

@@ -5,7 +5,7 @@ import { addSubscription, removeSubscriptions } from '../connection/subscription
 import { deleteEntry, entriesOf } from '../connectionTable.ts';
 import { matchesGlob } from '../glob.ts';
 import type { Host } from '../process.ts';
-import type { Client, SentinelState } from './state.ts';
+import type { SentinelClient, SentinelState } from './state.ts';
 
 /** Delivers an event to every subscriber, once for its channel and once for each matching pattern. */
 export function publish(state: SentinelState, host: Host, channel: string, payload: string): void {
@@ -26,7 +26,7 @@ export function publish(state: SentinelState, host: Host, channel: string, paylo
 export function subscribe(
   state: SentinelState,
   host: Host,
-  client: Client,
+  client: SentinelClient,
   table: 'channels' | 'patterns',
   names: readonly string[],
 ): void {
@@ -38,7 +38,7 @@ export function subscribe(
 export function unsubscribe(
   state: SentinelState,
   host: Host,
-  client: Client,
+  client: SentinelClient,
   table: 'channels' | 'patterns',
   names: readonly string[],
 ): void {
@@ -47,7 +47,7 @@ export function unsubscribe(
 }
 
 /** Forgets a client that has gone. */
-export function dropClient(state: SentinelState, client: Client): void {
+export function dropClient(state: SentinelState, client: SentinelClient): void {
   if (isSubscriber(client)) state.subscribers--;
   deleteEntry(state.clients, client.connection);
 }

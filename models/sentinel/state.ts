@@ -20,8 +20,6 @@ export interface SentinelSpec {
   readonly machine: Machine;
   /** Left out for Redis 7.0.15. */
   readonly traits?: ServerTraits;
-  /** @deprecated Use `traits.primaryNames`. */
-  readonly saysPrimary?: boolean;
   /** True: every tick is executed; false: ticks that are proven no-ops are skipped. */
   readonly literalTicks: boolean;
 }
@@ -160,7 +158,7 @@ export interface Outgoing {
 }
 
 /** A connection that was made to this Sentinel. */
-export interface Client extends Session {
+export interface SentinelClient extends Session {
   readonly sinceUs: number;
   /** When it sent its last command. */
   lastUs: number;
@@ -219,7 +217,7 @@ export interface SentinelState {
   readonly instances: (Instance | null)[];
   readonly links: (Link | null)[];
   readonly outgoing: ConnectionTable<Outgoing>;
-  readonly clients: ConnectionTable<Client>;
+  readonly clients: ConnectionTable<SentinelClient>;
   /** Clients with at least one subscription. */
   subscribers: number;
   /** The number of client commands since the start. */

@@ -43,9 +43,7 @@ export interface PropertyScope extends CheckContext {
   everySecond(handler: () => void): void;
   /** After each timeline action, such as the start or the end of a fault. */
   afterAction(handler: () => void): void;
-  atEnd(
-    handler: (end: { readonly summary: Required<RunSummary>; readonly result: RunDocument }) => void,
-  ): void;
+  atEnd(handler: (end: { readonly summary: RunSummary; readonly result: RunDocument }) => void): void;
   nowMs(): number;
   /** Each assertion marks the property as exercised. The first that fails is the violation; none throws. */
   assert(condition: unknown, explanation?: AssertionMessage): void;
@@ -54,9 +52,6 @@ export interface PropertyScope extends CheckContext {
   assertAtLeast(durationMs: number, limitMs: number, explanation: AssertionMessage): void;
   fail(explanation: AssertionMessage): void;
   markExercised(): void;
-}
-
-export interface CheckScope extends PropertyScope {
   /** The state of the nodes, as a run of `defineCluster` shows it. */
   readonly run: RunView;
   /**
@@ -87,7 +82,7 @@ export interface PropertyDefinition
   /** What must happen in a run for it to exercise the property. */
   readonly exercisedWhen?: string;
   /** Registers the handlers. Keep the state of one run in its local variables. */
-  check(scope: CheckScope): void;
+  check(scope: PropertyScope): void;
 }
 
 const OPTIONS: OptionChecks<PropertyDefinition> = {

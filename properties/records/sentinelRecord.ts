@@ -49,11 +49,11 @@ export const RECORDED_EVENTS = [
   ...(['+sentinel-invalid-addr', '+sentinel-address-switch', '+reboot'] as const),
 ] as const;
 
-type RecordedEvent = ClusterEvent<(typeof RECORDED_EVENTS)[number]>;
+type SentinelRecordEvent = ClusterEvent<(typeof RECORDED_EVENTS)[number]>;
 
 const RECORDED: ReadonlySet<EventName> = new Set(RECORDED_EVENTS);
 
-export const isRecorded = (event: ClusterEvent): event is RecordedEvent => RECORDED.has(event.event);
+export const isRecorded = (event: ClusterEvent): event is SentinelRecordEvent => RECORDED.has(event.event);
 
 /** Null unless the message is a reply to is-master-down-by-addr. */
 export function parseDownReply(reply: Message): (Vote & { readonly isDown: boolean }) | null {
@@ -104,8 +104,6 @@ export class SentinelRecord extends ProcessRecord {
   forgottenEpoch = -1;
   /** True once a command or an unsaved config file has made the Sentinel forget nodes. */
   hasForgotten = false;
-  /** @deprecated Listen for `resolve-failed`. True once the lookup of a hostname has failed. */
-  hasFailedLookup = false;
   readonly masters = new Map<string, MasterRecord>();
   views: readonly View[] = [];
   /** The hello that the Sentinel has read last. */
@@ -187,7 +185,7 @@ export class SentinelRecord extends ProcessRecord {
     return master;
   }
 
-  addEvent(event: RecordedEvent, { message }: SimulationEvent): void {
+  addEvent(event: SentinelRecordEvent, { message }: SimulationEvent): void {
     const { event: name, atMs } = event;
     // A failed lookup can make a start drop a known Sentinel, and cancel a switch that was logged (S-HELLO-13).
     const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.lastEvent === '+switch-master');
@@ -195,7 +193,6 @@ export class SentinelRecord extends ProcessRecord {
     const isEarlyReset = name === '+reset-master' && this.incarnation !== this.process.incarnation;
     if (isUnclear || isEarlyReset || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
-    this.hasFailedLookup ||= name === 'resolve-failed';
     if (name === '+monitor' || name === '+reset-master') this.seenHellos.clear();
     if (name === '+monitor' && this.incarnation !== this.process.incarnation) this.#start(atMs);
     if (name === '+new-epoch') this.epoch = event.epoch;
@@ -304,7 +301,7 @@ export class SentinelRecord extends ProcessRecord {
 
   #addMasterEvent(
     master: MasterRecord,
-    event: Extract<RecordedEvent, { readonly master: string }>,
+    event: Extract<SentinelRecordEvent, { readonly master: string }>,
     message: string,
   ): void {
     const { event: name, atMs } = event;

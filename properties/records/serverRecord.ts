@@ -37,12 +37,6 @@ export class ServerRecord extends ProcessRecord {
   private lastExec: { readonly end: End; readonly atMs: number } | null = null;
   /** The connections whose open transaction has a FAILOVER, which neither saves the role nor disconnects clients (S-COORD-4). */
   private readonly handovers = new Set<End>();
-  /** @deprecated When it last refused a transaction or a connection, or its master refused its password. */
-  refusedMs = NEVER;
-  /** @deprecated When a timeout or buffer limit last ended one of its replication links. */
-  linkLimitMs = NEVER;
-  /** @deprecated True once it has read a `CONFIG SET`. */
-  hasChangedSettings = false;
   private readonly replicas = new Map<End, ReplicaRecord>();
   private newestFirst: readonly End[] | null = null;
   /** The connection of the write that the server is handling. */
@@ -163,9 +157,6 @@ export class ServerRecord extends ProcessRecord {
     const atMs = (atUs - this.context.zeroUs) / 1000;
     // A write that overflows a replica's buffer was accepted while that replica still counted.
     if (event === 'replica-buffer-overrun') this.writer = null;
-    if (event === 'replica-buffer-overrun' || event === 'replica-timeout' || event === 'master-timeout')
-      this.linkLimitMs = atMs;
-    if (event === 'replica-auth-failed') this.refusedMs = atMs;
     if (event === 'loaded' || event === 'writes-unpaused') this.heldMs = atMs;
     if (event === 'replica-link-lost') this.lostMs = atMs;
     if (event === 'role-changed' && message === 'master') this.lostMs = NEVER;
@@ -182,10 +173,7 @@ export class ServerRecord extends ProcessRecord {
       isSentinel(this.context.cluster, end.peer.process)
         ? { end, atMs: this.nowMs }
         : null;
-    if (message.kind === 'CONFIG SET') {
-      this.disturbedMs = atMs;
-      this.hasChangedSettings = true;
-    }
+    if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
     const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
     const replica = isAck || message.kind === 'newline' ? this.replicas.get(end) : undefined;
     if (replica === undefined) return;
@@ -200,7 +188,6 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #addSent(message: Message, end: End, atMs: number): void {
-    if (message.kind === 'error' && /^(?:EXECABORT|ERR max number)/.test(message.text)) this.refusedMs = atMs;
     this.#noteHolding();
     if (message.kind === 'continue')
       this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });

@@ -31,7 +31,6 @@ import {
   oneOf,
   type ValueCheck,
   warnOnce,
-  withLenientOptions,
 } from '../../src/util/parsing/options.ts';
 import { gatherEvidence } from '../../src/verdict/evidence.ts';
 
@@ -74,41 +73,24 @@ const TOPOLOGY: OptionChecks<topologies.TopologyConstraints> = {
   ),
 };
 
-/**
- * Builds an arbitrary of random clusters. An invalid topology throws instead of warning: without a bound,
- * fast-check would draw billions of nodes.
- */
-function onRandomCluster<Value>(
-  caller: string,
-  constraints: topologies.TopologyConstraints,
-  checks: Record<string, ValueCheck>,
-  build: () => Value,
-): Value {
-  const { masters, replicas, sentinels, servers } = constraints ?? {};
-  checkOptions(caller, { masters, replicas, sentinels, servers }, TOPOLOGY);
-  return withLenientOptions(caller, constraints, { ...TOPOLOGY, ...checks }, build);
-}
-
-function onTarget<Value>(
+/** Checks the constraints against the target, and loads it. */
+function targetFor(
   caller: string,
   target: ClusterTarget,
   constraints: timelines.FaultConstraints,
   checks: Record<string, ValueCheck>,
-  build: (prepared: PreparedRun) => Value,
-): Value {
+): PreparedRun {
+  checkOptions(caller, constraints, checks);
   const prepared = loadTarget(target, caller);
-  const { deployment } = prepared.scenario;
   warnOfKnownFailures(gatherEvidence('assertions', { prepared }));
-  return withLenientOptions(caller, constraints, checks, () => {
-    const { kinds, minFaults } = constraints;
-    const impossible = (kinds ?? []).filter(
-      (word) => !withoutGroups([word]).some((kind) => timelines.canHappen(kind, deployment)),
-    );
-    const text = `${caller}: the fault ${impossible.join(', ')} cannot happen to this deployment.`;
-    if (minFaults && impossible.length === kinds?.length) throw new TypeError(text);
-    if (impossible.some((word) => KNOWN_KINDS.includes(word))) warnOnce(text);
-    return build(prepared);
-  });
+  const { kinds, minFaults } = constraints;
+  const impossible = (kinds ?? []).filter(
+    (word) => !withoutGroups([word]).some((kind) => timelines.canHappen(kind, prepared.scenario.deployment)),
+  );
+  const text = `${caller}: the fault ${impossible.join(', ')} cannot happen to this deployment.`;
+  if (minFaults && impossible.length === kinds?.length) throw new TypeError(text);
+  if (impossible.length > 0) warnOnce(text);
+  return prepared;
 }
 
 /**
@@ -134,9 +116,8 @@ export function runOf(
   target: ClusterTarget,
   constraints: clusters.RunConstraints = {},
 ): Arbitrary<ArbitraryRun> {
-  return onTarget('runOf', target, constraints, RUN, (prepared) =>
-    clusters.runOf(prepared, withinRun('runOf', constraints)),
-  );
+  const prepared = targetFor('runOf', target, constraints, RUN);
+  return clusters.runOf(prepared, withinRun('runOf', constraints));
 }
 
 /** Runs of one cluster in three phases: faults, their repair, and quiet. */
@@ -144,9 +125,8 @@ export function phasedRunOf(
   target: ClusterTarget,
   constraints: phases.PhaseConstraints = {},
 ): Arbitrary<ArbitraryRun> {
-  return onTarget('phasedRunOf', target, constraints, PHASES, (prepared) =>
-    phases.phasedRunOf(prepared, constraints),
-  );
+  const prepared = targetFor('phasedRunOf', target, constraints, PHASES);
+  return phases.phasedRunOf(prepared, constraints);
 }
 
 /** Timelines of overlapping faults and their repairs. */
@@ -154,26 +134,26 @@ export function faultsAround(
   target: ClusterTarget,
   constraints: timelines.FaultConstraints = {},
 ): Arbitrary<TimelineEntry[]> {
-  return onTarget('faultsAround', target, constraints, FAULTS, ({ scenario }) =>
-    timelines.faultsAround(scenario.deployment, constraints),
-  );
+  const { scenario } = targetFor('faultsAround', target, constraints, FAULTS);
+  return timelines.faultsAround(scenario.deployment, constraints);
 }
 
 /** Runs with a random topology, configuration, network, clients, timeline and seed. */
 export function clusterOf(constraints: clusters.ClusterConstraints = {}): Arbitrary<ArbitraryRun> {
-  return onRandomCluster('clusterOf', constraints, RUN, () =>
-    clusters.clusterOf(withinRun('clusterOf', constraints)),
-  );
+  checkOptions('clusterOf', constraints, { ...TOPOLOGY, ...RUN });
+  return clusters.clusterOf(withinRun('clusterOf', constraints));
 }
 
 /** Three-phase runs of random clusters. */
 export function phasedClusterOf(
   constraints: phases.PhaseConstraints & topologies.TopologyConstraints = {},
 ): Arbitrary<ArbitraryRun> {
-  return onRandomCluster('phasedClusterOf', constraints, PHASES, () => phases.phasedClusterOf(constraints));
+  checkOptions('phasedClusterOf', constraints, { ...TOPOLOGY, ...PHASES });
+  return phases.phasedClusterOf(constraints);
 }
 
 /** Deployments with a random topology and configuration. */
 export function deploymentOf(constraints: topologies.TopologyConstraints = {}): Arbitrary<Deployment> {
-  return onRandomCluster('deploymentOf', constraints, {}, () => variations.deploymentOf(constraints));
+  checkOptions('deploymentOf', constraints, TOPOLOGY);
+  return variations.deploymentOf(constraints);
 }

@@ -3,6 +3,7 @@
 import type { EventName } from '../../models/events.ts';
 import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
+import type { KnownFailure } from '../../src/domain/verdict/verdict.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { notCheckedIn } from '../../src/library/notCheckedIn.ts';
@@ -11,7 +12,7 @@ import type { RunResult } from '../../src/simulation/run/simulate.ts';
 import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';
 import { InterferenceTracker } from '../definition/interferenceTracker.ts';
-import type { CheckContext, Checker, Property, Verdict } from '../definition/property.ts';
+import type { CheckContext, Checker, Property, PropertyVerdict } from '../definition/property.ts';
 import { withNamedErrors } from './checkErrors.ts';
 import { createGuardedChecker } from './guardedChecker.ts';
 
@@ -24,10 +25,12 @@ const PROBE_INTERVAL_US = 1_000_000;
 
 export interface PropertyResult {
   readonly property: Property;
-  readonly verdict: Verdict;
+  readonly verdict: PropertyVerdict;
 }
 
-export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents' | 'knownFailures'> {
+export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents'> {
+  /** What is not checked in this run. */
+  readonly knownFailures: readonly KnownFailure[];
   readonly judgements: readonly PropertyResult[];
 }
 
@@ -129,11 +132,7 @@ export class CheckerSet {
 }
 
 /** Runs the scenario as `simulate` does, and checks each property against the run. */
-export function checkRun(
-  target: ClusterTarget,
-  seed: number,
-  properties: readonly Property[],
-): CheckedRun & Required<EvaluatedRun> {
+export function checkRun(target: ClusterTarget, seed: number, properties: readonly Property[]): CheckedRun {
   const experiment = new Experiment(loadTarget(target, 'checkRun'), seed);
   const simulation = experiment.simulation;
   const evaluated = evaluateExperiment(experiment, properties);
@@ -147,9 +146,6 @@ export function checkRun(
     get tests() {
       return simulation.test?.verdicts(this.document) ?? [];
     },
-    get steps() {
-      return this.tests[0]?.steps ?? [];
-    },
   };
 }
 
@@ -161,12 +157,12 @@ export function evaluateRun(
   target: ClusterTarget,
   seed: number,
   properties: readonly Property[],
-): Required<EvaluatedRun> {
+): EvaluatedRun {
   return evaluateExperiment(new Experiment(loadTarget(target, 'evaluateRun'), seed), properties);
 }
 
 /** Runs an experiment that has not advanced yet to its end. */
-function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): Required<EvaluatedRun> {
+function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
   listOf(aProperty)(properties, 'properties');
   const checkerSet = new CheckerSet(experiment.simulation, properties);
   const simulation = experiment.run();

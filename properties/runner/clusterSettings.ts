@@ -1,7 +1,7 @@
 /** The settings over which the protocol's guarantees are tested: drawn, or those of a deployment. */
 
 import fc from 'fast-check';
-import type { ClusterDefinition, DefinedCluster } from '../../src/library/defineCluster.ts';
+import type { ClusterDefinition, ConfiguredCluster } from '../../src/library/defineCluster.ts';
 import type { Arbitrary } from '../../src/library/fastCheckTypes.ts';
 import { type GroupSettingName, nodeValuesOf } from '../../src/library/groupSettings.ts';
 
@@ -70,7 +70,7 @@ export const definitionOf = (settings: ClusterSettings): ClusterDefinition => ({
 });
 
 /** The settings of the cluster's first master and its first Sentinel. */
-export function settingsOf({ prepared, replicas }: DefinedCluster): ClusterSettings {
+export function settingsOf({ prepared, replicas }: ConfiguredCluster): ClusterSettings {
   const { deployment } = prepared.scenario;
   const sentinels = nodeValuesOf(deployment, 'quorum').length;
   if (sentinels === 0 || replicas.length === 0)

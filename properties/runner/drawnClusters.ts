@@ -5,8 +5,7 @@ import { machineOf } from '../../src/domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import type { ClusterRun, ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
-import { endSetUp } from '../../src/library/clusterRun.ts';
+import { type ConfiguredClusterRun, endSetUp } from '../../src/library/clusterRun.ts';
 import {
   type ClusterDefinition,
   type ConfiguredCluster,
@@ -34,7 +33,7 @@ export interface DrawnCase extends ClusterSettings {
 }
 
 export interface StartedCase {
-  readonly run: ClusterRun;
+  readonly run: ConfiguredClusterRun;
   readonly master: string;
   readonly replicas: string[];
   /** All Sentinels of the group, beginning with `remoteSentinels`. */
@@ -64,9 +63,9 @@ export interface TargetSettings extends ClusterSettings {
 type DrawnWorkload = Pick<ClusterDefinition, 'data' | 'load' | 'wait'>;
 type Arbitraries<Values> = { readonly [Name in keyof Values]: FastCheckArbitrary<Values[Name]> };
 
-export interface DrawnClusters {
+export interface DrawnClusters<Own extends TargetSettings | undefined = TargetSettings | undefined> {
   /** The settings of the target, if there is one. */
-  readonly own: TargetSettings | undefined;
+  readonly own: Own;
   /**
    * An arbitrary of cases. `more` adds or replaces arbitraries, which may depend on the settings. It replaces
    * no setting of a target.
@@ -80,21 +79,13 @@ export interface DrawnClusters {
   randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: DrawnWorkload): Arbitrary<ArbitraryRun>;
 }
 
-type ConfiguredCase = Omit<StartedCase, 'run'> & { readonly run: ConfiguredClusterRun };
-
-/** What `drawnClusters` returns. `Own` is `TargetSettings` if it has a target. */
-export interface ConfiguredDraws<Own extends TargetSettings | undefined> extends DrawnClusters {
-  readonly own: Own;
-  start(drawn: DrawnCase, workload?: DrawnWorkload): ConfiguredCase;
-}
-
 function remoteSentinelsOf(deployment: Deployment, server: string): string[] {
   return masterGroupOf(deployment)!.sentinels.filter(
     (name) => machineOf(name, deployment.wiring) !== machineOf(server, deployment.wiring),
   );
 }
 
-function startCase(cluster: ConfiguredCluster, drawn: DrawnCase): ConfiguredCase {
+function startCase(cluster: ConfiguredCluster, drawn: DrawnCase): StartedCase {
   const { deployment } = cluster.prepared.scenario;
   const group = masterGroupOf(deployment)!;
   const eventually = { within: drawn.downAfterMs + 20 * (2 * drawn.failoverTimeoutMs + 2000) };
@@ -161,9 +152,9 @@ function asVersion4Arbitrary(arbitrary: FastCheckArbitrary<unknown>): fc.Arbitra
 }
 
 /** Draws settings, seeds and faults. With a target, it keeps the target's settings. */
-export function drawnClusters(target: ClusterTarget): ConfiguredDraws<TargetSettings>;
-export function drawnClusters(target?: ClusterTarget): ConfiguredDraws<TargetSettings | undefined>;
-export function drawnClusters(target?: ClusterTarget): ConfiguredDraws<TargetSettings | undefined> {
+export function drawnClusters(target: ClusterTarget): DrawnClusters<TargetSettings>;
+export function drawnClusters(target?: ClusterTarget): DrawnClusters;
+export function drawnClusters(target?: ClusterTarget): DrawnClusters {
   const ownCluster = target === undefined ? undefined : clustersOfTarget(target);
   const own = ownCluster && settingsOf(ownCluster());
   const settings: Arbitrary<ClusterSettings> = own ? fc.constant(own) : anySettings();

@@ -1,7 +1,7 @@
 /** The failover in the set-up of a drawn case. */
 
 import type { SentinelState } from '../../models/sentinel/index.ts';
-import type { ClusterRun } from '../../src/library/clusterRun.ts';
+import type { ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
 import { RunView } from '../../src/library/runView.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
@@ -42,7 +42,11 @@ function recoveryCheckOf(cluster: Cluster, group: MasterGroup): () => string[] {
 }
 
 /** Crashes the master, starts it again after the failover, and waits for the group to recover. */
-export function failOver(run: ClusterRun, group: MasterGroup, eventually: { readonly within: number }): void {
+export function failOver(
+  run: ConfiguredClusterRun,
+  group: MasterGroup,
+  eventually: { readonly within: number },
+): void {
   const from = run.currentMaster() ?? group.master;
   run.inject({ crash: from });
   const problems = recoveryCheckOf(RunView.clusterOf(run), group);

@@ -69,7 +69,7 @@ function pooledProperty(
 export function protocolPropertiesOf(
   target: ClusterTarget,
   constraints: RunConstraints = {},
-): Required<DeploymentProperty>[] {
+): DeploymentProperty[] {
   const prepared = loadTarget(target, 'protocolPropertiesOf');
   const runs = runOf(prepared, constraints);
   const knownFailures = lazy(() => gatherEvidence('simulate', { prepared }));

@@ -9,8 +9,8 @@ import {
   explore,
   PRESETS,
   studyOf,
-  type YearFigure,
 } from '../../src/study.ts';
+import type { YearFigure } from '../../src/experiment/runner/outcome.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));

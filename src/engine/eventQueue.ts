@@ -2,7 +2,6 @@
  * The event queue. Most events are packets, which arrive in the order in which they were sent: they wait in a
  * list, at a constant cost. All others wait in a binary heap.
  */
-import { computedFields } from '../../models/computedFields.ts';
 import type { End } from '../../models/network/connection.ts';
 import { smallInteger } from '../../models/smallInteger.ts';
 
@@ -61,16 +60,10 @@ export interface EventQueue {
   size: number;
   /** The number of events added so far. */
   added: number;
-  /** @deprecated Read `heap` and the list from `first`. A new array of the pending events, with the next one last. */
-  readonly events: QueuedEvent[];
 }
 
-const withEvents = computedFields<EventQueue, 'events'>({
-  events: (queue) => pendingEvents(queue).sort((one, other) => (precedes(one, other) ? 1 : -1)),
-});
-
 export function createQueue(): EventQueue {
-  return withEvents({ heap: [], first: null, last: null, spare: null, size: 0, added: 0 });
+  return { heap: [], first: null, last: null, spare: null, size: 0, added: 0 };
 }
 
 function precedes(one: QueuedEvent, other: QueuedEvent): boolean {

@@ -67,7 +67,7 @@ const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
   return { ...target, scenario, isDeployment: false };
 });
 
-export class ClusterRun extends RunView {
+export class ConfiguredClusterRun extends RunView {
   readonly #target: PreparedRun;
   #simulation: Simulation;
   readonly #subscriptions = new Set<Subscription>();
@@ -149,13 +149,13 @@ export class ClusterRun extends RunView {
   }
 
   /** Marks where the subject of a test begins. `summary`, `waitFor` and `mustReach` count from here. */
-  static endSetUp(run: ClusterRun): void {
+  static endSetUp(run: ConfiguredClusterRun): void {
     run.#setUp = setUpOf(run.#simulation);
     run.#unexamined.length = 0;
   }
 
   /** Makes `assertProperty` inconclusive unless `condition` is true in one run and false in another. Returns it. */
-  static coverBoth(run: ClusterRun, label: string, condition: boolean): boolean {
+  static coverBoth(run: ConfiguredClusterRun, label: string, condition: boolean): boolean {
     aString(label, 'coverBoth: the label');
     aBoolean(condition, 'coverBoth: the condition');
     run.#covered.push([label, condition]);
@@ -216,7 +216,7 @@ export class ClusterRun extends RunView {
     noteFiguresRead(this);
     const [prepared, setUp] = [this.#endingAt(nowUs), this.#setUp];
     const summary = summaryOf(documentAfter(setUp, this.#simulation), setUp?.endMs);
-    return Object.defineProperty(summary, 'breakdown', {
+    return Object.defineProperty(summary as ClusterRunSummary, 'breakdown', {
       get: lazy(() => {
         // The run may have advanced since the summary.
         const replay = new Simulation(prepared, this.seed);
@@ -226,8 +226,11 @@ export class ClusterRun extends RunView {
     });
   }
 
-  /** It is optional only because the type was released without it. `ConfiguredClusterRun` requires it. */
-  nextCrash?(masterName?: string): NextCrash {
+  /**
+   * Crashes the master in a copy of the run, once its timeline is over and the cluster has settled. This run stays as it is.
+   * @param masterName Default: the worst of the masters that the run has touched.
+   */
+  nextCrash(masterName?: string): NextCrash {
     const { prepared, nowUs, seed } = this.#simulation;
     const { scenario } = prepared;
     const names = masterGroupsOf(scenario.deployment).map(({ name }) => name);
@@ -300,22 +303,11 @@ export class ClusterRun extends RunView {
   }
 }
 
-/** What `cluster.start` returns: a run in which the members that later releases have added are required. */
-export interface ConfiguredClusterRun extends ClusterRun {
-  summary(): Required<ClusterRunSummary>;
-  /**
-   * Crashes the master in a copy of the run, once its timeline is over and the cluster has settled. This run stays as it is.
-   * @param masterName Default: the worst of the masters that the run has touched.
-   */
-  nextCrash(masterName?: string): NextCrash;
-}
-
-// These are functions, because a released type gains no required member.
-export const { endSetUp, coverBoth } = ClusterRun;
+export const { endSetUp, coverBoth } = ConfiguredClusterRun;
 
 /** A list that grows with each such event from now on. */
 export function recordEvents<Name extends EventName>(
-  run: ClusterRun,
+  run: ConfiguredClusterRun,
   event: Name | readonly Name[],
 ): readonly ClusterEvent<Name>[] {
   const events: ClusterEvent<Name>[] = [];

@@ -40,7 +40,7 @@ import {
 } from '../util/parsing/options.ts';
 import { gatherEvidence } from '../verdict/evidence.ts';
 import { basicCluster } from './basicCluster.ts';
-import { ClusterRun, type ConfiguredClusterRun } from './clusterRun.ts';
+import { ConfiguredClusterRun } from './clusterRun.ts';
 import {
   type SentinelSettings,
   type ServerSettings,
@@ -88,7 +88,8 @@ export interface ClusterDefinition {
   readonly nodes?: Readonly<Record<string, Settings>>;
 }
 
-export interface DefinedCluster {
+/** What `defineCluster` returns. Its settings are those at the start: a command in a run does not change them. */
+export interface ConfiguredCluster {
   /** The node that is the first master at time zero. */
   readonly master: string;
   readonly replicas: readonly string[];
@@ -97,17 +98,12 @@ export interface DefinedCluster {
   readonly knownFailures: readonly KnownFailure[];
   /** What the functions that take the cluster as their target use. */
   readonly prepared: PreparedRun;
-  /** A settled cluster at time zero, with the clients of `sentinelsim test`, no fault and no end. Default seed: 1. */
-  start(options?: { readonly seed?: number }): ClusterRun;
-}
-
-/** What `defineCluster` returns. Its settings are those at the start: a command in a run does not change them. */
-export interface ConfiguredCluster extends DefinedCluster {
   /** The settings of all nodes. Reading one in which they differ throws an error that names them. */
   readonly settings: SharedSettings;
   serverSettings(node: string): ServerSettings;
   /** Default: for the first master in its config file. */
   sentinelSettings(node: string, masterName?: string): SentinelSettings;
+  /** A settled cluster at time zero, with the clients of `sentinelsim test`, no fault and no end. Default seed: 1. */
   start(options?: { readonly seed?: number }): ConfiguredClusterRun;
 }
 
@@ -248,7 +244,7 @@ export function defineCluster(options: ClusterDefinition = {}): ConfiguredCluste
     sentinelSettings: (node, masterName) => sentinelSettingsOf(deployment, node, masterName),
     start(startOptions = {}) {
       checkOptions('cluster.start', startOptions, { seed: aWholeNumber() });
-      return new ClusterRun(prepared, startOptions.seed ?? 1) as ConfiguredClusterRun;
+      return new ConfiguredClusterRun(prepared, startOptions.seed ?? 1);
     },
   };
   // A printed cluster would otherwise show the whole configuration, with its passwords, or throw for a setting.

@@ -28,15 +28,15 @@ import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 export interface DeploymentProperty {
   readonly name: string;
   readonly statement: string;
-  /** A plain title for the test, such as "A failed master is replaced". The package's properties all have one. */
-  readonly title?: string;
+  /** A plain title for the test, such as "A failed master is replaced". */
+  readonly title: string;
   /**
-   * What makes `sentinelsim test` say WARN although the checks pass. The package's properties all have it.
+   * What makes `sentinelsim test` say WARN although the checks pass.
    * Reading it may simulate the runs.
    */
-  readonly knownFailures?: readonly KnownFailure[];
+  readonly knownFailures: readonly KnownFailure[];
   /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
-  readonly notApplicable?: string | null;
+  readonly notApplicable: string | null;
   /** Pass this to `assertProperty`. It throws an error that describes the violation. */
   readonly property: fc.IProperty<[ArbitraryRun]> & SyncProperty<[ArbitraryRun]>;
 }
@@ -161,7 +161,7 @@ export function deploymentPropertiesOf(
   target: PreparedRun,
   required: readonly string[],
   protocol: ProtocolChecks,
-): Required<DeploymentProperty>[] {
+): DeploymentProperty[] {
   const { timeline } = target.scenario;
   const thresholds = required.filter((text) => !isRestartRequirement(text));
   const restarts = [...required, ...projectThresholdsOf(target)].find(isRestartRequirement);

@@ -9,20 +9,19 @@ import * as deployments from '../load/loadDeployment.ts';
 import * as scenarios from '../load/loadScenario.ts';
 import { prepare as preparePath } from '../load/prepare.ts';
 import {
-  aBoolean,
   aString,
+  checkOptions,
   isRecord,
   listOf,
   type OptionChecks,
   type ValueCheck,
   warnOnce,
-  withLenientOptions,
 } from '../util/parsing/options.ts';
 
 /** `{ quorum: 3 }`, or `['quorum=3']`. */
 type Assignments = Readonly<Record<string, string | number | boolean>> | readonly string[];
 
-export interface PrepareOptions extends Omit<LoadOptions, 'change' | 'set' | 'hosts'> {
+export interface PrepareOptions extends Pick<LoadOptions, 'file' | 'profile' | 'fault'> {
   readonly change?: Assignments | readonly Change[];
   readonly set?: Assignments | readonly Setting[];
   readonly hosts?: Assignments | Hosts;
@@ -54,15 +53,10 @@ const OPTIONS: OptionChecks<PrepareOptions> = {
   change: pairsOf,
   set: pairsOf,
   hosts: pairsOf,
-  asIfMended: aBoolean,
-  sentinelsOptional: aBoolean,
-  isStored: aBoolean,
-  keepsUnmonitored: aBoolean,
 };
 
-function toLoadOptions({ change, set, hosts, file, profile, fault, ...others }: PrepareOptions): LoadOptions {
+function toLoadOptions({ change, set, hosts, file, profile, fault }: PrepareOptions): LoadOptions {
   return {
-    ...others,
     ...(file && { file: [file].flat() }),
     ...(profile && { profile: [profile].flat() }),
     ...(fault && { fault: [fault].flat() }),
@@ -84,20 +78,18 @@ function warnOfIgnoredOptions(caller: string, { notes }: Deployment): void {
  */
 export function prepare(path: string | URL, options: PrepareOptions = {}): PreparedRun {
   const file = pathOf(path, 'prepare');
-  const prepared = withLenientOptions('prepare', options, OPTIONS, () =>
-    preparePath(file, toLoadOptions(options)),
-  );
+  checkOptions('prepare', options, OPTIONS);
+  const prepared = preparePath(file, toLoadOptions(options));
   warnOfIgnoredOptions('prepare', prepared.scenario.deployment);
   return prepared;
 }
 
 /** @throws InputError with every problem that prevents simulation. */
-export function loadDeployment(path: string | URL, options: PrepareOptions = {}): Deployment {
+export function loadDeployment(path: string | URL, options: Omit<PrepareOptions, 'fault'> = {}): Deployment {
   const file = pathOf(path, 'loadDeployment');
   const { fault: _, ...checks } = OPTIONS;
-  const deployment = withLenientOptions('loadDeployment', options, checks, () =>
-    deployments.loadDeployment(file, toLoadOptions(options)),
-  );
+  checkOptions('loadDeployment', options, checks);
+  const deployment = deployments.loadDeployment(file, toLoadOptions(options));
   warnOfIgnoredOptions('loadDeployment', deployment);
   return deployment;
 }

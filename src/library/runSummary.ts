@@ -8,7 +8,8 @@ import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { DowntimeBreakdown } from '../simulation/conditions/breakdown.ts';
 
-export interface RunSummary {
+/** An interface would not fit a `Record<string, unknown>`. */
+export type RunSummary = {
   /** The number of promotions. `result().failovers` also lists the attempts that failed. */
   readonly failovers: number;
   /** The number of elections that a Sentinel won. */
@@ -26,18 +27,17 @@ export interface RunSummary {
   readonly lostWrites: number;
   /** How long two masters accepted writes at the same time. */
   readonly splitBrainMs: number;
-  /** The situations that the run has reached, such as `second-election`. The package always sets it. */
-  readonly reached?: readonly Situation[];
-}
+  /** The situations that the run has reached, such as `second-election`. */
+  readonly reached: readonly Situation[];
+};
 
-/** An interface would not fit a `Record<string, unknown>`. */
-export type ClusterRunSummary = Required<RunSummary> & {
+export type ClusterRunSummary = RunSummary & {
   /** The parts of `downtimeMs`, or null without downtime. Reading it simulates the run again, so it is not enumerable. */
-  readonly breakdown?: DowntimeBreakdown | null;
+  readonly breakdown: DowntimeBreakdown | null;
 };
 
 /** Events before `fromMs` do not count. */
-export function summaryOf(run: RunDocument, fromMs = 0): Required<RunSummary> {
+export function summaryOf(run: RunDocument, fromMs = 0): RunSummary {
   const downtime = writeDowntimeOf(run);
   const writesResumed = downtime !== null && !downtime.isOpen;
   return {

@@ -6,19 +6,26 @@ import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
+import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { type ClusterTarget, loadTarget } from '../load/clusterTarget.ts';
-import type { SimulationMode } from '../simulation/run/cluster.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import { type RunResult, simulate as simulatePrepared } from '../simulation/run/simulate.ts';
-import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
+import { Simulation } from '../simulation/run/simulation.ts';
 import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
 import { knownFailuresOfRun } from '../verdict/runVerdict.ts';
 
+export interface SimulationResult extends RunResult {
+  /** The verdict on this run's expectations and test steps. `WARN` if they hold, but a failure is known. */
+  readonly verdict: Verdict | null;
+  /** What stands against a PASS. */
+  readonly knownFailures: readonly KnownFailure[];
+}
+
 function readArguments(caller: string, target: ClusterTarget, seed: number): PreparedRun {
-  if (!Number.isInteger(seed)) warnOnce(`${caller}: the second argument must be the seed, a whole number.`);
+  expecting('a whole number', Number.isInteger)(seed, `${caller}: the seed`);
   return loadTarget(target, caller);
 }
 
@@ -26,14 +33,9 @@ function readArguments(caller: string, target: ClusterTarget, seed: number): Pre
  * Runs a scenario to its end. A deployment or a defined cluster gets the built-in failover test.
  * @throws InputError if the scenario exceeds a limit of docs/reference/limits.md.
  */
-export function simulate(
-  target: ClusterTarget,
-  seed: number,
-  mode?: SimulationMode,
-  watch?: Parameters<typeof simulatePrepared>[3],
-): Required<RunResult> {
+export function simulate(target: ClusterTarget, seed: number): SimulationResult {
   const prepared = readArguments('simulate', target, seed);
-  const run = simulatePrepared(prepared, seed, mode, watch);
+  const run = simulatePrepared(prepared, seed);
   // Most callers read only the document, and the evidence takes further runs.
   const knownFailures = lazy(() =>
     knownFailuresOfRun('simulate', { prepared, run }, runVerdictOf(runChecksOf(run.document, run.tests), [])),
@@ -49,9 +51,10 @@ export function simulate(
   };
 }
 
-export class Simulation extends CoreSimulation {
-  constructor(target: ClusterTarget, seed: number, mode?: SimulationMode) {
-    super(readArguments('Simulation', target, seed), seed, mode);
+/** Users know it as `Simulation`. */
+export class TargetSimulation extends Simulation {
+  constructor(target: ClusterTarget, seed: number) {
+    super(readArguments('Simulation', target, seed), seed);
   }
 
   /**

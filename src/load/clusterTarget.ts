@@ -25,7 +25,7 @@ export function isPath(value: unknown): value is string | URL {
   return typeof value === 'string' || (isRecord(value) && 'href' in value);
 }
 
-export function isDeploymentObject(value: unknown): value is Deployment {
+function isDeploymentObject(value: unknown): value is Deployment {
   return isRecord(value) && Array.isArray(value.redis);
 }
 

@@ -6,7 +6,7 @@ import { currentSurface } from './surface.ts';
 
 const FILE = new URL('fixtures/surface.txt', import.meta.url);
 
-test('every export, member, flag, key, name and exit status of a release is still offered', async () => {
+test('every flag, key, name and exit status of a release is still offered', async () => {
   const released = [...readFileSync(FILE, 'utf8').matchAll(/^(.+?): (.*)$/gm)].flatMap(([, group, names]) =>
     names.split(' ').map((name) => `${group}: ${name}`),
   );

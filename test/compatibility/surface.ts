@@ -1,10 +1,8 @@
-/** Lists the names that users' programs, scripts and files can depend on. */
+/** Lists the names that users' scripts and files can depend on. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
-import ts from 'typescript';
 import { parse } from 'yaml';
-import manifest from '../../package.json' with { type: 'json' };
 import { catalogue } from '../../properties/index.ts';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { FAULT_BY_WORD } from '../../src/domain/scenario/faultTable.ts';
@@ -14,41 +12,6 @@ import { LINT_RULES } from '../../src/verdict/check/checkRules.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
-
-/** Each export of each entry point, and the members of the exported types, optional ones too. */
-function exportLines() {
-  const entries = Object.entries(manifest.exports).flatMap(([path, target]) =>
-    typeof target === 'string'
-      ? []
-      : {
-          name: manifest.name + path.slice(1),
-          file: resolve(target.default.replace(/dist\/(.*)js/, '$1ts')),
-        },
-  );
-  const { config } = ts.readConfigFile('tsconfig.json', ts.sys.readFile);
-  const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, '.');
-  const program = ts.createProgram(
-    entries.map(({ file }) => file),
-    options,
-  );
-  const checker = program.getTypeChecker();
-  const isOwnAndPublic = ({ name, declarations: [node] = [] }) =>
-    node !== undefined &&
-    !/^(?:#|__)/.test(name) &&
-    !node.getSourceFile().fileName.includes('/node_modules/') &&
-    !(ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier);
-  return entries.flatMap(({ name, file }) =>
-    checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file))).flatMap((each) => {
-      const symbol = each.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(each) : each;
-      const members =
-        symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol).getProperties() : [];
-      return [
-        [`exports of ${name}`, each.name],
-        ...members.filter(isOwnAndPublic).map((member) => [`members of ${name} ${each.name}`, member.name]),
-      ];
-    }),
-  );
-}
 
 function flagLines() {
   const program = new Command();
@@ -153,5 +116,5 @@ async function jsonLines() {
 
 /** Returns pairs of a group, such as `flags of run`, and a name in it. */
 export async function currentSurface() {
-  return [...exportLines(), ...flagLines(), ...nameLines(), ...(await jsonLines())];
+  return [...flagLines(), ...nameLines(), ...(await jsonLines())];
 }

@@ -9,7 +9,9 @@ import {
   Simulation,
   simulate,
 } from '../../src/index.ts';
-import { studyOf } from '../../src/study.ts';
+import { explore, studyOf } from '../../src/study.ts';
+import { forAllFaults, withCluster } from '../../src/testing.ts';
+import * as properties from '../../properties/index.ts';
 
 async function warningsOf(act) {
   const messages = [];
@@ -55,25 +57,61 @@ test.each([
 });
 
 test.each([
-  [() => prepare('example:basic', { chnage: {} }), 'did you mean change?'],
   [() => prepare('example:partition', { profile: ['a'] }), '--profile has no effect'],
-  [() => runOf('example:basic', { maxFault: 1 }), 'did you mean maxFaults?'],
-  [() => runOf('example:basic', { kinds: ['paus'] }), 'did you mean pause?'],
   [() => runOf('example:basic', { kinds: ['drain'] }), 'drain cannot happen'],
   [() => new Simulation('example:basic', 1).runTo(1e9), 'stops early'],
   [() => new Simulation('example:basic', 1).inject({ crash: 'redis-2', at: '1h' }), 'never happens'],
-])('request %# of a released function gets one warning', async (act, text) => {
+])('request %#, which is valid but has no effect, gets one warning', async (act, text) => {
   expect(await warningsOf(() => [act(), act()])).toEqual([expect.stringContaining(text)]);
 });
 
 test.each([
   [() => prepare('example:basic', { change: ['quorum'] }), 'change needs names with values'],
+  [() => prepare('example:basic', { chnage: {} }), 'did you mean change?'],
+  [() => prepare('example:basic', { asIfMended: true }), 'Unknown option'],
+  [() => runOf('example:basic', { kinds: ['paus'] }), 'did you mean pause?'],
+  [() => simulate('example:basic'), 'simulate: the seed'],
+  [() => simulate('example:basic', { seed: 1 }), 'simulate: the seed'],
+  [() => propertiesOf('example:basic', { maxFaults: 2 }), 'thresholds must be an array'],
   [() => runOf({}), 'runOf: the target'],
   [() => runOf('example:basic', { kinds: 'pause' }), 'kinds must be an array'],
   [() => clusterOf({ sentinels: 5 }), 'sentinels must be a range'],
   [() => studyOf('example:basic', { vary: { quorum: 2 } }), 'vary.quorum must be an array'],
   [() => violationOf(undefined, { prepared: prepare('example:basic'), seed: 1 }), 'defineProperty'],
 ])('request %# that cannot be served is named', (act, text) => expect(act).toThrow(text));
+
+const unknown = { noSuchOption: 1 };
+const TARGET = 'example:basic';
+
+test.each(
+  Object.entries({
+    defineCluster: () => defineCluster(unknown),
+    start: () => defineCluster().start(unknown),
+    waitFor: () => defineCluster().start().waitFor('+sdown', unknown),
+    prepare: () => prepare(TARGET, unknown),
+    loadDeployment: () => loadDeployment(TARGET, unknown),
+    ...Object.fromEntries(
+      ['runOf', 'phasedRunOf', 'faultsAround', 'protocolPropertiesOf'].map((name) => [name, () => properties[name](TARGET, unknown)]),
+    ),
+    ...Object.fromEntries(
+      ['clusterOf', 'phasedClusterOf', 'deploymentOf', 'defineProperty'].map((name) => [name, () => properties[name](unknown)]),
+    ),
+    propertiesOf: () => propertiesOf(TARGET, [], unknown),
+    assertProperty: () => properties.assertProperty(fc.property(fc.nat(), () => true), unknown),
+    assertAsyncProperty: () => properties.assertAsyncProperty(fc.asyncProperty(fc.nat(), async () => true), unknown),
+    studyOf: () => studyOf(TARGET, unknown),
+    explore: () => explore(studyOf(TARGET), unknown).next(),
+    withCluster: () => withCluster(unknown, () => {}),
+    forAllFaults: () => forAllFaults(unknown, () => {}),
+  }),
+)('%s throws for an unknown option', (_, act) =>
+  expect(async () => act()).rejects.toThrow(/^Unknown option of .* noSuchOption/),
+);
+
+test('a deployment object has the same checks as its path', () => {
+  const namesOf = (target) => propertiesOf(target).map(({ name }) => name);
+  expect(namesOf(loadDeployment(TARGET))).toEqual(namesOf(TARGET));
+});
 
 test('what is not checked is data, and one warning', async () => {
   const cluster = defineCluster({ settings: { maxclients: 50 } });

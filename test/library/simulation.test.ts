@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../src/library/simulation.ts';
+import { TargetSimulation as Simulation } from '../../src/library/simulation.ts';
 import { prepareTimeline } from '../support/simulateTimeline.ts';
 
 const newSimulation = () => new Simulation(prepareTimeline({ timeline: [], clients: [], durationS: 60 }), 1);

@@ -34,7 +34,7 @@ test('a threshold does not pass on a timeline that is cut short', () => {
 
 test('tests of applications learn what is not checked', async () => {
   expect(await withCluster(cluster, (each) => each.result().knownFailures)).toEqual(notChecked);
-  expect((await forAllFaults(cluster, { runs: 1, kinds: ['crash'] }, () => {})).knownFailures).toEqual(
+  expect((await forAllFaults(cluster, { numRuns: 1, kinds: ['crash'] }, () => {})).knownFailures).toEqual(
     notChecked,
   );
 });

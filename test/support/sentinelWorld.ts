@@ -7,6 +7,7 @@ import type { Range } from '../../models/random.ts';
 import { defaultRedisConfig } from '../../models/redis/config/config.ts';
 import { type RedisSpec, redisBehaviour } from '../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../models/sentinel/index.ts';
+import { DEFAULT_TRAITS } from '../../models/serverTraits.ts';
 import { type ConfLine, parseLines } from '../../src/domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../../src/domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../src/domain/deployment/config/sentinelConf.ts';
@@ -64,7 +65,7 @@ function sentinelSpec(lines: readonly string[], plan: HarnessPlan): SentinelSpec
     configFile: plan.configFile ?? 'writable',
     machine,
     literalTicks: plan.literalTicks ?? false,
-    saysPrimary: plan.saysPrimary ?? false,
+    traits: { ...DEFAULT_TRAITS, primaryNames: plan.saysPrimary ?? false },
   };
 }
 

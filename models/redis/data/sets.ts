@@ -7,7 +7,6 @@ import type { Database, DataCommand, DataCommands } from './database.ts';
 import { encodingOf } from './encoding.ts';
 import { fail } from './errors.ts';
 import { nonNegativeArg, positiveArg } from './numbers.ts';
-import { asSet } from './valueTypes.ts';
 
 const NO_MEMBERS: ReadonlySet<string> = new Set();
 
@@ -62,7 +61,7 @@ function combine(data: Database, operation: SetOperation, keys: readonly string[
       : [...first!].filter((member) =>
           others.every((other) => other.has(member) === (operation === 'inter')),
         );
-  return asSet({ type: 'set', members: new Set(members) });
+  return { type: 'set', members: new Set(members) };
 }
 
 function combination(operation: SetOperation): DataCommand {

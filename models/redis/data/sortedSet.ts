@@ -5,7 +5,7 @@ import type { SortedSet } from '../../values.ts';
 import { isAtLeast } from '../syntax/newerCommands.ts';
 import type { Database } from './database.ts';
 import { doubleText, firstIndexWhere, shortestDoubleText } from './numbers.ts';
-import { asSortedSet, CREATE } from './valueTypes.ts';
+import { CREATE } from './valueTypes.ts';
 
 export type ScoredMember = readonly [member: string, score: number];
 
@@ -50,7 +50,7 @@ export function sortedSetOf(entries: Iterable<ScoredMember>): SortedSet {
   const members = [...scores.keys()].sort(
     (one, other) => scores.get(one)! - scores.get(other)! || (one < other ? -1 : 1),
   );
-  return asSortedSet({ type: 'zset', scores, members });
+  return { type: 'zset', scores, members };
 }
 
 /** Redis 7.0 prints 17 digits. From 7.2 on it prints the shortest text that reads back as the same number. */

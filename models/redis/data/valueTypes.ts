@@ -1,6 +1,5 @@
 /** Creating, copying and classifying values of any type. */
 
-import { computedFields } from '../../computedFields.ts';
 import type { Hash, SortedSet, Stream, UnsortedSet, Value } from '../../values.ts';
 
 export interface ValueByType {
@@ -20,19 +19,11 @@ export function typeOf(value: Value): ValueType {
   return Array.isArray(value) ? 'list' : value.type;
 }
 
-export const asSet = computedFields<UnsortedSet, 'fields'>({
-  fields: ({ members }) => new Map([...members].map((member) => [member, ''])),
-});
-
-export const asSortedSet = computedFields<SortedSet, 'fields'>({
-  fields: ({ scores }) => new Map([...scores].map(([member, score]) => [member, String(score)])),
-});
-
 export const CREATE: { readonly [Type in ContainerType]: () => ValueByType[Type] } = {
   list: () => [],
   hash: () => ({ type: 'hash', fields: new Map() }),
-  set: () => asSet({ type: 'set', members: new Set() }),
-  zset: () => asSortedSet({ type: 'zset', scores: new Map(), members: [] }),
+  set: () => ({ type: 'set', members: new Set() }),
+  zset: () => ({ type: 'zset', scores: new Map(), members: [] }),
   stream: () => ({
     type: 'stream',
     entries: [],
@@ -64,9 +55,9 @@ export function copyOf(value: Value): Value {
         ...(value.expires && { expires: new Map(value.expires) }),
       };
     case 'set':
-      return asSet({ type: 'set', members: new Set(value.members) });
+      return { type: 'set', members: new Set(value.members) };
     case 'zset':
-      return asSortedSet({ type: 'zset', scores: new Map(value.scores), members: value.members.slice() });
+      return { type: 'zset', scores: new Map(value.scores), members: value.members.slice() };
     case 'stream': {
       const groups = [...value.groups].map(([name, group]) => {
         const pending = group.pending.map((entry) => ({ ...entry }));

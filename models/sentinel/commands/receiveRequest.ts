@@ -15,7 +15,7 @@ import { array, bulk, integer } from '../../replies.ts';
 import { requestWords } from '../../requestWords.ts';
 import { parseHello, processHello } from '../helloReception.ts';
 import { dropClient, subscribe, unsubscribe } from '../pubsub.ts';
-import type { Client, SentinelState } from '../state.ts';
+import type { SentinelClient, SentinelState } from '../state.ts';
 import { clientKill } from './clientKill.ts';
 import { sentinelInfo } from './infoText.ts';
 import { answerMasterDown } from './isMasterDown.ts';
@@ -32,8 +32,8 @@ const ONLY_HELLO = errorReply('ERR Only HELLO messages are accepted by Sentinel 
 const NO_REPLY = null;
 
 /** Registers a client that has connected. */
-export function acceptClient(state: SentinelState, host: Host, connection: ConnectionId): Client {
-  const client: Client = {
+export function acceptClient(state: SentinelState, host: Host, connection: ConnectionId): SentinelClient {
+  const client: SentinelClient = {
     connection,
     protocol: 2,
     name: '',
@@ -68,7 +68,12 @@ function role(state: SentinelState): Reply {
 }
 
 /** Executes a command that has no request kind of its own, from its raw words. */
-function executeFromWords(state: SentinelState, host: Host, client: Client, request: Request): Reply | null {
+function executeFromWords(
+  state: SentinelState,
+  host: Host,
+  client: SentinelClient,
+  request: Request,
+): Reply | null {
   const [name = '', ...rest] = requestWords(request);
   switch (name.toUpperCase()) {
     case 'UNSUBSCRIBE':
@@ -87,7 +92,7 @@ function refuseTooNew({ traits }: SentinelState, request: Request): Reply | null
 }
 
 /** Carries a request out; null when no reply is left to send. */
-function execute(state: SentinelState, host: Host, client: Client, request: Request): Reply | null {
+function execute(state: SentinelState, host: Host, client: SentinelClient, request: Request): Reply | null {
   switch (request.kind) {
     case 'PUBLISH':
       return publish(state, host, request.channel, request.payload);
@@ -132,7 +137,7 @@ function subscribedMaySend(request: Request): boolean {
 }
 
 /** The error that stops a request before it is executed, or null. Unknown commands come before authentication. */
-function refuse(state: SentinelState, client: Client, request: Request): Reply | null {
+function refuse(state: SentinelState, client: SentinelClient, request: Request): Reply | null {
   if (!client.authenticated && !needsNoAuth(state) && !isLogin(request)) {
     return isKnown(request) ? NOT_AUTHENTICATED : unknownCommand(request);
   }

@@ -17,13 +17,13 @@ import { isAtLeast } from '../../redis/syntax/newerCommands.ts';
 import { nameNewerOption } from '../../redis/syntax/newerOptions.ts';
 import { SYNTAX, wrongArity } from '../../replies.ts';
 import { dropClient } from '../pubsub.ts';
-import type { Client, SentinelState } from '../state.ts';
+import type { SentinelClient, SentinelState } from '../state.ts';
 import { SENTINEL_COMMANDS } from './names.ts';
 import { hasSubcommand } from './sentinel.ts';
 
 const SECOND_US = 1_000_000;
 
-function listEntryOf({ port }: SentinelState, host: Host, client: Client): ClientListEntry {
+function listEntryOf({ port }: SentinelState, host: Host, client: SentinelClient): ClientListEntry {
   return {
     ...client,
     ip: host.peerAddress(client.connection),
@@ -85,7 +85,7 @@ function run(endpoint: AclEndpoint, name: string, args: readonly string[]): Repl
 export function wordsReply(
   state: SentinelState,
   host: Host,
-  caller: Client,
+  caller: SentinelClient,
   [name = '', ...args]: readonly string[],
 ): Reply | null {
   const tooNew = refuseByVersion([name, ...args], state.traits);

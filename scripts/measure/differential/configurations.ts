@@ -11,7 +11,7 @@ import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
 import { parseScenario, prepare } from '../../../src/library/load.ts';
-import { Simulation } from '../../../src/library/simulation.ts';
+import { TargetSimulation as Simulation } from '../../../src/library/simulation.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { finalViews as simulatedViews } from '../../../src/simulation/run/nodeViews.ts';
 import { isInputError } from '../../../src/util/parsing/diagnostic.ts';

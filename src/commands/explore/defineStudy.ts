@@ -7,10 +7,10 @@ import {
   aScalar,
   aString,
   aWholeNumber,
+  checkOptions,
   listOf,
   type OptionChecks,
   recordOf,
-  withLenientOptions,
 } from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
@@ -72,12 +72,11 @@ const listed = (values: unknown) =>
  */
 export function studyOf(target: Targets, options?: StudyOptions & { readonly fault?: never }): Study;
 export function studyOf(target: Targets, options: FaultStudyOptions): FaultStudy;
-/** `Parameters` and `ReturnType` see only the last signature. */
-export function studyOf(target: Targets, options?: StudyOptions): Study;
 export function studyOf(target: Targets, options: AnyOptions = {}): Study | FaultStudy {
   const sources = [target].flat().map(sourceOf);
   if (sources.length === 0) throw new TypeError('studyOf: the list of targets is empty.');
-  return withLenientOptions('studyOf', options, OPTIONS, () => defineStudy(sources, options));
+  checkOptions('studyOf', options, OPTIONS);
+  return defineStudy(sources, options);
 }
 
 function sourceOf(target: ClusterTarget): DeploymentSource {

@@ -4,25 +4,15 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { hasDerivedDuration, minDurationUs } from '../../domain/scenario/timeSpans.ts';
-import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import type { Cluster, SimulationMode } from './cluster.ts';
-import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
+import type { MasterVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyRunResult.ts';
 import { Simulation } from './simulation.ts';
 
 export interface RunResult {
   readonly document: RunDocument;
-  /**
-   * The verdict on this run's expectations and test steps; null if it has neither. `WARN` if they hold, but a
-   * failure is known. The library's `simulate` always sets it.
-   */
-  readonly verdict?: Verdict | null;
-  /** What stands against a PASS. The library's `simulate` always sets it. */
-  readonly knownFailures?: readonly KnownFailure[];
   /** The verdicts of the built-in failover test, one per master. Empty if the test did not run. */
   readonly tests: readonly MasterVerdict[];
-  /** The steps of the first entry of `tests`. Empty if the test did not run. */
-  readonly steps: readonly StepVerdict[];
   /** The total simulated time, including start-up and settling. */
   readonly simulatedMs: number;
   /** The number of events that the engine handled. */
@@ -49,8 +39,7 @@ export function simulateLazily(
   const document = simulation.said;
   const { world } = simulation.cluster;
   const tests = simulation.test?.verdicts(document) ?? [];
-  const steps = tests[0]?.steps ?? [];
-  return { document, tests, steps, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
+  return { document, tests, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Checks the arguments of the library's functions, which JavaScript callers can get wrong in any way. */
 import { describeInvalidDuration, parseDuration } from '../text/durations.ts';
 import { escapeLine } from '../text/escapes.ts';
-import { isInputError } from './diagnostic.ts';
 import { typoSuggestion } from './typoSuggestion.ts';
 
 /** Text such as `250ms`, `30s`, `1m30s` or `8 seconds`, or a number of milliseconds. */
@@ -105,38 +104,6 @@ export function warnOnce(text: string): void {
   if (warnings.has(text)) return;
   warnings.add(text);
   process.emitWarning(escapeLine(text), 'SimulationWarning');
-}
-
-/**
- * For the functions that earlier releases did not validate: a mistake is a warning if `act` can go on, and
- * otherwise replaces the internal error that it causes.
- */
-export function withLenientOptions<Value>(
-  caller: string,
-  options: unknown,
-  checks: Readonly<Record<string, ValueCheck>>,
-  act: () => Value,
-): Value {
-  const singleOptions = isRecord(options)
-    ? Object.entries(options).map(([key, value]) => ({ [key]: value }))
-    : [options];
-  const mistakes = singleOptions.flatMap((option) => {
-    try {
-      checkOptions(caller, option, checks);
-      return [];
-    } catch (error) {
-      return (error as Error).message;
-    }
-  });
-  try {
-    const value = act();
-    for (const mistake of mistakes) warnOnce(mistake);
-    return value;
-  } catch (cause) {
-    throw mistakes.length === 0 || isInputError(cause)
-      ? cause
-      : new TypeError(mistakes.join('\n'), { cause });
-  }
 }
 
 /** A bare number is milliseconds. Below `minMs`, it was surely meant as seconds. */

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import { sendToSubscriber } from '../../../models/redis/subscriberOutput.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 
 const PAYLOAD = 'x'.repeat(100_000);
@@ -59,15 +57,4 @@ describe('the output buffer limit of subscribers (R-OBUF-2)', () => {
     lab.run(0.01);
     expect([subscriber.closed, subscriber.heard.length]).toEqual([true, 1]);
   });
-});
-
-test('a host without outputFlow gets the messages for subscribers', () => {
-  const [sent, message] = [[], { kind: 'message', channel: 'news', payload: 'a' }];
-  sendToSubscriber(
-    { config: defaultRedisConfig(), batch: null },
-    { send: (_, each) => sent.push(each) },
-    1,
-    message,
-  );
-  expect(sent).toEqual([message]);
 });

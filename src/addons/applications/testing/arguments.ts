@@ -14,7 +14,7 @@ import {
 } from '../../../util/parsing/options.ts';
 
 /** Text with a unit, such as `250ms`, `30s` or `2m`, or a number of milliseconds. */
-export type Duration = string | number;
+export type TestDuration = string | number;
 
 const DEFAULT_CLUSTER = `
 name: default cluster
@@ -43,7 +43,7 @@ export interface ClusterOptions {
   /** Entries that are injected before the body starts. */
   readonly timeline?: readonly InjectedEntry[];
   /** The test fails at this virtual time. Default: 20 minutes after the last timeline entry or long sleep. */
-  readonly timeLimit?: Duration;
+  readonly timeLimit?: TestDuration;
   /** Commands that the model lacks, and that only get an error reply. Any other such command fails the test. */
   readonly allowUnsimulated?: readonly string[];
 }

@@ -22,7 +22,7 @@ import {
   type OptionChecks,
   oneOf,
 } from '../../../util/parsing/options.ts';
-import type { ClusterOptions, Duration } from './arguments.ts';
+import type { ClusterOptions, TestDuration } from './arguments.ts';
 import { readCall, SHARED_OPTIONS } from './arguments.ts';
 import {
   ALL_KINDS,
@@ -41,8 +41,6 @@ export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' 
   readonly seed?: number;
   /** Default: 50. */
   readonly numRuns?: number;
-  /** The earlier name of `numRuns`. */
-  readonly runs?: number;
   /** At least one run must reach each of these before the body ends. Until then, further runs are drawn. */
   readonly mustReach?: readonly Situation[];
   /** No further run is drawn beyond this number. Default: `numRuns` + 200. */
@@ -52,9 +50,9 @@ export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' 
   /** Default: crashes, pauses, partitions, hosts down and planned failovers; on Kubernetes also the faults of pods. */
   readonly kinds?: readonly (ApplicationFaultKind | FaultGroup)[];
   /** No fault begins earlier. Default: the start of the body. */
-  readonly from?: Duration;
+  readonly from?: TestDuration;
   /** No fault begins later. Default: the time that the body takes without faults. */
-  readonly until?: Duration;
+  readonly until?: TestDuration;
   /** The folder for the failed run. Default: `found`. */
   readonly out?: string;
 }
@@ -70,7 +68,6 @@ export interface FaultsResult {
 const OPTIONS: OptionChecks<FaultOptions> = {
   ...SHARED_OPTIONS,
   numRuns: aWholeNumber(1),
-  runs: aWholeNumber(1),
   mustReach: listOf(oneOf('situation', SITUATION_NAMES)),
   maxRuns: aWholeNumber(1),
   maxFaults: aWholeNumber(1),
@@ -91,10 +88,7 @@ async function attempt(prepared: PreparedRun, replay: Replay, body: Body<unknown
 }
 
 function readOptions(options: FaultOptions, { scenario }: PreparedRun) {
-  const { seed = 1, maxFaults = 3, kinds, from = 0, until, out = 'found' } = options;
-  const numRuns = options.numRuns ?? options.runs ?? 50;
-  if (numRuns !== (options.runs ?? numRuns))
-    throw new TypeError('forAllFaults: runs is the earlier name of numRuns. Give only numRuns.');
+  const { seed = 1, numRuns = 50, maxFaults = 3, kinds, from = 0, until, out = 'found' } = options;
   const fromMs = Math.floor(durationUs(from, 'from') / 1000);
   const untilMs = until === undefined ? null : Math.floor(durationUs(until, 'until') / 1000);
   if (untilMs !== null && untilMs < fromMs) throw new TypeError('The option until is earlier than from.');

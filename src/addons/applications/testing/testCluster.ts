@@ -6,24 +6,27 @@ import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../../../domain/scenario/operations.ts';
 import { type ClusterEvent, readSubscription } from '../../../library/clusterEvents.ts';
-import type { ClusterRun, WaitForOptions } from '../../../library/clusterRun.ts';
+import type { ConfiguredClusterRun, WaitForOptions } from '../../../library/clusterRun.ts';
 import type { RunEntry } from '../../../library/runEntry.ts';
+import type { RunSummary } from '../../../library/runSummary.ts';
 import { RunView } from '../../../library/runView.ts';
 import { injectEntry } from '../../../simulation/run/injectEntry.ts';
 import { durationUs } from '../../../util/parsing/options.ts';
 import { processWide } from '../../../util/processWide.ts';
 import { toMs } from '../../../util/time.ts';
-import type { Duration } from './arguments.ts';
+import type { TestDuration } from './arguments.ts';
 import { type Endpoint, type MasterSettings, masterSettings, nodeEndpoints } from './connectionSettings.ts';
 import { isOutside, runInContext, type SimulatedContext, simulatedContext } from './runtime/context.ts';
 import { SimulationError } from './runtime/simulationError.ts';
 import type { ApplicationTestRun } from './runtime/testRun.ts';
-import { type CompleteTestResult, type TestResult, testResultOf } from './testResult.ts';
+import { type TestResult, testResultOf } from './testResult.ts';
 import { testSummaryOf } from './testSummary.ts';
 import { subscribe, type WaitOptions, waitForEvent } from './waitForEvent.ts';
 
 /** The settings at the top level are those of the first master. */
-export interface TestCluster extends MasterSettings {
+export interface TestCluster
+  extends MasterSettings,
+    Pick<ConfiguredClusterRun, 'server' | 'sentinel' | 'on'> {
   /** The settings for each monitored master, by its name. */
   readonly masters: Readonly<Record<string, MasterSettings>>;
   /** The address of each server and Sentinel, for a direct connection. */
@@ -34,9 +37,13 @@ export interface TestCluster extends MasterSettings {
   /** The node that most Sentinels report as the master now. Default: of the first master name. */
   currentMaster(masterName?: string): string | null;
   /** Adds a fault or any other timeline entry. */
-  inject(entry: InjectedEntry | OperationName): void;
-  sleep(duration: Duration): Promise<void>;
+  inject(entry: RunEntry | InjectedEntry | OperationName): void;
+  sleep(duration: TestDuration): Promise<void>;
   /** Resolves with the next event of this name, such as `+switch-master`. */
+  waitFor<Name extends EventName>(
+    event: Name | readonly Name[],
+    options?: WaitOptions & Pick<WaitForOptions<Name>, 'where'>,
+  ): Promise<RunEvent & ClusterEvent<Name>>;
   waitFor(event: EventName | (string & {}) | readonly EventName[], options?: WaitOptions): Promise<RunEvent>;
   /**
    * Calls `code` on the host `name`, which timeline entries can then target. A new name is a new host; the name of
@@ -47,32 +54,10 @@ export interface TestCluster extends MasterSettings {
   load<Module>(importer: () => Module): Promise<Awaited<Module>>;
   /** Stops the virtual clock while `work` runs with real timers and sockets. */
   outside<Value>(work: () => Value): Promise<Awaited<Value>>;
+  /** The figures of the body's writes. */
+  summary(): RunSummary;
   /** The run result up to now. */
   result(): TestResult;
-}
-
-/** `Event`, unless it is assigned to a variable or list whose type `Target` comes from another event. */
-type AssignableTo<Target, Event> = RunEvent extends Target
-  ? Event
-  : [Event] extends [Target]
-    ? NoInfer<Event>
-    : Target;
-
-/** A `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */
-export interface TestClusterRun
-  extends TestCluster,
-    Pick<ClusterRun, 'summary' | 'server' | 'sentinel' | 'on'> {
-  inject(entry: RunEntry | InjectedEntry | OperationName): void;
-  waitFor<Name extends EventName, Target extends RunEvent = RunEvent>(
-    event: Name | readonly Name[],
-    options?: WaitOptions & Pick<WaitForOptions<Name>, 'where'>,
-  ): Promise<AssignableTo<Target, RunEvent & ClusterEvent<Name>>>;
-  waitFor(...args: Parameters<TestCluster['waitFor']>): Promise<RunEvent>;
-}
-
-/** What a body receives: a `TestClusterRun` in which the members that later releases have added are required. */
-export interface ConfiguredTestCluster extends TestClusterRun {
-  result(): CompleteTestResult;
 }
 
 export const SPARE_HOSTS = 16;
@@ -121,7 +106,7 @@ async function load<Module>(run: ApplicationTestRun, importer: () => Module): Pr
   return module;
 }
 
-export function createTestCluster(run: ApplicationTestRun, home: SimulatedContext): ConfiguredTestCluster {
+export function createTestCluster(run: ApplicationTestRun, home: SimulatedContext): TestCluster {
   const { simulation } = run;
   const { cluster } = simulation;
   const view = new RunView(cluster, simulation.zeroUs);

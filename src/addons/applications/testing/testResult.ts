@@ -21,8 +21,8 @@ export interface ApplicationWrites {
 export interface TestResult extends RunDocument {
   /** One entry for each host that opened a connection. */
   readonly apps: readonly ApplicationWrites[];
-  /** What is not checked: parts of the input, and scripts that the run could not simulate. Always set. */
-  readonly knownFailures?: readonly KnownFailure[];
+  /** What is not checked: parts of the input, and scripts that the run could not simulate. */
+  readonly knownFailures: readonly KnownFailure[];
   /** Every connection that the code under test opened, in order. */
   readonly connections: readonly Readonly<ApplicationConnection>[];
 }
@@ -34,9 +34,7 @@ export function lostWritesByHost(
   return new Map([...writes.acknowledged].map(([name, acked]) => [name, writes.lostAmong(acked, document)]));
 }
 
-export type CompleteTestResult = TestResult & Required<Pick<TestResult, 'knownFailures'>>;
-
-export function testResultOf(run: RunningTest & { readonly isPartOfSearch?: boolean }): CompleteTestResult {
+export function testResultOf(run: RunningTest & { readonly isPartOfSearch?: boolean }): TestResult {
   const document = run.simulation.document();
   const apps = [...lostWritesByHost(run, document)].map(([name, lost]) => ({
     name,

@@ -64,7 +64,7 @@ function clientOn(host: string, run: RunningTest, document: RunDocument): RunCli
   };
 }
 
-export function testSummaryOf(run: RunningTest): Required<RunSummary> {
+export function testSummaryOf(run: RunningTest): RunSummary {
   const document = run.simulation.document();
   const hosts = new Set(run.connections.map(({ record }) => record.host));
   const clients = [...hosts].flatMap((host) => clientOn(host, run, document));

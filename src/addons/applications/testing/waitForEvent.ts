@@ -13,7 +13,7 @@ import { nodeNamingOf } from '../../../simulation/run/lazyRunResult.ts';
 import { durationUs } from '../../../util/parsing/options.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import { maskKnownPasswords, rememberPasswords } from '../../../util/text/knownPasswords.ts';
-import type { Duration } from './arguments.ts';
+import type { TestDuration } from './arguments.ts';
 import { literal } from './faults/literal.ts';
 import { explainCluster } from './faults/runAccount.ts';
 import { SimulationError } from './runtime/simulationError.ts';
@@ -25,7 +25,7 @@ export interface WaitOptions {
   /** Only an event whose message starts with this, such as the name of a master for `+switch-master`. */
   readonly message?: string;
   /** Default: until the cluster has had time for several failover attempts after the last timeline entry. */
-  readonly within?: Duration;
+  readonly within?: TestDuration;
 }
 
 function defaultDeadlineUs({ simulation, timeLimit }: ApplicationTestRun, calledUs: number): number {

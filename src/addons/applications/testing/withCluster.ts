@@ -19,15 +19,9 @@ import { simulatedContext } from './runtime/context.ts';
 import { failOnModelGaps } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
 import { ApplicationTestRun, type BodyOutcome } from './runtime/testRun.ts';
-import {
-  type ConfiguredTestCluster,
-  contextOn,
-  createTestCluster,
-  inject,
-  SPARE_HOSTS,
-} from './testCluster.ts';
+import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestCluster } from './testCluster.ts';
 
-export type Body<Value> = (cluster: ConfiguredTestCluster) => Value;
+export type Body<Value> = (cluster: TestCluster) => Value;
 
 /** The host of the body. */
 export const HOME_HOST = 'app';

@@ -31,7 +31,7 @@ export interface Variant {
   readonly origin?: Pick<Configuration, 'source' | 'settings'>;
 }
 
-export interface StudyRequirement extends Requirement {
+export interface ParsedStudyRequirement extends Requirement {
   /** True if the limit applies to a whole year, false if it applies to one master crash. */
   readonly isYearly: boolean;
 }
@@ -50,7 +50,7 @@ export interface Study {
   /** Why the timelines cannot run, as a sentence. */
   readonly timelineError?: string;
   readonly faults: readonly YearlyFault[];
-  readonly requirements: readonly StudyRequirement[];
+  readonly requirements: readonly ParsedStudyRequirement[];
   /** The thresholds that name a fault. Only the `test` of a leading variant checks them. */
   readonly testThresholds?: readonly string[];
   /** Set if a search has already chosen and tested the first variant. The year then only adds its figures. */

@@ -7,13 +7,13 @@ import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts
 import { parseRequirement, requireOption } from '../../../experiment/requirements/parseRequirement.ts';
 import { readRequirements } from '../../../experiment/requirements/requirements.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
-import type { StudyRequirement } from './studyDefinition.ts';
+import type { ParsedStudyRequirement } from './studyDefinition.ts';
 
 /** True for a threshold that brings its own faults, which a year lacks. */
 export const needsTest = (text: string): boolean => parseRequirement(text)?.when !== undefined;
 
 /** Why a study cannot measure a requirement that `test` accepts. Null if it can. */
-function refusalOf({ expectation, isYearly }: StudyRequirement): string | null {
+function refusalOf({ expectation, isYearly }: ParsedStudyRequirement): string | null {
   if (limitOf(expectation) === null) return 'explore needs an upper threshold';
   const { study, label } = thresholdNamed(expectation.kind)!;
   if ((isYearly ? study.perYear : study.perCrash) !== null) return null;
@@ -27,7 +27,7 @@ function refusalOf({ expectation, isYearly }: StudyRequirement): string | null {
  * The suffix "a year", as in `false failovers atMost 2 a year`, makes a requirement yearly.
  * @throws InputError if a requirement is invalid.
  */
-export function requirementsOf(texts: readonly string[], { deployment }: Scenario): StudyRequirement[] {
+export function requirementsOf(texts: readonly string[], { deployment }: Scenario): ParsedStudyRequirement[] {
   const requirements = readRequirements([...new Set(texts)], deployment, [APP_CLIENT_NAME]).map((each) => ({
     isYearly: false,
     ...each,

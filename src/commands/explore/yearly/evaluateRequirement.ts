@@ -4,7 +4,7 @@ import { quantile, quantileBounds } from '../../../domain/metrics/quantile.ts';
 import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { MANUAL_RECOVERY_MS } from '../../../experiment/runner/faultMeasurement.ts';
-import type { StudyRequirement } from '../shared/studyDefinition.ts';
+import type { ParsedStudyRequirement } from '../shared/studyDefinition.ts';
 import type { Estimate, RequirementVerdict } from '../shared/studyResult.ts';
 import type { Metric, Sample } from './sample.ts';
 
@@ -29,7 +29,7 @@ function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerd
  * The value that the requirement limits, for each simulated master crash. A failover that never happened,
  * or an outage that only manual recovery ends, takes `Number.MAX_VALUE` ms.
  */
-function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
+function valuesOf({ expectation }: ParsedStudyRequirement, sample: Sample): readonly number[] {
   switch (thresholdNamed(expectation.kind)!.study.perCrash!) {
     case 'downtime':
       return sample.downtimes.map((ms) => (ms < MANUAL_RECOVERY_MS ? ms : Number.MAX_VALUE));
@@ -57,7 +57,7 @@ export function quantileEstimate(values: readonly number[], percent: number): Es
  * @param yearly estimates a yearly figure of the variant
  */
 export function evaluateStudyRequirement(
-  requirement: StudyRequirement,
+  requirement: ParsedStudyRequirement,
   crashSample: Sample | null,
   yearly: (metric: Metric) => Estimate,
 ): RequirementResult {

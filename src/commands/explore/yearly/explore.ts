@@ -11,10 +11,10 @@ import {
   anObject,
   aString,
   aWholeNumber,
+  checkOptions,
   expecting,
   isRecord,
   type OptionChecks,
-  withLenientOptions,
 } from '../../../util/parsing/options.ts';
 import { withGoalResult } from '../goal/goalYear.ts';
 import type { JobExecutor, JobResult } from '../jobs/jobs.ts';
@@ -104,12 +104,8 @@ export async function* explore(
     'the result of studyOf',
     (value) => isRecord(value) && ('variants' in value || 'configurations' in value),
   )(study, 'explore: the study');
-  const {
-    stop = NEVER_ABORTED,
-    progress,
-    workers,
-    folder = null,
-  } = withLenientOptions('explore', options, OPTIONS, () => ({ ...options }));
+  checkOptions('explore', options, OPTIONS);
+  const { stop = NEVER_ABORTED, progress, workers, folder = null } = options;
   let runs = 0;
   const runFaults = async (faultStudy: FaultStudy) =>
     (await import('../faults/runFaultStudy.ts')).runFaultStudy(faultStudy, {

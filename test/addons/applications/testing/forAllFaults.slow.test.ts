@@ -64,7 +64,7 @@ test('a fault is long enough for other seeds, and the report counts those that f
 
 test('a correct body passes every run, each with faults of its own', async () => {
   const timelines = new Set();
-  const result = await forAllFaults({ runs: 10, until: '2s' }, async (cluster) => {
+  const result = await forAllFaults({ numRuns: 10, until: '2s' }, async (cluster) => {
     await cluster.sleep('3s');
     timelines.add(JSON.stringify(cluster.result().actions));
   });
@@ -129,7 +129,7 @@ describe('a command that is not simulated', () => {
   test('fails the test by name, although the code swallows the error', () =>
     expect(withCluster(swallows)).rejects.toThrow('does not simulate PFADD'));
 
-  test('can be allowed', () => forAllFaults({ runs: 1, allowUnsimulated: ['pfadd'] }, swallows));
+  test('can be allowed', () => forAllFaults({ numRuns: 1, allowUnsimulated: ['pfadd'] }, swallows));
 
   test('is no counterexample, also if only a fault leads to it', async () => {
     const error = await forAllFaults({ kinds: ['kill-master'], until: 0 }, async (cluster) => {
@@ -152,7 +152,7 @@ test.each([
   [{ kinds: ['kil'] }, 'kill'],
   [{ kinds: [] }, 'empty'],
   [{ kinds: ['rollout'] }, 'it has no pods'],
-  [{ runs: 0 }, 'at least 1'],
+  [{ numRuns: 0 }, 'at least 1'],
   [{ from: '2s', until: '1s' }, 'earlier'],
 ])('the options %j are refused', (options, message) =>
   expect(forAllFaults(options, () => {})).rejects.toThrow(message),
