@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { withAsyncJudge } from '../../src/experiment/shrinking/asyncJudge.ts';
 import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
+import { mustBeAwaited } from '../../src/library/awaitedCalls.ts';
 import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
 import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
 import { collectRuns } from '../../src/library/startedRuns.ts';
@@ -39,14 +40,9 @@ function reportOn(drawn: DrawnFailure, property: fc.IAsyncProperty<unknown>): Pr
   return withAsyncJudge(judge, drawn.report);
 }
 
-/**
- * Checks an asynchronous property of fast-check 4 or 5, and saves the runs of `cluster.start` and `withCluster` of its
- * shrunk failure. Await the result: a test that ends earlier passes without it.
- * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
- */
-export async function assertAsyncProperty<Values>(
+async function assertAsync<Values>(
   property: FastCheckProperty<Values>,
-  options: AssertOptions = {},
+  options: AssertOptions,
 ): Promise<Evidence> {
   expecting('a result of fc.asyncProperty', isFastCheckProperty)(
     property,
@@ -69,4 +65,16 @@ export async function assertAsyncProperty<Values>(
   if (!details.failed) return predicateCheck.evidenceOf(details);
   const drawn = predicateCheck.drawnFailureOf(own, details);
   throw predicateCheck.errorOf(details, drawn && (await reportOn(drawn, own)));
+}
+
+/**
+ * Checks an asynchronous property of fast-check 4 or 5, and saves the runs of `cluster.start` and `withCluster` of its
+ * shrunk failure.
+ * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
+ */
+export function assertAsyncProperty<Values>(
+  property: FastCheckProperty<Values>,
+  options: AssertOptions = {},
+): Promise<Evidence> {
+  return mustBeAwaited('assertAsyncProperty', assertAsync(property, options));
 }

@@ -15,7 +15,7 @@ import { clusterOriginOf, printableRun, scenarioText } from '../experiment/arbit
 import { withTestClients } from '../experiment/faults/testClients.ts';
 import { explainRun } from '../explain/explain.ts';
 import { breakdownOf } from '../simulation/conditions/breakdown.ts';
-import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
+import { injectEntry } from '../simulation/run/injectEntry.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { judgeNextCrash } from '../simulation/run/nextCrash.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
@@ -35,6 +35,7 @@ import { formatMs } from '../util/text/format.ts';
 import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
+import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
 import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
@@ -117,13 +118,14 @@ export class ConfiguredClusterRun extends RunView {
       this.nowMs > 0
     )
       throw new RangeError('run.inject: at: time zero has passed. Leave it out to act now.');
-    injectEntry(
+    const action = injectEntry(
       this.#simulation,
       entry,
       `run.inject({ ${Object.keys(isRecord(entry) ? entry : {}).join(', ')} })`,
       undefined,
       (absent) => this.#restart(absent),
     );
+    markAsInjected(action);
   }
 
   advance(duration: Duration): void {
@@ -135,7 +137,7 @@ export class ConfiguredClusterRun extends RunView {
       this.#step(endUs);
       this.#unexamined.length = 0;
     }
-    warnOfRejectedCommands(this.#simulation);
+    assertCommandsAreSound(this.#simulation);
   }
 
   /** Calls `handler` for each such event from now on. It may inject faults. Returns a function that unsubscribes. */
@@ -190,11 +192,11 @@ export class ConfiguredClusterRun extends RunView {
         const atUs = Math.round(1000 * next.atMs);
         if (atUs > endUs) continue;
         while (simulation.nowUs < atUs) this.#step(atUs);
-        warnOfRejectedCommands(simulation);
+        assertCommandsAreSound(simulation);
         return next as ClusterEvent<Name>;
       }
     }
-    warnOfRejectedCommands(simulation);
+    assertCommandsAreSound(simulation);
     const calledMs = calledUs / 1000;
     const why = whyNoEvent(
       { names, node, message, calledMs },

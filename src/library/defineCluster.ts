@@ -32,6 +32,7 @@ import {
   aWholeNumber,
   checkOptions,
   expecting,
+  listOf,
   type OptionChecks,
   oneOf,
   recordOf,
@@ -49,10 +50,11 @@ import {
   serverSettingsOf,
   sharedSettingsOf,
 } from './configuredSettings.ts';
+import { withAllowed } from './withAllowed.ts';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 
-/** Each option but `nodes` changes a setting on all nodes. The defaults are those of `example:basic`. */
+/** Each option but `nodes` and `allow` changes a setting on all nodes. The defaults are those of `example:basic`. */
 export interface ClusterDefinition {
   /** The deployment to start from. The timeline and the expectations of a scenario are left out. */
   readonly from?: ClusterTarget;
@@ -86,6 +88,8 @@ export interface ClusterDefinition {
   readonly settings?: Settings;
   /** Directives of single nodes, which win over the other options: `{ 'redis-3': { 'replica-priority': 0 } }`. */
   readonly nodes?: Readonly<Record<string, Settings>>;
+  /** The ids of the known failures that you accept, as with `--set allow=ID`. */
+  readonly allow?: readonly string[];
 }
 
 /** What `defineCluster` returns. Its settings are those at the start: a command in a run does not change them. */
@@ -132,9 +136,10 @@ const OPTIONS: OptionChecks<ClusterDefinition> = {
   wait: aWholeNumber(0),
   settings: recordOf(aScalar),
   nodes: recordOf(recordOf(aScalar)),
+  allow: listOf(aString),
 };
 
-function changesOf({ from: _, nodes: __, settings, ...options }: ClusterDefinition): Change[] {
+function changesOf({ from: _, nodes: __, allow: ___, settings, ...options }: ClusterDefinition): Change[] {
   const named = Object.entries(options).flatMap(([option, value]) => {
     const name = SETTING_BY_OPTION.get(option)!;
     if (value == null) return [];
@@ -217,7 +222,7 @@ export function defineCluster(options: ClusterDefinition = {}): ConfiguredCluste
   const changes = changesOf(options);
   const uniform =
     options.from == null ? basicCluster(changes) : withoutTimeline(withChanges(options.from, changes));
-  const prepared = withNodeSettings(uniform, options.nodes ?? {});
+  const prepared = withAllowed(withNodeSettings(uniform, options.nodes ?? {}), options.allow);
   const { deployment } = prepared.scenario;
   warnIfMeantAsSeconds(options.downAfter, 'defineCluster: downAfter');
   warnIfMeantAsSeconds(options.failoverTimeout, 'defineCluster: failoverTimeout', 500);

@@ -23,7 +23,6 @@ import { expectationsOf, originOfTarget } from '../verdict/search/saveCounterexa
 import { type Check, titleOf } from '../verdict/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../verdict/search/sharedRuns.ts';
 import type { SyncProperty } from './fastCheckTypes.ts';
-import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
 export interface DeploymentProperty {
   readonly name: string;
@@ -41,6 +40,7 @@ export interface DeploymentProperty {
   readonly property: fc.IProperty<[ArbitraryRun]> & SyncProperty<[ArbitraryRun]>;
 }
 
+const NO_KNOWN_FAILURE = 'no-known-failure';
 const MAX_SEED = 1_000_000;
 /** fast-check's default. Up to this count, no run is added to those of `test`. */
 const DEFAULT_NUM_RUNS = 100;
@@ -115,7 +115,6 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
     const unfinished = suite.unfinishedPart();
     if (unfinished !== null && check.requirement && canBreakLater(check.requirement.expectation))
       throw new Error(`${check.name}: INCONCLUSIVE: the run ends ${unfinished}. Set a longer duration.`);
-    warnOfKnownFailures(suite.knownFailures());
   });
   let unnumberedRuns = 0;
   // An arbitrary does not learn the number of the run, so it could only draw faults at random.
@@ -135,10 +134,7 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
 }
 
 /** The routine operations have runs of their own, which are simulated once. */
-function restartPropertyOf(
-  { target, operations, knownFailures }: Suite,
-  name: string,
-): fc.IProperty<[ArbitraryRun]> {
+function restartPropertyOf({ target, operations }: Suite, name: string): fc.IProperty<[ArbitraryRun]> {
   const worstRun = fc.constant(null).map((): ArbitraryRun => {
     const failure = failedOperationsOf(operations())[0]?.failure;
     const { prepared, seed } = failure?.run ?? { prepared: target, seed: 1 };
@@ -152,11 +148,30 @@ function restartPropertyOf(
     const [failure] = gatherEvidence('propertiesOf', facts, [EVIDENCE.operations]);
     if (failure)
       throw new Error(`${name}: ${failure.required === 'failed' ? '' : 'INCONCLUSIVE: '}${failure.text}`);
-    warnOfKnownFailures(knownFailures());
   });
 }
 
-/** One property for each built-in pass/fail check and each threshold. */
+/** Fails where `test` says WARN. No single run shows that, so its argument is only the target. */
+function knownFailuresPropertyOf({ target, knownFailures }: Suite): fc.IProperty<[ArbitraryRun]> {
+  const run = {
+    prepared: { ...target },
+    seed: 1,
+    [fc.toStringMethod]: () => target.scenario.deployment.name,
+  };
+  return fc.property<[ArbitraryRun]>(fc.constant(run), () => {
+    const failures = knownFailures();
+    if (failures.length === 0) return;
+    const ids = [...new Set(failures.flatMap(({ allow }) => allow?.split(',') ?? []))];
+    const lines = [`${NO_KNOWN_FAILURE}: WARN`, ...failures.map(({ text }) => text)];
+    if (ids.length > 0)
+      lines.push(
+        `To accept this, give propertiesOf or defineCluster the option { allow: ${JSON.stringify(ids)} }.`,
+      );
+    throw new Error(lines.join('\n'));
+  });
+}
+
+/** One property for each built-in pass/fail check, one for the reasons of a WARN, and one for each threshold. */
 export function deploymentPropertiesOf(
   target: PreparedRun,
   required: readonly string[],
@@ -207,6 +222,12 @@ export function deploymentPropertiesOf(
     title: titleOf(check),
     property: propertyOf(suite, check),
   }));
+  properties.splice(listed.filter(({ requirement }) => !requirement).length, 0, {
+    name: NO_KNOWN_FAILURE,
+    statement: 'Nothing stands against a PASS that is not allowed.',
+    title: 'No other failure is known',
+    property: knownFailuresPropertyOf(suite),
+  });
   if (restarts !== undefined)
     properties.push({
       name: restarts,

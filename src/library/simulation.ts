@@ -8,7 +8,7 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { type ClusterTarget, loadTarget } from '../load/clusterTarget.ts';
-import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
+import { injectEntry } from '../simulation/run/injectEntry.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import { type RunResult, simulate as simulatePrepared } from '../simulation/run/simulate.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
@@ -16,6 +16,7 @@ import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
 import { knownFailuresOfRun } from '../verdict/runVerdict.ts';
+import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
 
 export interface SimulationResult extends RunResult {
   /** The verdict on this run's expectations and test steps. `WARN` if they hold, but a failure is known. */
@@ -63,7 +64,7 @@ export class TargetSimulation extends Simulation {
    * @throws InputError if the entry is invalid, and RangeError if its time has passed.
    */
   inject(entry: InjectedEntry | OperationName): void {
-    injectEntry(this, entry, 'simulation.inject');
+    markAsInjected(injectEntry(this, entry, 'simulation.inject'));
   }
 
   override runTo(atUs: number = this.endUs): void {
@@ -73,7 +74,7 @@ export class TargetSimulation extends Simulation {
     );
     if (Number.isFinite(atUs)) warnIfAfterEnd(atUs, this.endUs, 'simulation.runTo stops early');
     super.runTo(atUs);
-    warnOfRejectedCommands(this);
+    assertCommandsAreSound(this);
   }
 
   override add(entry: TimelineEntry): void {

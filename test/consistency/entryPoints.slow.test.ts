@@ -79,8 +79,8 @@ law(
     );
     const properties = propertiesOf(path, require);
     const throws = properties.toReversed().some(({ property }) => fc.check(property, { numRuns: 1 }).failed);
-    expect(throws, 'propertiesOf').toBe(['FAIL', 'INCONCLUSIVE'].includes(tested.verdict));
-    if (!throws) expect(codesOf(properties[0]), 'propertiesOf').toEqual(codesOf(tested));
+    expect(throws, 'propertiesOf').toBe(tested.verdict !== 'PASS');
+    if (tested.verdict === 'WARN') expect(codesOf(properties[0]), 'propertiesOf').toEqual(codesOf(tested));
 
     const isBroken = tested.summary.findings.some(
       ({ check, verdict }) => !check.requirement && verdict === 'falsified',
@@ -92,6 +92,21 @@ law(
     expect(simulate(path, 1).verdict, 'simulate').toBe(verdict);
     // A topology without expectations gets no verdict.
     if (tested.verdict === 'PASS' && verdict !== null) expect(verdict, 'run').toBe('PASS');
+  },
+);
+
+test.each(Object.keys(WARNINGS))(
+  'propertiesOf fails for %s, and passes like test once the ids of its message are allowed',
+  async (change) => {
+    const path = writeDeployment({ change, form: 'Compose', turn: 0, downAfterMs: 1000 });
+    const errorsOf = (allow) =>
+      propertiesOf(path, [], { allow }).flatMap(
+        ({ property }) => fc.check(property, { numRuns: 1 }).errorInstance ?? [],
+      );
+    const [{ message }] = errorsOf([]);
+    const allow = JSON.parse(/allow: (\[.*\])/.exec(message)[1]);
+    expect(errorsOf(allow)).toEqual([]);
+    expect((await judgeTest(prepare(path, { set: { allow: allow.join() } }), {})).verdict).toBe('PASS');
   },
 );
 

@@ -11,8 +11,7 @@ test.each([
   [/downAfter.*'7s'/, () => defineCluster({ downAfter: 7 })],
   [/quorum of mymaster \(9\)/, () => defineCluster({ quorum: 9 })],
   [/advance.*'45s'/, () => defineCluster().start().advance(45)],
-  [/redis-3 rejected the command CONFIG SET: ERR/, () => send('redis-3', 'CONFIG', 'SET', 'apendonly', 'no')],
-  [/unknown command 'AUHT'$/, () => send('redis-3', 'AUHT', 'a-password')],
+  [/redis-3 rejected the command SET: READONLY/, () => send('redis-3', 'SET', 'a', 'b')],
   [/^$/, () => send('redis-3', 'CONFIG', 'SET', 'appendonly', 'no')],
 ])('the warnings match %s', (warning, act) => {
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});

@@ -28,9 +28,9 @@ export async function verdictOfTest(path: string, flags: string[] = []) {
   };
 }
 
-/** The first error of the properties, or null. One run of fast-check answers for all runs of `test`. */
+/** The first error of the checks, or null. One run of fast-check answers for all runs of `test`. */
 export function errorOfProperties(path: string, failedCheck?: string): string | null {
-  const all = propertiesOf(path);
+  const all = propertiesOf(path).filter(({ name }) => name !== 'no-known-failure');
   // A property that passes takes all runs, so the one that should fail comes first.
   for (const { property } of new Set([all.find(({ name }) => name === failedCheck) ?? all[0], ...all])) {
     const { failed, errorInstance } = fc.check(property, { numRuns: 1 });

@@ -38,3 +38,16 @@ test('tests of applications learn what is not checked', async () => {
     notChecked,
   );
 });
+
+test('a known failure fails one property, whose message has the option that accepts it', () => {
+  const failing = (...args) =>
+    propertiesOf(...args)
+      .map(checkOnce)
+      .filter(({ failed }) => failed);
+  const [{ errorInstance }, ...others] = failing(cluster);
+  expect(others).toEqual([]);
+  const allow = JSON.parse(/allow: (\[.*\])/.exec(errorInstance.message)[1]);
+  expect(allow).toContain('not-checked/maxclients');
+  expect(failing(cluster, [], { allow })).toEqual([]);
+  expect(defineCluster({ from: cluster, allow }).knownFailures).toEqual([]);
+});

@@ -1,13 +1,12 @@
 /** Adds a timeline entry that a program passes to a running simulation. */
 
-import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import { changesMembership, isActionName } from '../../domain/scenario/actionTable.ts';
 import { completeEntry } from '../../domain/scenario/faultSyntax.ts';
 import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { isRecord, warnIfMeantAsSeconds, warnOnce } from '../../util/parsing/options.ts';
+import { isRecord, warnIfMeantAsSeconds } from '../../util/parsing/options.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatList, formatMs } from '../../util/text/format.ts';
 import { isPresent, resolveTarget } from './nodeRoles.ts';
@@ -25,12 +24,6 @@ function hasNoTargets(entry: unknown): boolean {
     (name === 'partition' && isEmpty(entry.from)) ||
     (Array.isArray(value) && value.some(isEmpty))
   );
-}
-
-/** A test would otherwise go on without the set-up that it relies on. */
-export function warnOfRejectedCommands({ timeline }: Simulation): void {
-  if (timeline.entries.some(({ verb }) => 'words' in verb))
-    rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
 }
 
 function absentWith({ prepared: { scenario } }: Simulation, entry: TimelineEntry): string[] {

@@ -176,9 +176,17 @@ export class Timeline {
 
   /** Returns the actions applied so far, for the run result, except the first `skipped`. */
   actions(skipped = 0): RunAction[] {
+    return this.#recordsOf(this.#applied.slice(skipped));
+  }
+
+  /** Like `actions`, for the chosen ones. */
+  actionsOf(isChosen: (verb: Action) => boolean): RunAction[] {
+    return this.#recordsOf(this.#applied.filter(({ verb }) => isChosen(verb)));
+  }
+
+  #recordsOf(actions: readonly AppliedAction[]): RunAction[] {
     const { zeroUs, cluster } = this.#context;
-    return this.#applied
-      .slice(skipped)
+    return actions
       .flatMap((applied) => toRunActions(applied, cluster.scenario.deployment))
       .sort((one, other) => one.atUs - other.atUs)
       .map(({ atUs, ...act }) => ({ t: toMs(atUs - zeroUs), ...act }));

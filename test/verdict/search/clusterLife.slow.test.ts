@@ -85,7 +85,12 @@ it('says how to allow the loss of data, and then does not check it', () => {
     'allow: [data-loss-on-restart]',
   );
   const allowed = propertiesOf(cluster({ ...cache, allow: ['data-loss-on-restart'] }));
-  expect(allowed.map(({ name }) => name)).toEqual(['takes-over', 'writes-go-on', 'comes-back']);
+  expect(allowed.map(({ name }) => name)).toEqual([
+    'takes-over',
+    'writes-go-on',
+    'comes-back',
+    'no-known-failure',
+  ]);
 });
 
 it('measures a threshold although the file has no client', () => {

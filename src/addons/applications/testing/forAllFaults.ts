@@ -214,9 +214,16 @@ export function forAllFaults(
 export function forAllFaults(...args: unknown[]): Promise<FaultsResult> {
   const started = startedRuns() ?? { openSearches: 0 };
   started.openSearches++;
-  const result = outsideSimulations(async () => {
-    const { prepared, options, body } = readCall<FaultOptions, Body<unknown>>('forAllFaults', args, OPTIONS);
-    return search(prepared, options, body);
+  return outsideSimulations('forAllFaults', async () => {
+    try {
+      const { prepared, options, body } = readCall<FaultOptions, Body<unknown>>(
+        'forAllFaults',
+        args,
+        OPTIONS,
+      );
+      return await search(prepared, options, body);
+    } finally {
+      started.openSearches--;
+    }
   });
-  return result.finally(() => started.openSearches--);
 }

@@ -5,8 +5,10 @@ import { groupsOf, NUMBERED_HOST } from '../../../domain/deployment/placement.ts
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../../../domain/scenario/operations.ts';
+import { mustBeAwaited } from '../../../library/awaitedCalls.ts';
 import { type ClusterEvent, readSubscription } from '../../../library/clusterEvents.ts';
 import type { ConfiguredClusterRun, WaitForOptions } from '../../../library/clusterRun.ts';
+import { markAsInjected } from '../../../library/injectedCommands.ts';
 import type { RunEntry } from '../../../library/runEntry.ts';
 import type { RunSummary } from '../../../library/runSummary.ts';
 import { RunView } from '../../../library/runView.ts';
@@ -79,8 +81,9 @@ export function contextOn(run: ApplicationTestRun, hostName: string): SimulatedC
   return { run, hostName, host };
 }
 
-export function inject(run: ApplicationTestRun, value: unknown, source: string): void {
+export function inject(run: ApplicationTestRun, value: unknown, source: string, isDrawn = false): void {
   const action = injectEntry(run.simulation, value, source, run.external.clientNames);
+  if (!isDrawn) markAsInjected(action);
   if (action !== null && 'words' in action) run.prepareFor(action.words[0] ?? '');
 }
 
@@ -122,7 +125,7 @@ export function createTestCluster(run: ApplicationTestRun, home: SimulatedContex
           `cluster.${name}() cannot be used inside cluster.outside(), which stops the clock.`,
         ),
       );
-    if (!run.isOver) return act();
+    if (!run.isOver) return mustBeAwaited(`cluster.${name}`, act(), run.unusedCalls);
     if (simulatedContext()?.run === run) return new Promise(() => {});
     return Promise.reject(
       new SimulationError(`cluster.${name}() was called after its simulation had ended.`),

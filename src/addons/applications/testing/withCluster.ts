@@ -1,11 +1,12 @@
 /** Runs a test's body against a simulated cluster, in virtual time. */
 
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { mustBeAwaited } from '../../../library/awaitedCalls.ts';
+import { faultyCommandText } from '../../../library/injectedCommands.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
 import { startedRuns } from '../../../library/startedRuns.ts';
 import { warnOfKnownFailures } from '../../../library/warnOfKnownFailures.ts';
 import type { ClusterTarget } from '../../../load/clusterTarget.ts';
-import { warnOfRejectedCommands } from '../../../simulation/run/injectEntry.ts';
 import { anObject, durationUs, listOf } from '../../../util/parsing/options.ts';
 import { ExternalSimulation } from '../external/externalSimulation.ts';
 import { type ClusterOptions, readCall, SHARED_OPTIONS } from './arguments.ts';
@@ -16,7 +17,7 @@ import { patchFetch } from './patches/fetch.ts';
 import { installPatches } from './patches/installPatches.ts';
 import { reserveEndpoints } from './patches/reservedEndpoints.ts';
 import { simulatedContext } from './runtime/context.ts';
-import { failOnModelGaps } from './runtime/modelGaps.ts';
+import { failOnModelGaps, isAllowedCommand, ModelGapError } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
 import { ApplicationTestRun, type BodyOutcome } from './runtime/testRun.ts';
 import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestCluster } from './testCluster.ts';
@@ -44,7 +45,7 @@ export async function runTest<Value>(
   );
   run.isPartOfSearch = isPartOfSearch;
   failOnModelGaps(run, allowUnsimulated ?? []);
-  for (const entry of timeline) inject(run, entry, 'timeline');
+  for (const entry of timeline) inject(run, entry, 'timeline', isPartOfSearch);
   const home = contextOn(run, HOME_HOST);
   const invented = inventedEndpoints(run.simulation.cluster, home.host);
   installPatches();
@@ -55,14 +56,15 @@ export async function runTest<Value>(
   const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
   for (const each of undo) each();
   warnOfKnownFailures(notCheckedIn(run.simulation, run.isPartOfSearch));
-  warnOfRejectedCommands(run.simulation);
-  return { run, outcome };
+  if ('error' in outcome && outcome.error instanceof ModelGapError) return { run, outcome };
+  const faulty = faultyCommandText(run.simulation, (name) => isAllowedCommand(allowUnsimulated ?? [], name));
+  return { run, outcome: faulty === null ? outcome : { error: new ModelGapError(faulty) } };
 }
 
 /** To a simulation, another one that its body starts is real work. */
-export function outsideSimulations<Value>(work: () => Promise<Value>): Promise<Value> {
+export function outsideSimulations<Value>(name: string, work: () => Promise<Value>): Promise<Value> {
   const run = simulatedContext()?.run;
-  return run === undefined ? work() : run.outside(work);
+  return mustBeAwaited(name, run === undefined ? work() : run.outside(work), run?.unusedCalls);
 }
 
 /**
@@ -80,7 +82,7 @@ export function withCluster<Value>(
   body: Body<Value>,
 ): Promise<Awaited<Value>>;
 export function withCluster(...args: unknown[]): Promise<unknown> {
-  return outsideSimulations(async () => {
+  return outsideSimulations('withCluster', async () => {
     const checks = { ...SHARED_OPTIONS, timeline: listOf(anObject) };
     const { prepared, options, body } = readCall<ClusterOptions, Body<unknown>>('withCluster', args, checks);
     const { outcome } = await runTest(prepared, options, body);

@@ -1,5 +1,7 @@
 /** A job executor that uses all cores of this machine. */
 import { Workers } from '../../../experiment/pool/workers.ts';
+import { mustBeAwaited } from '../../../library/awaitedCalls.ts';
+import { distFile } from '../../../util/distFile.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 import { runJob } from './runJob.ts';
 
@@ -12,7 +14,7 @@ export const createStudyTaskHandler = () => runJob;
  * @param inProcessMs how long jobs run in this process before workers start
  */
 export function createLocalExecutor(
-  worker: URL,
+  worker: URL = distFile('worker.js'),
   maxProcesses: number | null = null,
   inProcessMs = 0,
 ): JobExecutor {
@@ -26,6 +28,6 @@ export function createLocalExecutor(
   return {
     isLocal: true,
     play: (jobs, stop) => workers.results(jobs, stop),
-    close: async () => workers.close(),
+    close: () => mustBeAwaited('executor.close', Promise.resolve(workers.close())),
   };
 }

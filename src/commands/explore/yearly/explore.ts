@@ -4,6 +4,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { mustBeIterated } from '../../../library/awaitedCalls.ts';
 import { distFile } from '../../../util/distFile.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import {
@@ -96,7 +97,7 @@ function losesTooMuchInPartition(sampler: AdaptiveSampler, candidate: SampledVar
 export function explore(study: FaultStudy, options?: ExploreOptions): AsyncGenerator<FaultAnswer>;
 /** Yields an interim result after each batch of jobs, and the final result last. */
 export function explore(study: Study, options?: ExploreOptions): AsyncGenerator<Answer>;
-export async function* explore(
+export function explore(
   study: Study | FaultStudy,
   options: ExploreOptions = {},
 ): AsyncGenerator<Answer | FaultAnswer> {
@@ -105,6 +106,13 @@ export async function* explore(
     (value) => isRecord(value) && ('variants' in value || 'configurations' in value),
   )(study, 'explore: the study');
   checkOptions('explore', options, OPTIONS);
+  return mustBeIterated('explore', answersOf(study, options));
+}
+
+async function* answersOf(
+  study: Study | FaultStudy,
+  options: ExploreOptions,
+): AsyncGenerator<Answer | FaultAnswer> {
   const { stop = NEVER_ABORTED, progress, workers, folder = null } = options;
   let runs = 0;
   const runFaults = async (faultStudy: FaultStudy) =>
@@ -118,7 +126,7 @@ export async function* explore(
     yield await runFaults(study);
     return;
   }
-  const executor = options.player ?? createLocalExecutor(distFile('worker.js'));
+  const executor = options.player ?? createLocalExecutor();
   const sampler = new AdaptiveSampler(study);
   const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
   const isOver = () => stop.aborted || performance.now() >= deadline;

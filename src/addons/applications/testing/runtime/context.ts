@@ -1,7 +1,9 @@
 /** Tells which simulation, if any, the running code belongs to. The context follows promises, timers and sockets. */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Server, Socket } from 'node:net';
 import type { World } from '../../../../engine/world.ts';
+import type { UnusedCalls } from '../../../../library/awaitedCalls.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import { processWide } from '../../../../util/processWide.ts';
 import type { ExternalHost } from '../../external/externalHost.ts';
@@ -28,6 +30,7 @@ export interface OwnServers {
 
 /** One execution of a test's body, as the patches and sockets use it. */
 export interface RunningTest {
+  readonly unusedCalls: UnusedCalls;
   readonly external: ExternalSimulation;
   readonly simulation: Simulation;
   readonly world: World;

@@ -1,4 +1,6 @@
 /** Ends a test that needs something that the server model lacks. Its code could swallow the error reply, and pass. */
+import { allowsNotChecked } from '../../../../domain/deployment/allowedRules.ts';
+import { notCheckedItemOf } from '../../../../domain/runResult/actions/unsimulatedCommands.ts';
 import { formatMs } from '../../../../util/text/format.ts';
 import type { RunningTest } from './context.ts';
 import { SimulationError } from './simulationError.ts';
@@ -7,15 +9,15 @@ import { SimulationError } from './simulationError.ts';
 export class ModelGapError extends SimulationError {}
 
 /** `CLIENT` also stands for `CLIENT TRACKING`. */
-const covers = (allowed: string, name: string) =>
-  `${name} `.toUpperCase().startsWith(`${allowed} `.toUpperCase());
+export const isAllowedCommand = (allowed: readonly string[], name: string): boolean =>
+  allowed.some((each) => `${name} `.toUpperCase().startsWith(`${each} `.toUpperCase()));
 
 export function failOnModelGaps(run: RunningTest, allowed: readonly string[]): void {
-  if (allowed.some((name) => typeof name !== 'string'))
-    throw new TypeError("The option allowUnsimulated must list names, such as ['PFADD'].");
   const { simulation } = run;
+  const { deployment } = simulation.cluster.scenario;
   simulation.bus.on('announce', ({ event, message: name, node, atUs }) => {
-    if (event !== 'not-simulated' || allowed.some((each) => covers(each, name))) return;
+    if (event !== 'not-simulated' || isAllowedCommand(allowed, name)) return;
+    if (allowsNotChecked(deployment, notCheckedItemOf(name))) return;
     const error = new ModelGapError(
       `sentinelsim does not simulate ${name}, which ${node} was asked for at ${formatMs((atUs - simulation.zeroUs) / 1000)}. ` +
         'A real server would act differently, so this run proves nothing.\n' +

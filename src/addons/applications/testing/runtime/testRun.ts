@@ -2,6 +2,7 @@
 
 import { createStream, drawUint32, type RandomStream } from '../../../../../models/random.ts';
 import type { World } from '../../../../engine/world.ts';
+import type { UnusedCalls } from '../../../../library/awaitedCalls.ts';
 import { EventReader } from '../../../../library/clusterEvents.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
@@ -43,6 +44,7 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
   readonly connections: ConnectionLog[] = [];
   readonly openConnections = new Set<ConnectionLog>();
   readonly awaitedEvents = new Set<{ readonly text: string }>();
+  readonly unusedCalls: UnusedCalls = new Set();
   isOver = false;
   /** True under `forAllFaults`, which prints the timeline of a failed run itself. */
   isPartOfSearch = false;
@@ -74,11 +76,15 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
     return new Promise((resolve) => {
       this.#settle = resolve;
       this.#watch = new RealWorkWatch(this);
-      const finish = (outcome: BodyOutcome<Awaited<Value>>) => this.loop.queue(() => this.#end(outcome));
+      const finish = (value: Awaited<Value>) => {
+        const [forgotten] = this.unusedCalls;
+        this.#end(forgotten === undefined ? { value } : { error: forgotten });
+      };
       runInContext(context, async () => {
         try {
+          const value = await body();
           // Ends in a later turn, by when Node has reported the last unhandled rejections.
-          finish({ value: await body() });
+          this.loop.queue(() => finish(value));
         } catch (error) {
           this.fail(error);
         }
