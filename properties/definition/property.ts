@@ -15,7 +15,7 @@ export interface TimingObservation {
   readonly tightest: number;
 }
 
-export interface PropertyVerdict {
+export interface CheckerVerdict {
   /** Description of the violation. Null if the property holds. */
   readonly violation: string | null;
   /** When a protocol property was violated, in ms after time zero. */
@@ -47,7 +47,7 @@ export interface Checker {
   /** Called right after each timeline action. */
   acted?(nowUs: number): void;
   /** Called after the last event. The parts of `run` are computed lazily, on access. */
-  end(run: RunDocument): PropertyVerdict;
+  end(run: RunDocument): CheckerVerdict;
 }
 
 export interface Property {

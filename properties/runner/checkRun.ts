@@ -12,7 +12,7 @@ import type { RunResult } from '../../src/simulation/run/simulate.ts';
 import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';
 import { InterferenceTracker } from '../definition/interferenceTracker.ts';
-import type { CheckContext, Checker, Property, PropertyVerdict } from '../definition/property.ts';
+import type { CheckContext, Checker, CheckerVerdict, Property } from '../definition/property.ts';
 import { withNamedErrors } from './checkErrors.ts';
 import { createGuardedChecker } from './guardedChecker.ts';
 
@@ -25,7 +25,7 @@ const PROBE_INTERVAL_US = 1_000_000;
 
 export interface PropertyResult {
   readonly property: Property;
-  readonly verdict: PropertyVerdict;
+  readonly verdict: CheckerVerdict;
 }
 
 export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents'> {

@@ -4,13 +4,13 @@ import { bitsOf } from '../../models/random.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import { lazy } from '../../src/util/memoize.ts';
-import type { Property, PropertyVerdict } from '../definition/property.ts';
+import type { CheckerVerdict, Property } from '../definition/property.ts';
 import { evaluateRun } from './checkRun.ts';
 
 export interface PooledRun {
   /** The run, with the context that shrinking needs. */
   readonly drawn: fc.Value<ArbitraryRun>;
-  readonly verdicts: () => ReadonlyMap<Property, PropertyVerdict>;
+  readonly verdicts: () => ReadonlyMap<Property, CheckerVerdict>;
 }
 
 /** A property counts as not applicable if none of this many runs exercises it. */

@@ -3,14 +3,9 @@
  * stall,upgrade` runs 200 small studies of the example deployment, each with its own seed, and counts how
  * many intervals contain the mean of all studies. If no fault kinds are given, all are used.
  */
-import {
-  type Answer,
-  createLocalExecutor,
-  explore,
-  PRESETS,
-  studyOf,
-} from '../../src/study.ts';
+
 import type { YearFigure } from '../../src/experiment/runner/outcome.ts';
+import { type Answer, createLocalExecutor, explore, PRESETS, studyOf } from '../../src/study.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));

@@ -2,7 +2,7 @@
 
 import { EVENTS, type EventName } from '../../models/events.ts';
 import { defineProperty } from '../../properties/definition/defineProperty.ts';
-import type { CheckContext, Property, PropertyVerdict } from '../../properties/definition/property.ts';
+import type { CheckContext, CheckerVerdict, Property } from '../../properties/definition/property.ts';
 import { orViolation, withNamedErrors } from '../../properties/runner/checkErrors.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
@@ -50,7 +50,7 @@ function replayContextOf(prepared: PreparedRun, seed: number, lookAt: CheckConte
   };
 }
 
-function replayed(property: Property, prepared: PreparedRun, run: RunDocument): PropertyVerdict {
+function replayed(property: Property, prepared: PreparedRun, run: RunDocument): CheckerVerdict {
   const steps: { readonly atUs: number; act(): void }[] = [];
   const schedule = (atUs: number, act: () => void) => {
     if (atUs <= 1000 * run.durationMs)
@@ -88,11 +88,11 @@ export function replayCheck(
   property: Property,
   prepared: PreparedRun,
   run: RunDocument,
-): PropertyVerdict | null {
+): CheckerVerdict | null {
   if (property.arena !== 'always') return null;
   try {
     const verdict = orViolation(() => replayed(withNamedErrors(property), prepared, run));
-    return { witnessed: true, ...verdict } as PropertyVerdict;
+    return { witnessed: true, ...verdict } as CheckerVerdict;
   } catch (error) {
     if ((error as Error).cause instanceof StateAccessError) return null;
     throw error;

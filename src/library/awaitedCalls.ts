@@ -1,6 +1,9 @@
 /**
  * Makes a forgotten `await` an error, because the test would otherwise end first, and pass. Each asynchronous function
  * of the library returns its result through `mustBeAwaited` or `mustBeIterated`.
+ *
+ * A result that is kept in a variable may be awaited much later. So a call counts as forgotten only once its unused
+ * result has become garbage.
  */
 
 import timers from 'node:timers';
@@ -11,52 +14,59 @@ const { setImmediate, setTimeout } = timers;
 
 const FIRST_RECHECK_MS = 10;
 
-/** The calls whose result nobody has used yet, each as the error that reports it. */
-export type UnusedCalls = Set<Error>;
+interface UnusedCall {
+  readonly result: WeakRef<object>;
+  /** Created at the call, so that its stack leads there. */
+  readonly error: Error;
+}
 
-const callsWithoutOwner: UnusedCalls = new Set();
+export type UnusedCalls = Set<UnusedCall>;
 
-/**
- * No test runner tells us when a test ends, and a result that is kept in a variable may be awaited much later. Only
- * one that has become garbage is certain to be forgotten.
- */
-function throwOnceUnreachable(result: WeakRef<object>, call: Error, recheckMs: number): void {
-  if (!callsWithoutOwner.has(call)) return;
+/** The error for the first call whose result nobody can use any more. */
+export function forgottenCallAmong(calls: UnusedCalls): Error | undefined {
+  if (calls.size === 0) return undefined;
   collectGarbage();
-  if (result.deref() !== undefined) {
-    setTimeout(throwOnceUnreachable, recheckMs, result, call, 2 * recheckMs).unref();
-    return;
-  }
-  callsWithoutOwner.delete(call);
-  throw call;
+  return [...calls].find(({ result }) => result.deref() === undefined)?.error;
+}
+
+function throwOnceForgotten(calls: UnusedCalls, recheckMs: number): void {
+  const error = forgottenCallAmong(calls);
+  if (error !== undefined) throw error;
+  if (calls.size > 0) setTimeout(throwOnceForgotten, recheckMs, calls, 2 * recheckMs).unref();
+}
+
+/** No test runner tells us when a test ends, so these calls are checked in the next turn, and then ever more rarely. */
+function polledCalls(): UnusedCalls {
+  const calls: UnusedCalls = new Set();
+  setImmediate(throwOnceForgotten, calls, FIRST_RECHECK_MS);
+  return calls;
 }
 
 /** The first read of `result[member]` counts as its use. */
-function watch(result: object, member: string, call: Error, owner: UnusedCalls, onUse?: () => void): void {
-  owner.add(call);
+function watch(result: object, member: string, error: Error, calls: UnusedCalls, onUse?: () => void): void {
+  const call = { result: new WeakRef(result), error };
+  calls.add(call);
   Object.defineProperty(result, member, {
     configurable: true,
     get() {
       Reflect.deleteProperty(result, member);
-      owner.delete(call);
+      calls.delete(call);
       onUse?.();
       return Reflect.get(result, member);
     },
   });
-  if (owner === callsWithoutOwner)
-    setImmediate(throwOnceUnreachable, new WeakRef(result), call, FIRST_RECHECK_MS);
 }
 
 /**
  * Returns a promise with the outcome of `work`.
- * @param owner The calls of a body whose end is known, and which reports them then. Without it, the error is uncaught.
+ * @param calls Those of a body, whose owner checks them at its end. By default, the error is an uncaught exception.
  */
 export function mustBeAwaited<Value>(
   name: string,
   work: Promise<Value>,
-  owner: UnusedCalls = callsWithoutOwner,
+  calls: UnusedCalls = polledCalls(),
 ): Promise<Value> {
-  const call = new TypeError(
+  const error = new TypeError(
     `${name}() was not awaited, so the test goes on without it.\nFix: await or return ${name}(…).`,
   );
   // `work` must not refer to the result before its use, or that could never become garbage.
@@ -65,7 +75,7 @@ export function mustBeAwaited<Value>(
     follow = () => void work.then(resolve, reject);
   });
   // `await`, `then` and the functions of `Promise` all read `constructor`.
-  watch(result, 'constructor', call, owner, follow);
+  watch(result, 'constructor', error, calls, follow);
   return result;
 }
 
@@ -74,9 +84,9 @@ export function mustBeIterated<Results extends AsyncGenerator<unknown>>(
   name: string,
   results: Results,
 ): Results {
-  const call = new TypeError(
+  const error = new TypeError(
     `${name}() was not iterated, so it did nothing.\nFix: write for await (const result of ${name}(…)).`,
   );
-  watch(results, 'next', call, callsWithoutOwner);
+  watch(results, 'next', error, polledCalls());
   return results;
 }

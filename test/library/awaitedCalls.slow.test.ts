@@ -59,6 +59,12 @@ test.each(
 test('a result may be awaited later, or lose a race', async () => {
   const promoted = withCluster(async (cluster) => {
     const switched = cluster.waitFor('+switch-master');
+    const pacedLoop = async () => {
+      const pace = cluster.sleep('1s');
+      await cluster.sleep('1h');
+      await pace;
+    };
+    pacedLoop();
     cluster.inject({ crash: '@master' });
     await Promise.race([cluster.sleep('1s'), cluster.sleep('1h')]);
     return (await switched).to;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import * as properties from '../../properties/index.ts';
 import { clusterOf, evaluateRun, propertiesOf, runOf, violationOf } from '../../properties/index.ts';
 import {
   defineCluster,
@@ -11,7 +12,6 @@ import {
 } from '../../src/index.ts';
 import { explore, studyOf } from '../../src/study.ts';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
-import * as properties from '../../properties/index.ts';
 
 async function warningsOf(act) {
   const messages = [];
@@ -90,15 +90,25 @@ test.each(
     waitFor: () => defineCluster().start().waitFor('+sdown', unknown),
     prepare: () => prepare(TARGET, unknown),
     loadDeployment: () => loadDeployment(TARGET, unknown),
-    ...Object.fromEntries(
-      ['runOf', 'phasedRunOf', 'faultsAround', 'protocolPropertiesOf'].map((name) => [name, () => properties[name](TARGET, unknown)]),
-    ),
-    ...Object.fromEntries(
-      ['clusterOf', 'phasedClusterOf', 'deploymentOf', 'defineProperty'].map((name) => [name, () => properties[name](unknown)]),
-    ),
+    runOf: () => properties.runOf(TARGET, unknown),
+    phasedRunOf: () => properties.phasedRunOf(TARGET, unknown),
+    faultsAround: () => properties.faultsAround(TARGET, unknown),
+    protocolPropertiesOf: () => properties.protocolPropertiesOf(TARGET, unknown),
+    clusterOf: () => properties.clusterOf(unknown),
+    phasedClusterOf: () => properties.phasedClusterOf(unknown),
+    deploymentOf: () => properties.deploymentOf(unknown),
+    defineProperty: () => properties.defineProperty(unknown),
     propertiesOf: () => propertiesOf(TARGET, [], unknown),
-    assertProperty: () => properties.assertProperty(fc.property(fc.nat(), () => true), unknown),
-    assertAsyncProperty: () => properties.assertAsyncProperty(fc.asyncProperty(fc.nat(), async () => true), unknown),
+    assertProperty: () =>
+      properties.assertProperty(
+        fc.property(fc.nat(), () => true),
+        unknown,
+      ),
+    assertAsyncProperty: () =>
+      properties.assertAsyncProperty(
+        fc.asyncProperty(fc.nat(), async () => true),
+        unknown,
+      ),
     studyOf: () => studyOf(TARGET, unknown),
     explore: () => explore(studyOf(TARGET), unknown).next(),
     withCluster: () => withCluster(unknown, () => {}),

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { drawUint32 } from '../../models/random.ts';
 import type { RedisState } from '../../models/redis/index.ts';
 import type { SentinelState } from '../../models/sentinel/index.ts';
-import type { CheckContext, PropertyVerdict } from '../../properties/definition/property.ts';
+import type { CheckContext, CheckerVerdict } from '../../properties/definition/property.ts';
 import { CheckerSet } from '../../properties/runner/checkRun.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { readVerdicts } from '../../scripts/mutants/savedVerdicts.ts';
@@ -555,7 +555,7 @@ function evaluateMutant(
   name: string,
   { intercept, after = (run) => run, durationMs, scenario }: Mutant,
   seed: number,
-): PropertyVerdict {
+): CheckerVerdict {
   const property = catalogue.find((each) => each.name === name)!;
   const base = SCENARIOS[scenario ?? (NEED_A_CRASH.includes(name) ? 'dead-master' : 'isolated-master')];
   const durationUs = durationMs === undefined ? base.scenario.durationUs : durationMs * 1000;

@@ -15,7 +15,7 @@ import type { NextVersion } from './nextVersion.ts';
 import { isOperation } from './operations.ts';
 import type { THRESHOLDS, ThresholdName } from './thresholdTable.ts';
 
-export type { LinkConditions, NetworkOverride, NetworkPlan } from './networkConditions.ts';
+export type { LinkConditions, NetworkPlan } from './networkConditions.ts';
 export type { Role, Target } from './targets.ts';
 export type { Action };
 

@@ -2,7 +2,7 @@
 
 import { createStream, drawUint32, type RandomStream } from '../../../../../models/random.ts';
 import type { World } from '../../../../engine/world.ts';
-import type { UnusedCalls } from '../../../../library/awaitedCalls.ts';
+import { forgottenCallAmong, type UnusedCalls } from '../../../../library/awaitedCalls.ts';
 import { EventReader } from '../../../../library/clusterEvents.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
@@ -77,7 +77,7 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
       this.#settle = resolve;
       this.#watch = new RealWorkWatch(this);
       const finish = (value: Awaited<Value>) => {
-        const [forgotten] = this.unusedCalls;
+        const forgotten = forgottenCallAmong(this.unusedCalls);
         this.#end(forgotten === undefined ? { value } : { error: forgotten });
       };
       runInContext(context, async () => {
