@@ -28,7 +28,7 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
       'network.internal attachment.priority attachment.gw_priority',
     'an update of a swarm service is not among the faults': 'deploy.update_config deploy.rollback_config',
     'it only spreads containers, or chooses how their name resolves':
-      'deploy.placement.preferences deploy.placement.max_replicas_per_node deploy.endpoint_mode',
+      'deploy.placement.max_replicas_per_node deploy.endpoint_mode',
   },
   'not-checked': {
     'the kernel may kill the server at this limit': 'mem_limit deploy.resources.limits.memory',
@@ -48,6 +48,7 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
       devices gpus credential_spec provider ipc pid uts deploy.mode`,
     'it changes how names resolve, and a slow lookup blocks Sentinel': 'dns dns_opt dns_search',
     'the hook is not run': 'post_start pre_start pre_stop',
+    'it spreads containers over zones, but no zone is taken down': 'deploy.placement.preferences',
     'a stop is simulated with SIGTERM': 'stop_signal',
     'it puts several nodes on one host, but separate hosts are assumed': 'deploy.placement.constraints',
     'it may change or block traffic between the nodes': `mac_address network.driver network.driver_opts

@@ -133,6 +133,10 @@ const HARMLESS: Readonly<Record<string, IsHarmless>> = {
   'deploy.mode': allMatch(/^(?:replicated|global)$/),
   stop_signal: allMatch(/^(?:(?:SIG)?TERM|15)$/i),
   'deploy.placement.constraints': isOnOwnHost,
+  'deploy.placement.preferences': (value) =>
+    !itemsOf(value).some((each) =>
+      /zone|\baz\b|data.?cent|\bdc\b|region/i.test(textOf(child(each, 'spread'))),
+    ),
   'network.driver': allMatch(/^(?:bridge|overlay|host|macvlan|ipvlan)$/),
   'network.driver_opts': allMatch(
     /^(?:parent|encrypted|com\.docker\.network\.bridge\.name)=|\.enable_icc=true$/,

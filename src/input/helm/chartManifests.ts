@@ -2,12 +2,11 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
-import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { Manifests } from '../kubernetes/objects.ts';
 import { PREFERRED, REQUIRED } from '../kubernetes/pinning.ts';
 import { SourceLines } from '../kubernetes/sourceLines.ts';
-import { isAboutZones } from '../kubernetes/zones.ts';
 import { CHART_SCRIPTS } from './chartScripts.ts';
 import {
   type ChartValues,
@@ -23,6 +22,7 @@ import {
   textAt,
   valueAt,
 } from './chartValues.ts';
+import { COMPONENT_LABEL, zoneTermsOf } from './chartZoneTerms.ts';
 import { toNode } from './helmYaml.ts';
 
 type ChartContainer = 'replica' | 'sentinel';
@@ -138,22 +138,7 @@ function containerOf(values: ChartValues, container: ChartContainer, pods: reado
   };
 }
 
-const COMPONENT_LABEL = 'app.kubernetes.io/component';
 const OWN_NODE = { labelSelector: { matchLabels: LABELS }, topologyKey: 'kubernetes.io/hostname' };
-
-/** A rule is taken to select these pods, whose other labels depend on the release, unless it names another component. */
-function ownZoneTermsOf(terms: readonly (YamlNode | undefined)[]): object[] {
-  return terms
-    .filter((term) => isAboutZones(term) && isSet(child(term, 'labelSelector')))
-    .filter(
-      (term) =>
-        (childText(child(child(term, 'labelSelector'), 'matchLabels'), COMPONENT_LABEL) ?? 'node') === 'node',
-    )
-    .map((term) => ({
-      ...Object.fromEntries(entriesOf(term).map(([key, { value }]) => [key, value])),
-      labelSelector: OWN_NODE.labelSelector,
-    }));
-}
 
 /** Any rule of the user is taken to keep these pods on different nodes. */
 function antiAffinityOf(values: ChartValues): unknown {
@@ -163,9 +148,13 @@ function antiAffinityOf(values: ChartValues): unknown {
   const isRequired = preset === 'hard' || has(`affinity.podAntiAffinity.${REQUIRED}`);
   const isPreferred =
     preset === 'soft' || has('affinity.podAntiAffinity') || has('topologySpreadConstraints');
-  const avoided = ownZoneTermsOf(termsAt(PREFERRED).map((each) => child(each, 'podAffinityTerm')));
+  const avoided = zoneTermsOf(
+    values,
+    LABELS,
+    termsAt(PREFERRED).map((each) => child(each, 'podAffinityTerm')),
+  );
   return {
-    [REQUIRED]: isRequired ? [OWN_NODE, ...ownZoneTermsOf(termsAt(REQUIRED))] : [],
+    [REQUIRED]: isRequired ? [OWN_NODE, ...zoneTermsOf(values, LABELS, termsAt(REQUIRED))] : [],
     [PREFERRED]: isPreferred
       ? [OWN_NODE, ...avoided].map((podAffinityTerm) => ({ weight: 1, podAffinityTerm }))
       : [],
@@ -221,7 +210,9 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
       spec: {
         terminationGracePeriodSeconds: valueAt(values, 'sentinel.terminationGracePeriodSeconds'),
         affinity: affinityOf(values),
-        topologySpreadConstraints: ownZoneTermsOf(
+        topologySpreadConstraints: zoneTermsOf(
+          values,
+          LABELS,
           itemsOf(valueAt(values, 'replica.topologySpreadConstraints')),
         ),
         nodeSelector: valueAt(values, 'replica.nodeSelector'),

@@ -1,9 +1,12 @@
 /** Classifies the values of a Bitnami chart, and reports those that differ from their default and are not simulated. */
+
 import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { isNull, textOf } from '../compose/parser/yamlNodes.ts';
-import { type ChartValues, isOn, isSet } from './chartValues.ts';
+import { scalarsBelow } from '../kubernetes/fields.ts';
+import { LIKE_ZONE_LABEL } from '../kubernetes/spreadTerms.ts';
+import { type ChartValues, isOn, isSet, valueAt } from './chartValues.ts';
 import { isNeededDefault, keyIn, TOP_LEVEL_KEYS } from './helmChart.ts';
 
 const under = (parents: string, keys: string): string =>
@@ -111,6 +114,17 @@ function lacksScratchVolume(values: ChartValues): boolean {
   );
 }
 
+const mentionsZones = (node: YamlNode | undefined): boolean =>
+  scalarsBelow(node).some(({ text }) => LIKE_ZONE_LABEL.test(text));
+
+function isUnusedZoneRule(values: ChartValues, path: string, value: YamlNode): boolean {
+  if (!/^(?:master|primary)\.(?:affinity|topologySpreadConstraints)/.test(path) || !mentionsZones(value))
+    return false;
+  return !['affinity', 'topologySpreadConstraints'].some((key) =>
+    mentionsZones(valueAt(values, `replica.${key}`)),
+  );
+}
+
 /** The reason that the table cannot give, because it depends on the value. Null if the value is harmless. */
 function whyByValue(
   values: ChartValues,
@@ -128,6 +142,8 @@ function whyByValue(
   if (hasOtherType && !isNull(value)) return 'the chart expects another type, so Helm may refuse it';
   if (/^replica\.(?:affinity|nodeSelector|tolerations|topologySpreadConstraints)$/.test(path) && text !== '')
     return 'Helm templates are not rendered';
+  if (isUnusedZoneRule(values, path, value))
+    return 'with Sentinel, only the rules under replica place the pods in zones';
   if (SELECTED_LABEL.test(path))
     return "the chart's Services select pods by this label, so they may find none";
   if (

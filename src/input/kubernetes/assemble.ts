@@ -23,7 +23,8 @@ import type { Manifests } from './objects.ts';
 import { PREFERRED, REQUIRED } from './pinning.ts';
 import { type PlannedPod, runningContainersOf, subdomainOf } from './pods.ts';
 import { readBudgets } from './services.ts';
-import { isAboutZones, keepsZone, placeInZones } from './zones.ts';
+import { isAboutZones } from './spreadTerms.ts';
+import { keepsZone, placeInZones } from './zones.ts';
 
 const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
 

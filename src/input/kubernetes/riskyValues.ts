@@ -17,7 +17,7 @@ import { isWorkload, type KubernetesObject, type Manifests } from './objects.ts'
 import { acceptedValues, HOSTNAME_LABEL, REQUIRED } from './pinning.ts';
 import { podSpecOf, templateLabelsOf } from './pods.ts';
 import { parseMilliQuantity } from './resources.ts';
-import { isAboutZones } from './zones.ts';
+import { isAboutZones } from './spreadTerms.ts';
 
 interface FieldUse {
   readonly value: YamlNode;

@@ -5,13 +5,21 @@ import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
 import { ZONES_ITEM, type Zones } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
-import { field, listAt, type ManifestField, matchesSelector, scalarsAt, textAt } from './fields.ts';
+import { textAt } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
-import { acceptedValues, isTakenName, PREFERRED, REQUIRED } from './pinning.ts';
+import { isTakenName } from './pinning.ts';
 import type { PlannedPod } from './pods.ts';
+import {
+  hasEffect,
+  isAboutZones,
+  type SpreadTerm,
+  selects,
+  spreadTermsOf,
+  zoneNamesIn,
+} from './spreadTerms.ts';
+import { reportUncheckedZoneRules } from './uncheckedZoneRules.ts';
 import {
   isPermitted,
   type PodCounts,
@@ -21,11 +29,7 @@ import {
   zoneOfEachPod,
 } from './zonePlacement.ts';
 
-const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ASSUMED_ZONES = 3;
-
-export const isAboutZones = (term: ManifestField): boolean =>
-  ZONE_LABELS.includes(textAt(term, 'topologyKey') ?? '');
 
 interface StatedWorkload extends Omit<ZonedWorkload, 'zones'> {
   readonly members: readonly PlannedPod[];
@@ -33,51 +37,24 @@ interface StatedWorkload extends Omit<ZonedWorkload, 'zones'> {
   readonly isPreferred: boolean;
 }
 
-/** Each workload has its own value of these, which no manifest shows. */
-const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash'];
-
-function selects(term: ManifestField, own: PlannedPod, other: PlannedPod): boolean {
-  const isShared = ({ text: key }: YamlScalar): boolean =>
-    REVISION_LABELS.includes(key)
-      ? other === own
-      : !own.labels.has(key) || other.labels.get(key) === own.labels.get(key);
-  return (
-    matchesSelector(field(term, 'labelSelector'), other.labels) &&
-    scalarsAt(term, 'matchLabelKeys').every(isShared)
-  );
-}
-
-const zoneNamesIn = ({ spec }: PlannedPod): readonly string[] | undefined =>
-  ZONE_LABELS.map((label) => acceptedValues(spec, label)?.values).find(Boolean);
-
 /** `firsts` has one pod of each workload. A preference counts as an even spread, unless the pods require a spread. */
 function rulesOf(
   own: PlannedPod,
   firsts: readonly PlannedPod[],
 ): Pick<StatedWorkload, 'rules' | 'isPreferred'> {
-  const read = (kind: ZoneRule['kind'], terms: readonly ManifestField[], isPreferred = false): ZoneRule[] =>
-    terms.filter(isAboutZones).flatMap((term) => {
-      const selected = firsts.flatMap((other, index) => (selects(term, own, other) ? index : []));
-      if (selected.length === 0 || (kind === 'spread' && !selected.includes(firsts.indexOf(own)))) return [];
-      const countOf = (key: string): number => (isPreferred ? 1 : Number(textAt(term, key)) || 1);
-      return { kind, selected, maxSkew: countOf('maxSkew'), minDomains: countOf('minDomains') };
-    });
-  const affinity = field(own.spec, 'affinity');
-  const constraints = listAt(own.spec, 'topologySpreadConstraints');
-  const soft = constraints.filter((each) => textAt(each, 'whenUnsatisfiable') === 'ScheduleAnyway');
-  const required = [
-    ...read(
-      'spread',
-      constraints.filter((each) => !soft.includes(each)),
-    ),
-    ...read('anti-affinity', listAt(affinity, 'podAntiAffinity', REQUIRED)),
-    ...read('affinity', listAt(affinity, 'podAffinity', REQUIRED)),
-  ];
-  const avoided = listAt(affinity, 'podAntiAffinity', PREFERRED).map((each) =>
-    field(each, 'podAffinityTerm'),
-  );
-  if (required.length > 0) return { rules: required, isPreferred: false };
-  const rules = read('spread', [...soft, ...avoided], true);
+  const terms = spreadTermsOf(own).filter((term) => isAboutZones(term.node) && hasEffect(term, own, firsts));
+  const ruleOf = (term: SpreadTerm): ZoneRule => {
+    const countOf = (key: string): number => (term.isPreferred ? 1 : Number(textAt(term.node, key)) || 1);
+    return {
+      kind: term.isPreferred ? 'spread' : term.kind,
+      selected: firsts.flatMap((other, index) => (selects(term, own, other) ? index : [])),
+      maxSkew: countOf('maxSkew'),
+      minDomains: countOf('minDomains'),
+    };
+  };
+  const required = terms.filter(({ isPreferred }) => !isPreferred);
+  if (required.length > 0) return { rules: required.map(ruleOf), isPreferred: false };
+  const rules = terms.map(ruleOf);
   // Among the zones that a pod accepts, the scheduler prefers a spread by default.
   if (rules.length === 0 && (zoneNamesIn(own)?.length ?? 0) > 1)
     rules.push({ kind: 'spread', selected: [firsts.indexOf(own)], maxSkew: 1, minDomains: 1 });
@@ -158,7 +135,8 @@ export interface ZonedPods {
   readonly zones?: Zones;
 }
 
-export function placeInZones(pods: readonly StartedPod[], problems: Problems): ZonedPods {
+/** Null, with a note in `problems`, if no placement is found. */
+function worstZonedPodsOf(pods: readonly StartedPod[], problems: Problems): ZonedPods | null {
   const stated = statedWorkloadsOf(pods.filter(({ nodes }) => nodes.length > 0));
   const spread = spreadWorkloadsOf(stated);
   if (spread.length === 0) return { pods };
@@ -185,7 +163,7 @@ export function placeInZones(pods: readonly StartedPod[], problems: Problems): Z
         ? `no placement in the zones meets the rules of ${names}, so pods may stay Pending`
         : `the pods of ${names} have too many possible placements, so no zone is taken down`;
     addNotChecked(problems, at, ZONES_ITEM, reason);
-    return { pods };
+    return null;
   }
 
   const zoneByPod = zoneByPodOf(stated, counts);
@@ -209,6 +187,13 @@ export function placeInZones(pods: readonly StartedPod[], problems: Problems): Z
       at,
     },
   };
+}
+
+export function placeInZones(pods: readonly StartedPod[], problems: Problems): ZonedPods {
+  const placed = worstZonedPodsOf(pods, problems);
+  const withNodes = pods.flatMap(({ pod, nodes }) => (nodes.length > 0 ? pod : []));
+  reportUncheckedZoneRules(withNodes, placed !== null && placed.zones === undefined, problems);
+  return placed ?? { pods };
 }
 
 /** Whether a required rule or the pod's only accepted zone keeps a replacement in the zone of its pod. */

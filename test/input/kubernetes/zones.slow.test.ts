@@ -123,13 +123,14 @@ test('a stated number of sites or hosts replaces the zones', () => {
 });
 
 /** Three pods of db, and two further Sentinels. */
-function withWatchers(fields, ownFields = {}) {
+function withWatchers(fields, ownFields = {}, strategy = {}) {
   const watchers = {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'watch' },
     spec: {
       replicas: 2,
+      strategy,
       selector: { matchLabels: { app: 'watch' } },
       template: {
         metadata: { labels: { app: 'watch' } },
@@ -179,14 +180,130 @@ test.each([
   expect(pods['zone-1'].filter((name) => name.startsWith('db'))).toHaveLength(count);
 });
 
+const uncheckedIn = (file) =>
+  loadDeployment(file)
+    .notes.map(({ notChecked }) => notChecked)
+    .filter((item) => item?.startsWith('zone'));
+
+const ZONE = 'topology.kubernetes.io/zone';
+const avoiding = (fields, key = 'requiredDuringSchedulingIgnoredDuringExecution') => {
+  const term = { topologyKey: ZONE, labelSelector: { matchLabels: { app: 'db' } }, ...fields };
+  const entry = key.startsWith('required') ? term : { weight: 1, podAffinityTerm: term };
+  return { affinity: { podAntiAffinity: { [key]: [entry] } } };
+};
+const preferring = (fields) => avoiding(fields, 'preferredDuringSchedulingIgnoredDuringExecution');
+const onNodes = (key, operator, values, fields = {}) => {
+  const nodeSelectorTerms = [{ matchExpressions: [{ key, operator, values }] }];
+  return {
+    ...fields,
+    affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+  };
+};
+const RULES = {
+  spread,
+  preferredSpread: (fields) => spread({ whenUnsatisfiable: 'ScheduleAnyway', ...fields }),
+  avoiding,
+  preferring,
+};
+
+describe.each(Object.entries(RULES))('a rule on zones is simulated or reported: %s', (_, ruleWith) => {
+  test.each([
+    [{}, []],
+    [{ topologyKey: 'failure-domain.beta.kubernetes.io/zone' }, []],
+    [{ topologyKey: 'zone' }, ['zone-label']],
+    [{ topologyKey: 'topology.ebs.csi.aws.com/zone' }, ['zone-label']],
+    [{ labelSelector: { matchLabels: { app: 'bd' } } }, ['zone-selector']],
+    [{ labelSelector: undefined }, ['zone-selector']],
+    [{ labelSelector: { matchLabels: { 'statefulset.kubernetes.io/pod-name': 'db-0' } } }, ['zone-selector']],
+    [{ matchLabelKeys: ['apps.kubernetes.io/pod-index'] }, ['zone-selector']],
+  ])('%j gives %j', (fields, items) => {
+    const file = zonedFile(3, ruleWith(fields));
+    expect(uncheckedIn(file)).toEqual(items);
+    expect(podCountsOf(loadDeployment(file))).toEqual(items.length === 0 ? [1, 1, 1] : []);
+  });
+
+  test('one on hosts is unaffected', () => {
+    const fields = ruleWith({ topologyKey: 'kubernetes.io/hostname', labelSelector: undefined });
+    expect(uncheckedIn(zonedFile(3, fields))).toEqual([]);
+  });
+});
+
 test.each([
-  [spread({}, 'of-the-release'), [2, 1, 1]],
-  [ANTI_AFFINITY, [1, 1, 1, 1]],
-  [inZones(2, PREFERRED_ANTI_AFFINITY), [2, 2]],
-  [{ podAntiAffinityPreset: 'hard' }, []],
-  [spread({ labelSelector: { matchLabels: { 'app.kubernetes.io/component': 'replica' } } }), []],
-])('Bitnami’s values %j put four pods in zones of %j', (fields, counts) => {
+  ['an empty selector', spread({ labelSelector: {} }), ['zone-selector']],
+  ['another namespace', avoiding({ namespaces: ['web'] }), ['zone-selector']],
+  ['one zone', inZones(1, spread()), ['zone-count']],
+  ['one zone by nodeSelector', { ...PREFERRED_SPREAD, nodeSelector: { [ZONE]: 'a' } }, ['zone-count']],
+  ['one zone and no spread', inZones(1), []],
+  ['an excluded zone', onNodes(ZONE, 'NotIn', ['c'], spread()), ['zone-count']],
+  [
+    'zones that count but are not accepted',
+    inZones(2, spread({ nodeAffinityPolicy: 'Ignore' })),
+    ['zone-count'],
+  ],
+  ['a pod for each accepted zone', inZones(3, spread({ nodeAffinityPolicy: 'Ignore' })), []],
+  ['zones by another label', onNodes('az', 'In', ['a', 'b']), ['zone-label']],
+  [
+    'one zone by another label',
+    { ...spread(), nodeSelector: { 'topology.gke.io/zone': 'a' } },
+    ['zone-label'],
+  ],
+  ['a pool of nodes', { ...spread(), nodeSelector: { 'kubernetes.azure.com/agentpool': 'a' } }, []],
+  ['racks beside zones', { ...spread(), ...preferring({ topologyKey: 'rack' }) }, []],
+])('%s', (_, fields, items) => {
+  expect(uncheckedIn(zonedFile(3, fields))).toEqual(items);
+});
+
+const WATCH = { labelSelector: { matchLabels: { app: 'watch' } } };
+
+test.each([
+  [spread(WATCH), {}, ['zone-rollout']],
+  [preferring(WATCH), {}, ['zone-rollout']],
+  [spread({ ...WATCH, matchLabelKeys: ['controller-revision-hash'] }), {}, ['zone-rollout']],
+  [spread({ ...WATCH, matchLabelKeys: ['pod-template-hash'] }), {}, []],
+  [spread(WATCH), { type: 'Recreate' }, []],
+  [spread(WATCH), { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }, []],
+  [{ ...spread(WATCH), ...avoiding(WATCH) }, {}, []],
+  [spread(), {}, ['zone-selector']],
+])('a Deployment with %j and the strategy %j gives %j', (fields, strategy, items) => {
+  expect(uncheckedIn(withWatchers(spread(), fields, strategy))).toEqual(items);
+});
+
+const chartLabels = (labels) => ({ labelSelector: { matchLabels: labels } });
+const OWN = chartLabels({ 'app.kubernetes.io/name': 'redis', 'app.kubernetes.io/instance': 'any' });
+
+test.each([
+  [spread(OWN), [2, 1, 1], []],
+  [avoiding(OWN), [1, 1, 1, 1], []],
+  [inZones(2, preferring(OWN)), [2, 2], []],
+  [{ ...spread(), podLabels: { app: 'db' } }, [2, 1, 1], []],
+  [spread(chartLabels({ 'app.kubernetes.io/name': '{{ .Chart.Name }}' })), [2, 1, 1], []],
+  [{ podAntiAffinityPreset: 'hard' }, [], []],
+  [spread(), [], ['zone-selector']],
+  [spread(chartLabels({ 'app.kubernetes.io/component': 'replica' })), [], ['zone-selector']],
+  [spread({ labelSelector: undefined }), [], ['zone-selector']],
+  [spread({ ...OWN, topologyKey: 'zone' }), [], ['zone-label']],
+  [{ ...spread(OWN), nodeSelector: { [ZONE]: 'a' } }, [], ['zone-count']],
+])('Bitnami’s values %j put four pods in zones of %j, and report %j', (fields, counts, items) => {
   const values = { sentinel: { enabled: true }, replica: { replicaCount: 4, ...fields } };
   const file = join(writeFiles({ 'values.yaml': JSON.stringify(values, null, 1) }), 'values.yaml');
-  expect(podCountsOf(loadDeployment(file))).toEqual(counts);
+  expect([podCountsOf(loadDeployment(file)), uncheckedIn(file)]).toEqual([counts, items]);
+});
+
+test.each([
+  [{}, ['master.topologySpreadConstraints']],
+  [spread(OWN), []],
+])('a spread under master, with %j under replica, reports %j', (replica, items) => {
+  const values = { sentinel: { enabled: true }, master: spread(OWN), replica };
+  const file = join(writeFiles({ 'values.yaml': JSON.stringify(values, null, 1) }), 'values.yaml');
+  expect(loadDeployment(file).notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(items);
+});
+
+test.each([
+  ['node.labels.zone', true],
+  ['node.hostname', false],
+])('a swarm service that is spread over %s is reported: %s', (label, isReported) => {
+  const deploy = { placement: { preferences: [{ spread: label }] } };
+  const compose = JSON.stringify({ services: { db: { image: 'redis:7.0.15', deploy } } });
+  const { notes } = loadDeployment(writeFiles({ 'compose.yaml': compose }), { sentinelsOptional: true });
+  expect(notes.some(({ notChecked }) => notChecked === 'deploy.placement.preferences')).toBe(isReported);
 });
