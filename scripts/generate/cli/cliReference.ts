@@ -19,7 +19,10 @@ Reports go to stdout; warnings and progress go to stderr. Output is plain text w
 
 const EXIT_STATUSES = [
   ['0', 'The command passed or completed.'],
-  ['1', 'A check, expectation or threshold failed. Each command below says which.'],
+  [
+    '1',
+    'The verdict is WARN, FAIL or INCONCLUSIVE. With `--fail-on error` a WARN gives 0, and with `--fail-on never` every verdict does.',
+  ],
   ['2', 'The arguments or input files are invalid.'],
   ['70', 'sentinelsim hit an internal error.'],
   ['130', 'Ctrl-C interrupted the runs.'],

@@ -10,7 +10,7 @@ const EXAMPLES = [
   ['sentinelsim run --help', 'all settings and faults'],
 ];
 
-const EXIT_STATUSES = '0 passed, 1 failed, 2 invalid input, 70 internal error, 130 interrupted';
+const EXIT_STATUSES = '0 passed, 1 failed or warned, 2 invalid input, 70 internal error, 130 interrupted';
 
 function indented(rows: readonly (readonly string[])[]): string[] {
   return alignColumns(rows, 2).map((line) => `  ${line}`);

@@ -1,0 +1,81 @@
+/** A run with harm has a verdict, and a harmless run has none. */
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { simulate } from '../../../src/index.ts';
+import { parseOutput, runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+
+const faultArgs = (faults) => faults.flatMap((fault) => ['--fault', fault]);
+const idsOf = ({ knownFailures }) => knownFailures.map(({ allow }) => allow);
+
+test.each([
+  ['basic', ['pause @master for 1s'], null, []],
+  ['basic', ['crash @master'], null, []],
+  ['basic', ['pause @master'], null, []],
+  ['basic', ['partition @master'], null, []],
+  ['basic', ['partition redis-2', 'crash redis-1 at 20s for 30s'], null, []],
+  // `check` has an error for these files, which this fault does not meet.
+  ['defaults', ['crash @master'], null, []],
+  ['defaults', ['crash @master for 0.5s'], 'FAIL', ['data-loss-on-restart']],
+  ['defaults', ['pause redis-2 for 1s', 'crash @master at 60s for 0.5s'], 'FAIL', ['data-loss-on-restart']],
+  ['basic', ['crash @replicas'], 'WARN', ['bad-end/writes-stop']],
+  ['basic', ['command @sentinels SENTINEL SET mymaster quorum 4'], 'WARN', ['survives-next-crash']],
+  ['basic', ['command redis-2 MODULE LOAD own.so'], 'WARN', ['not-checked/module-load']],
+])('example:%s with %j', async (example, faults, verdict, ids) => {
+  const args = ['run', `example:${example}`, ...faultArgs(faults)];
+  const result = parseOutput(await runCli([...args, '--json']));
+  expect(result).toMatchObject({ verdict, status: verdict === null ? 0 : 1 });
+  expect(idsOf(result)).toEqual(expect.arrayContaining(ids));
+  const quiet = await runCli([...args, '--quiet']);
+  expect([quiet.status, quiet.out === '']).toEqual([result.status, verdict === null]);
+  const batch = parseOutput(await runCli([...args, '--runs', '2', '--workers', '1', '--json']));
+  expect(batch.verdict).toBe(verdict);
+});
+
+function scenarioWith(timeline, expectations) {
+  const scenario = {
+    topology: {
+      replicas: 2,
+      sentinels: 3,
+      redis: { appendonly: 'no', save: '""' },
+      sentinel: { 'down-after-milliseconds': 5000 },
+    },
+    duration: '60s',
+    clients: [{ name: 'app', write: '100ms', from: '-5s' }],
+    timeline,
+    expect: expectations,
+  };
+  return join(writeFiles({ 'scenario.yaml': JSON.stringify(scenario) }), 'scenario.yaml');
+}
+
+const QUICK_RESTART = [{ at: '0s', crash: '@master', for: '0.5s' }];
+const NO_MAJORITY = [{ at: '0s', crash: ['s1', 's2', 'r1'] }];
+const OPEN_PARTITION = [{ at: '0s', partition: 'r1' }];
+
+test.each([
+  [QUICK_RESTART, [{ failover: false }], 'FAIL'],
+  [QUICK_RESTART, [{ lostWrites: { atLeast: 1 } }], 'PASS'],
+  [NO_MAJORITY, [{ lostWrites: { atLeast: 0, atMost: 9 } }], 'FAIL'],
+  [NO_MAJORITY, [{ event: '+sdown' }], 'WARN'],
+  [NO_MAJORITY, [{ downtime: { atLeast: '30s' } }], 'PASS'],
+  [NO_MAJORITY, [{ failover: false }], 'PASS'],
+  [OPEN_PARTITION, [], null],
+  [OPEN_PARTITION, [{ failover: true }], 'WARN'],
+])('%j, which expects %j, gives %s', async (timeline, expectations, verdict) => {
+  const path = scenarioWith(timeline, expectations);
+  expect(parseOutput(await runCli(['run', path, '--json'])).verdict).toBe(verdict);
+  expect(simulate(path, 1).verdict).toBe(verdict);
+});
+
+test('a threshold of no failover does not ask for an outage', async () => {
+  const args = ['run', scenarioWith(NO_MAJORITY, []), '--require', 'no failover', '--json'];
+  expect(idsOf(parseOutput(await runCli(args)))).toContain('bad-end/writes-stop');
+});
+
+test.each([false, true])('found/ gets no .gitignore if it exists already: %s', async (exists) => {
+  const cwd = writeFiles({});
+  if (exists) mkdirSync(join(cwd, 'found'));
+  await runCli(['test', 'example:basic', '--fault', 'crash @master for 9s', '--runs', '1'], { cwd });
+  expect(existsSync(join(cwd, 'found', '.gitignore'))).toBe(!exists);
+});
