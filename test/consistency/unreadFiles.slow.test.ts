@@ -36,7 +36,7 @@ const COMMANDS = [
     ['', '--json', '--quiet'],
   ],
   [
-    ['run', '.', ...CRASH, ...FEW],
+    ['run', '.', ...CRASH, '--runs', '2'],
     ['', '--json', '--quiet'],
   ],
   [
@@ -48,7 +48,7 @@ const COMMANDS = [
     ['', '--json', '--md', '--quiet', '--junit out'],
   ],
   [
-    ['survive', '.', '--runs', '1', '--workers', '1'],
+    ['survive', '.', '--runs', '1'],
     ['', '--json', '--html out'],
   ],
   [['explore', '.', ...VARY, ...CRASH, ...FEW], STUDY_FORMS],

@@ -29,17 +29,21 @@ test.each([
   expect(idsOf(result)).toEqual(expect.arrayContaining(ids));
   const quiet = await runCli([...args, '--quiet']);
   expect([quiet.status, quiet.out === '']).toEqual([result.status, verdict === null]);
-  const batch = parseOutput(await runCli([...args, '--runs', '2', '--workers', '1', '--json']));
+  const batch = parseOutput(await runCli([...args, '--runs', '2', '--json']));
   expect(batch.verdict).toBe(verdict);
 });
+
+const SENTINEL = [
+  'sentinel resolve-hostnames yes',
+  'sentinel monitor m r1 6379 2',
+  'sentinel down-after-milliseconds m 5000',
+];
 
 function scenarioWith(timeline, expectations) {
   const scenario = {
     topology: {
-      replicas: 2,
-      sentinels: 3,
-      redis: { appendonly: 'no', save: '""' },
-      sentinel: { 'down-after-milliseconds': 5000 },
+      redis: { r1: [], r2: ['replicaof r1 6379'], r3: ['replicaof r1 6379'] },
+      sentinels: { s1: SENTINEL, s2: SENTINEL, s3: SENTINEL },
     },
     duration: '60s',
     clients: [{ name: 'app', write: '100ms', from: '-5s' }],
