@@ -123,7 +123,7 @@ test.each([
 test('a run of the library knows of a command that was not simulated', () => {
   const run = defineCluster().start();
   run.inject({ command: ['@master', 'MODULE', 'LOAD', 'some.so'] });
-  run.advance('1s');
+  expect(() => run.advance('1s')).toThrow('not-checked/module-load');
   expect(codesOf(run)).toContain('command-not-simulated');
   expect(run.nextCrash().unsimulatedCommands).toEqual(['MODULE LOAD']);
 });
