@@ -2,13 +2,14 @@
 
 import { type FollowUp, worstFollowUpsFirst } from '../domain/runResult/followUp.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { withActions } from '../domain/scenario/preparedRun.ts';
 import { longFaultMs } from '../domain/scenario/timeSpans.ts';
 import { worstFollowUpOf } from '../experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../experiment/followUps/followUpTable.ts';
 import { masterGroupOf, masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
 import { type Simulation, simulatorFor } from '../simulation/run/simulation.ts';
-import { type ReplayedRun, withActions } from './replay.ts';
+import type { ReplayedRun } from './replay.ts';
 
 function untouchedCopyOf(prepared: PreparedRun, seed: number): Simulation {
   const { derivedDurationUs: _, resyncWait: __, ...scenario } = withActions(prepared, []).scenario;

@@ -1,7 +1,6 @@
 /** Derives the reason for each kind of harm from the state of a run. */
 
-import { sourcedSettingOf, sourcedSettingText } from '../domain/deployment/config/settingOrigin.ts';
-import { nodeIn } from '../domain/deployment/deployment.ts';
+import { sourcedSettingText } from '../domain/deployment/config/settingOrigin.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../domain/metrics/runTotals.ts';
@@ -35,10 +34,9 @@ export interface Reason {
   readonly masterFaultAtMs?: number | undefined;
 }
 
-function evictionReason({ prepared, document }: ReplayedRun): Reason {
+function evictionReason({ document, finalSetting }: ReplayedRun): Reason {
   const [master] = totalsOf(document).finalMasters;
-  const node = nodeIn(prepared.scenario.deployment, master!)!;
-  const setting = sourcedSettingOf(prepared.scenario.deployment, node, 'maxmemory-policy');
+  const setting = finalSetting(master!, 'maxmemory-policy');
   const text = `with ${sourcedSettingText(setting)}, the master evicted earlier keys at maxmemory that it keeps in a run without actions`;
   return { text, setting: setting.name, eventsAtMs: [] };
 }

@@ -1,17 +1,18 @@
 /** Replays: simulations of an incident, with what a diagnosis reads from them. */
 
 import { majority } from '../../models/sentinel/quorum.ts';
+import type { SourcedSetting } from '../domain/deployment/config/settingOrigin.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import { type LostWrite, summarizeLostWrites } from '../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../domain/scenario/runConditions.ts';
-import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../domain/scenario/snapshotCosts.ts';
 import type { MeasuredRun } from '../explain/figures.ts';
 import { figuresOf, sizeOf } from '../explain/figures.ts';
 import { breakdownOf, type DowntimeBreakdown } from '../simulation/conditions/breakdown.ts';
+import { serverSettingOf } from '../simulation/conditions/governingSetting.ts';
 import { type UnsyncedServer, unsyncedServersOf } from '../simulation/conditions/replicaFacts.ts';
 import { isLeftDown } from '../simulation/run/builtInChecks.ts';
 import { findClientLostWrites } from '../simulation/run/clientLostWrites.ts';
@@ -24,6 +25,7 @@ import {
   isServing,
   isWritable,
 } from '../simulation/run/clusterHealth.ts';
+import { addedEvictionsOf } from '../simulation/run/evictions.ts';
 import { type MasterGroup, masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import {
   currentMaster,
@@ -31,7 +33,6 @@ import {
   runningRedis,
   runningSentinels,
 } from '../simulation/run/nodeRoles.ts';
-import { simulateLazily } from '../simulation/run/simulate.ts';
 import { nextCrashOfRun, Simulation } from '../simulation/run/simulation.ts';
 import { timelineEndUs } from '../simulation/run/timeline.ts';
 import { lazy, memoize } from '../util/memoize.ts';
@@ -53,6 +54,8 @@ export interface ReplayedRun extends MeasuredRun {
    * True if the run ends with an extra master, but only one that a majority of the Sentinels cannot reach.
    */
   hasCutOffMaster(): boolean;
+  /** A server's setting at the end. */
+  finalSetting(server: string, name: string): SourcedSetting;
 }
 
 /**
@@ -149,29 +152,6 @@ function countedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument)
     .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? []);
 }
 
-/** The same cluster, clients and duration, with these actions. */
-export function withActions(prepared: PreparedRun, timeline: readonly TimelineEntry[]): PreparedRun {
-  const { failoverTest: _, ...scenario } = prepared.scenario;
-  return { ...prepared, isDeployment: false, scenario: { ...scenario, timeline, expect: [] } };
-}
-
-function evictedKeysOf({ final }: RunDocument): number {
-  return Math.max(
-    0,
-    ...final.map((view) => ('role' in view && view.role === 'master' ? (view.evictedKeys ?? 0) : 0)),
-  );
-}
-
-/** A full cache evicts all the time, and two of its runs differ by up to this share. */
-const EVICTION_NOISE = 0.1;
-
-function addedEvictionsOf(prepared: PreparedRun, document: RunDocument): number {
-  const evicted = evictedKeysOf(document);
-  if (evicted === 0 || document.actions.length === 0) return 0;
-  const usual = evictedKeysOf(simulateLazily(withActions(prepared, []), document.seed).document);
-  return evicted > usual * (1 + EVICTION_NOISE) ? evicted - usual : 0;
-}
-
 function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string[] {
   const nodes = healthProblemsOf(document, deployment).flatMap(({ code, nodes }) =>
     code === 'not-running' ? nodes.filter((each) => !isLeftDown(each, document, deployment)) : nodes,
@@ -218,6 +198,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
     strandedWrites: stranded.length,
     unhealthyNodes: unhealthyNodesOf(document, cluster.scenario.deployment).length,
     evictedKeys: lazy(() => addedEvictionsOf(simulation.prepared, document)),
+    finalSetting: (server, name) => serverSettingOf(cluster, server, name),
     nextCrash: () => nextCrashOfRun(prepared, document.seed),
     events: cluster.world.handled,
     breakdown: (client) =>

@@ -14,6 +14,7 @@ import { commandName } from '../domain/runResult/actions/unsimulatedCommands.ts'
 import type { LostWrite } from '../domain/runResult/lostWrites.ts';
 import type { RunAction } from '../domain/runResult/runDocument.ts';
 import { isOperation } from '../domain/scenario/operations.ts';
+import { withActions } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { escapeLine } from '../util/text/escapes.ts';
@@ -21,7 +22,7 @@ import { formatList, formatRoughTime, joinSentences } from '../util/text/format.
 import { toMs } from '../util/time.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossOnsetMs, lossPartsOf } from './lossParts.ts';
-import { type ReplayedRun, shortReplay, withActions } from './replay.ts';
+import { type ReplayedRun, shortReplay } from './replay.ts';
 
 export interface Trigger {
   readonly atMs: number;

@@ -309,7 +309,13 @@ export const LEADING_ROWS: readonly WarningSource[] = [
 ];
 /** What gives a verdict to a run without expectations: its own harm, and what it has left out. */
 export const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
-  [...LEADING_ROWS, EVIDENCE.badEnds, EVIDENCE.followUps, EVIDENCE.uncheckedInput].includes(row),
+  [
+    ...LEADING_ROWS,
+    EVIDENCE.badEnds,
+    EVIDENCE.followUps,
+    EVIDENCE.resources,
+    EVIDENCE.uncheckedInput,
+  ].includes(row),
 );
 /** What may make a result untrue. */
 export const REFUTING_ROWS: readonly WarningSource[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];

@@ -47,7 +47,7 @@ test.each(['', '--runs 2'])(
   'run %s warns if its thresholds are met although writes never resume',
   async (runs) => {
     const { out } = await cli(`run ${CRASH} --fault "crash @sentinels" --require "no failover" ${runs}`);
-    expect(out).toMatch(/^WARN .*No threshold covers the outage/s);
+    expect(out).toMatch(/^WARN .*^Accept +--set allow=bad-end\/writes-stop/ms);
   },
 );
 

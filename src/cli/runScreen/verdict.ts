@@ -240,6 +240,14 @@ function briefOutcomeOf(document: RunDocument, { tests, noFailover, advice }: Re
   return { ...outcome, text: `${kind} in ${formatDowntime(failoverTimeMs(only, document))}.` };
 }
 
+function toldOutcomeOf(
+  document: RunDocument,
+  { deployment, datasetKeys, advice }: ReportContext,
+): BadOutcome | undefined {
+  if (advice?.().evictedKeys) return 'data-lost';
+  return deployment && worstOutcomeOf(document, deployment, datasetKeys)?.outcome;
+}
+
 export function runVerdictSection(
   document: RunDocument,
   context: ReportContext,
@@ -282,7 +290,7 @@ export function runVerdictSection(
       verdict,
       sentences: [...leadingTexts(document, context), ...sentences],
       details,
-      outcome: deployment && worstOutcomeOf(document, deployment, context.datasetKeys)?.outcome,
+      outcome: toldOutcomeOf(document, context),
       omitsFurtherFailures: hasAsides,
     },
     context,

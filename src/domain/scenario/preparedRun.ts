@@ -1,7 +1,7 @@
 /** A loaded scenario that is ready to simulate. */
 import { isTopology } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import type { ClientPlan, Scenario } from './scenario.ts';
+import type { ClientPlan, Scenario, TimelineEntry } from './scenario.ts';
 
 export interface PreparedRun {
   readonly scenario: Scenario;
@@ -30,6 +30,12 @@ export const hasTimeline = ({ isDeployment, scenario }: PreparedRun): boolean =>
 /** Such a scenario has only the settings that its own timeline needs, so it mostly omits persistence. */
 export const isTopologyWithTimeline = (prepared: PreparedRun): boolean =>
   hasTimeline(prepared) && !prepared.hasOnlyFaultOptions && isTopology(prepared.scenario.deployment);
+
+/** The same cluster, clients and duration, with these actions. */
+export function withActions(prepared: PreparedRun, timeline: readonly TimelineEntry[]): PreparedRun {
+  const { failoverTest: _, ...scenario } = prepared.scenario;
+  return { ...prepared, isDeployment: false, scenario: { ...scenario, timeline, expect: [] } };
+}
 
 /** Wraps a scenario that was built in code, so that it can be simulated. */
 export function prepareScenario(scenario: Scenario): PreparedRun {

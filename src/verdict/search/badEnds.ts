@@ -1,36 +1,42 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
 import { uniqBy } from 'es-toolkit';
-import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
+import { allowsDataLoss, isAllowed } from '../../domain/deployment/allowedRules.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { type StatedOutcome, worstFirst } from '../../domain/verdict/outcomes.ts';
-import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { evaluateBuiltInChecks } from '../../simulation/run/builtInChecks.ts';
 import { canReach } from '../../simulation/run/clientReach.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
+import { addedEvictionsOf } from '../../simulation/run/evictions.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { badOutcomesOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
+import { pluralize } from '../../util/text/format.ts';
 import { expectedHarmsOf } from './expectedHarms.ts';
 
 export type BadEnd = StatedOutcome & { readonly seed: number };
 
-/** As the check of `test`, which only knows the first fault. A later one can lose the whole data set too. */
-function lostDataOf(run: RunDocument, scenario: Scenario): StatedOutcome[] {
-  const [{ violation }] = evaluateBuiltInChecks(run, scenario, ['keeps-data']) as [PropertyVerdict];
-  return violation === null ? [] : [{ outcome: 'data-lost', text: violation }];
+function lostDataOf(run: RunDocument, prepared: PreparedRun): StatedOutcome[] {
+  const { scenario } = prepared;
+  const [kept] = evaluateBuiltInChecks(run, scenario, ['keeps-data']);
+  if (kept!.violation !== null) return [{ outcome: 'data-lost', text: kept!.violation }];
+  const evicted = isAllowed(scenario.deployment, 'memory-limit') ? 0 : addedEvictionsOf(prepared, run);
+  if (evicted === 0) return [];
+  return [
+    { outcome: 'data-lost', text: `data is lost: the master evicts ${pluralize(evicted, 'earlier key')}` },
+  ];
 }
 
 /** Leaves out those that the scenario expects. */
-export function badEndsOf(run: RunDocument, scenario: Scenario, hasThresholds = false): BadEnd[] {
+export function badEndsOf(run: RunDocument, prepared: PreparedRun, hasThresholds = false): BadEnd[] {
+  const { scenario } = prepared;
   const { deployment } = scenario;
-  const all = [...badOutcomesOf(run, deployment, keysAtTimeZeroOf(scenario)), ...lostDataOf(run, scenario)];
+  const all = [...badOutcomesOf(run, deployment, keysAtTimeZeroOf(scenario)), ...lostDataOf(run, prepared)];
   const accepted = expectedHarmsOf(run, scenario, hasThresholds);
   if (allowsDataLoss(deployment)) accepted.push('data-lost');
   return all.flatMap((each) => (accepted.includes(each.outcome) ? [] : { ...each, seed: run.seed }));
@@ -82,7 +88,7 @@ export function badEndsOfResult(
 ): BadEnd[] {
   if (tests.length > 0 && !hasThresholds) return [];
   const { actions, final, seed, expectations } = document;
-  const ends = badEndsOf(document, prepared.scenario, hasThresholds);
+  const ends = badEndsOf(document, prepared, hasThresholds);
   const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
   const mayBeCutOff =
     actions.some(isPartition) || final.some((view) => 'link' in view && isDown(view.master));

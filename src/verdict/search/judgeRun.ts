@@ -124,7 +124,7 @@ export function judgeRun(
     run,
     verdicts,
     document,
-    badEnds: () => [...badEndsOf(document, scenario), ...cutOffReplicasOf(document, cluster)],
+    badEnds: () => [...badEndsOf(document, run.prepared), ...cutOffReplicasOf(document, cluster)],
     simulatedMs: cluster.world.nowUs / 1000,
     events: cluster.world.handled - handledBefore,
     isLooping: loopDetectorOf(experiment.simulation)(),

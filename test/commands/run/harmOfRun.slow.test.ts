@@ -33,6 +33,21 @@ test.each([
   expect(batch.verdict).toBe(verdict);
 });
 
+test('keys that an action makes the master evict are lost data', async () => {
+  const faults = ['maxmemory-policy allkeys-lru', 'maxmemory 70mb at 1s'].map(
+    (each) => `command @master CONFIG SET ${each}`,
+  );
+  const { status, out } = await runCli([
+    'run',
+    'example:basic',
+    '--change',
+    'data=100mb',
+    ...faultArgs(faults),
+  ]);
+  expect([status, out.slice(0, 4)]).toEqual([1, 'FAIL']);
+  expect(out).not.toContain('noeviction');
+});
+
 const SENTINEL = [
   'sentinel resolve-hostnames yes',
   'sentinel monitor m r1 6379 2',
