@@ -25,28 +25,26 @@ test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
   '%s names the line, and obeys --fail-on and allow',
   async (command, ...flags) => {
     const args = [command, '.', ...flags];
-    const [warned, strict] = await runInFormats(args, [[], ['--fail-on', 'warning', '--json']], { cwd });
+    const [warned, strict] = await runInFormats(args, [['--fail-on', 'error'], ['--json']], { cwd });
     expect(warned.status).toBe(0);
     expect(flat(warned)).toMatch(/^WARN .*Not checked \(redis-1.redis.conf:9\): loadmodule/);
     expect(strict.status).toBe(1);
     expect(JSON.parse(strict.out).knownFailures).toMatchObject([
       { allow: 'not-checked/loadmodule', at: { line: 9 } },
     ]);
-    expect(await runCli([...args, '--fail-on', 'warning', ...ALLOW], { cwd })).toMatchObject({
+    expect(await runCli([...args, ...ALLOW], { cwd })).toMatchObject({
       status: 0,
       out: expect.stringMatching(/^PASS/),
     });
   },
 );
 
-test('check changes its exit status only with --fail-on', async () => {
+test('check exits with 1 for what it cannot check', async () => {
   const call = (...more) =>
     runCli(['check', 'example:recommended', '--change', 'aof-load-truncated=no', ...more]);
-  expect(await call()).toMatchObject({ status: 0, out: expect.stringMatching(/^WARN.*Not checked/s) });
-  expect((await call('--fail-on', 'warning')).status).toBe(1);
-  expect((await call('--fail-on', 'warning', '--set', 'allow=not-checked/aof-load-truncated')).status).toBe(
-    0,
-  );
+  expect(await call()).toMatchObject({ status: 1, out: expect.stringMatching(/^WARN.*Not checked/s) });
+  expect((await call('--fail-on', 'error')).status).toBe(0);
+  expect((await call('--set', 'allow=not-checked/aof-load-truncated')).status).toBe(0);
 });
 
 test('explore and rehearse warn too', async () => {
