@@ -31,7 +31,7 @@ function ignoreRuleOf(line: string): IgnoreRule {
 }
 
 /**
- * A rule that is left out hides no file from us. That is done to those with `?`, `[` or `\`, and to all up to the last `!`.
+ * A rule that is left out hides no file from us. That is done to those with `[` or `\`, and to all up to the last `!`.
  * Helm decodes nothing, and ends a line only at a line feed.
  */
 function ignoreRulesOf(chart: string): IgnoreRule[] {
@@ -43,7 +43,7 @@ function ignoreRulesOf(chart: string): IgnoreRule[] {
     .map((line) => line.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, ''));
   return lines
     .slice(lines.findLastIndex((line) => line.startsWith('!')) + 1)
-    .filter((line) => !/^$|^#|[?[\]\\]/.test(line))
+    .filter((line) => !/^$|^#|[[\]\\]/.test(line))
     .map(ignoreRuleOf);
 }
 
