@@ -4,7 +4,7 @@ import { type FollowUp, worstFollowUpsFirst } from '../domain/runResult/followUp
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withActions } from '../domain/scenario/preparedRun.ts';
 import { longFaultMs } from '../domain/scenario/timeSpans.ts';
-import { worstFollowUpOf } from '../experiment/followUps/compareStates.ts';
+import { worseFollowUpsOf } from '../experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../experiment/followUps/followUpTable.ts';
 import { masterGroupOf, masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
@@ -31,7 +31,7 @@ export function costOf(
     .filter(({ name }) => masterGroupOf(after, name) !== undefined)
     .flatMap(({ name }) => {
       const states = { changed: untouchedCopyOf(changed, seed), reference, masterName: name };
-      return worstFollowUpOf(states, rows, true) ?? [];
+      return worseFollowUpsOf(states, rows, true).next().value ?? [];
     });
   return worstFollowUpsFirst(costs)[0];
 }

@@ -35,6 +35,11 @@ export class ProcessLifecycle {
     const { state } = this.world;
     const target = this.processAt(process);
     if (target.status !== 'down' || this.programs[process]!.neverStarts) return;
+    if (target.configError !== undefined) {
+      this.world.announce(process, state.nowUs, 'fatal-config', target.configError);
+      this.world.announce(process, state.nowUs, 'exited', '1');
+      return;
+    }
     // If the teardown of an earlier kill is still pending, close the old connections now, as the kernel
     // would.
     closeAllConnections(state, process, state.nowUs);

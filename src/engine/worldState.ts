@@ -30,6 +30,8 @@ export interface Process {
   specChanges?: object;
   /** Set while its node is no part of the cluster: before it is added, or after it is removed. */
   isAbsent?: boolean;
+  /** Set while its config file has this error, with which each start ends. */
+  configError?: string | undefined;
   /** The number of starts so far. A pending event of an older incarnation is stale. */
   incarnation: number;
   /** The time of the last start. */

@@ -1,8 +1,14 @@
 /** A run whose actions have made a further fault clearly worse gets no plain PASS. */
 
 import { uniqBy } from 'es-toolkit';
+import { isAllowed } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { type AfterRun, FOLLOW_UP_FAULTS } from '../domain/runResult/followUp.ts';
+import {
+  type AfterRun,
+  FOLLOW_UP_FAULTS,
+  followUpIdOf,
+  worstFollowUpsFirst,
+} from '../domain/runResult/followUp.ts';
 import { followUpHarmText } from '../domain/runResult/followUpText.ts';
 import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import { SURVIVES_NEXT_CRASH, worstNextCrash } from '../domain/runResult/nextCrash.ts';
@@ -24,20 +30,34 @@ export function worstAfterRun<Item extends AfterRun>(items: readonly Item[]): It
   return crash && items.find(({ nextCrash }) => nextCrash === crash);
 }
 
-/** The worst of the first few runs, and of the first run with each other end state. */
+/** Of several runs of one deployment: the worst that is not allowed, with the follow-ups that got worse in any of them. */
+export function combineAfterRuns<Item extends AfterRun>(
+  items: readonly Item[],
+  deployment: Deployment,
+): Item | undefined {
+  const failing = items.filter((each) => followUpFailures(each, deployment).length > 0);
+  const byCrash = failing.filter((each) => followUpFailures(each, deployment).some(isNextCrashFailure));
+  const worst = worstAfterRun(byCrash) ?? worstAfterRun(failing) ?? worstAfterRun(items);
+  const all = [worst, ...items].flatMap((each) => each?.followUps ?? []);
+  if (worst === undefined || all.length === 0) return worst;
+  return { ...worst, followUps: worstFollowUpsFirst(uniqBy(all, followUpIdOf)) };
+}
+
+/** Tries the first few runs, and the first run with each other end state. */
 export function afterRunsOf(
   prepared: PreparedRun,
   runs: readonly { readonly seed: number; readonly endState: string }[],
 ): AfterRun {
   const tried = new Set([...runs.slice(0, MIN_TRIED_RUNS), ...uniqBy(runs, ({ endState }) => endState)]);
-  const results: AfterRun[] = [];
-  for (const { seed } of tried) {
-    const { nextCrash, followUp } = afterRunOf(prepared, seed);
-    if (nextCrash === undefined) return {};
-    results.push({ nextCrash: { ...nextCrash, seed }, followUp: followUp && { ...followUp, seed } });
-    if (followUpFailures(results.at(-1)!, prepared.scenario.deployment).length > 0) return results.at(-1)!;
-  }
-  return worstAfterRun(results) ?? {};
+  const results = [...tried].map(({ seed }): AfterRun => {
+    const { nextCrash, followUp, followUps } = afterRunOf(prepared, seed);
+    return {
+      nextCrash: nextCrash && { ...nextCrash, seed },
+      followUp: followUp && { ...followUp, seed },
+      followUps: followUps?.map((each) => ({ ...each, seed })),
+    };
+  });
+  return combineAfterRuns(results, prepared.scenario.deployment) ?? {};
 }
 
 export const isNextCrashFailure = ({ code }: KnownFailure): boolean => code === SURVIVES_NEXT_CRASH;
@@ -55,18 +75,21 @@ function crashWarningOf(next: NextCrash): string | undefined {
     : undefined;
 }
 
-export function followUpFailures({ nextCrash, followUp }: AfterRun, { allow }: Deployment): KnownFailure[] {
-  const failuresOf = (
-    code: string,
-    warning: string | undefined,
-    seed: number | undefined,
-  ): KnownFailure[] => {
-    if (warning === undefined || allow?.includes(code)) return [];
-    const text = `${capitalize(warning)}${seed === undefined ? '' : ` (seed ${seed})`}.`;
-    return [{ source: 'run', code, text, allow: code }];
-  };
-  return [
-    ...failuresOf(SURVIVES_NEXT_CRASH, nextCrash && crashWarningOf(nextCrash), nextCrash?.seed),
-    ...failuresOf(FOLLOW_UP_FAULTS, followUp && followUpHarmText(followUp), followUp?.seed),
-  ];
+function failureOf(code: string, allow: string, warning: string, seed: number | undefined): KnownFailure {
+  const text = `${capitalize(warning)}${seed === undefined ? '' : ` (seed ${seed})`}.`;
+  return { source: 'run', code, text, allow };
+}
+
+/** One for each id that is not allowed. The first is the one that the row `After` tells. */
+export function followUpFailures(
+  { nextCrash, followUp, followUps = [] }: AfterRun,
+  deployment: Deployment,
+): KnownFailure[] {
+  const failures = uniqBy(followUp ? [followUp, ...followUps] : followUps, followUpIdOf).map((each) =>
+    failureOf(FOLLOW_UP_FAULTS, followUpIdOf(each), followUpHarmText(each), each.seed),
+  );
+  const warning = nextCrash && crashWarningOf(nextCrash);
+  if (warning !== undefined)
+    failures.unshift(failureOf(SURVIVES_NEXT_CRASH, SURVIVES_NEXT_CRASH, warning, nextCrash!.seed));
+  return failures.filter(({ allow }) => !isAllowed(deployment, allow!));
 }

@@ -1,4 +1,4 @@
-/** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-9). */
+/** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-10). */
 
 import type { Snapshot, StreamCommand } from '../../commands.ts';
 import type { Host } from '../../process.ts';
@@ -16,12 +16,14 @@ export function createAof({ config, traits }: RedisState, base: Snapshot): AofFi
   return { base, format, commands: [], writtenWallUs: [], commandBytes: 0 };
 }
 
+/** True until the first rewrite (R-AOF-6), and after the files were deleted (R-AOF-10). Only the writes during a rewrite are then kept. */
+const needsRewrite = ({ persistence, disk }: RedisState): boolean =>
+  persistence.aof === 'wait-rewrite' || (persistence.aof === 'on' && disk.aof === null);
+
 /** Writes one command before its reply leaves (R-AOF-2). */
 export function appendToAof(state: RedisState, host: Host, command: StreamCommand, bytes: number): void {
   const persistence = state.persistence;
-  // R-AOF-6: until the AOF is on, writes are buffered only while its first rewrite runs.
-  if (persistence.aof === 'off' || (persistence.aof === 'wait-rewrite' && state.child?.kind !== 'aof'))
-    return;
+  if (persistence.aof === 'off' || (needsRewrite(state) && state.child?.kind !== 'aof')) return;
   if (!persistence.aofWriteOk || !fitsOnDisk(state, host, bytes)) {
     refuseAofWrite(state, host, command);
     return;
@@ -35,7 +37,7 @@ function writeCommand(state: RedisState, host: Host, command: StreamCommand, byt
   const { persistence, disk } = state;
   disk.wallOffsetUs = host.wallUs - host.nowUs;
   disk.appendfsync = state.config.appendfsync;
-  if (persistence.aof === 'wait-rewrite') {
+  if (needsRewrite(state)) {
     persistence.aofPending.push(command);
     persistence.aofPendingWallUs.push(host.wallUs);
     return;
@@ -121,7 +123,7 @@ export function dropBufferedWrites({ persistence }: RedisState): void {
 /** A rewrite is done: its base replaces the old one, followed by the commands since the fork. */
 export function installRewrite(state: RedisState, base: Snapshot, commandsAtFork: number): void {
   const { persistence, disk } = state;
-  if (persistence.aof === 'wait-rewrite') {
+  if (needsRewrite(state)) {
     disk.aof = createAof(state, base);
     disk.aof.commands = persistence.aofPending;
     disk.aof.writtenWallUs = persistence.aofPendingWallUs;

@@ -11,11 +11,11 @@ import { judgeNextCrash } from '../../simulation/run/nextCrash.ts';
 import type { Simulate } from '../../simulation/run/referenceRun.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { joinSentences } from '../../util/text/format.ts';
-import { worstAfterRun } from '../../verdict/followUpFailures.ts';
+import { combineAfterRuns } from '../../verdict/followUpFailures.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { changesCluster } from './leftoverState.ts';
 import type { Runbook, RunbookStep } from './parser/runbook.ts';
-import type { RunbookPlay, Stage } from './playRunbook.ts';
+import type { PlayEnd, RunbookPlay, Stage } from './playRunbook.ts';
 import { playSteps } from './playRunbook.ts';
 import type { StepRun } from './stepRun.ts';
 
@@ -46,6 +46,7 @@ const simulatorOn =
   };
 
 function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined {
+  host.runtime.loadFiles();
   // The last step may have begun a failover or a resync.
   host.runtime.advance(1000 * recoveryMs(host.runtime.simulation.cluster.scenario, 'failoverAndRepair'));
   return judgeNextCrash(withoutRestarts(host), simulatorOn(stage));
@@ -72,11 +73,11 @@ async function spoilingStepOf(
 const endsTakenDown = (runs: readonly StepRun[]): boolean =>
   runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
 
-function afterRunOn({ host, runs }: RunbookPlay['ends'][number], stage: Stage): AfterRun {
+function afterRunOn({ host, runs, hasChangedFiles }: PlayEnd, stage: Stage): AfterRun {
   const next = nextCrashOnHost(host, stage);
   if (next === undefined) return {};
   const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage) };
-  return judgeAfterRun(run, next, runs.some(changesCluster));
+  return judgeAfterRun(run, next, hasChangedFiles || runs.some(changesCluster));
 }
 
 /** Of a Makefile, the worst target. Where the state is unknown, only what got worse is told, and without a Cause. */
@@ -85,7 +86,7 @@ export async function endOfRunbook(runbook: Runbook, play: RunbookPlay, stage: S
     .filter(({ runs }) => !endsTakenDown(runs))
     .map((end) => ({ ...afterRunOn(end, stage), end }))
     .filter((each) => each.end.stateGap === undefined || worseningText(each) !== undefined);
-  const worst = worstAfterRun(ends);
+  const worst = combineAfterRuns(ends, play.host.runtime.deployment);
   if (worst === undefined) return {};
   const { end, ...after } = worst;
   if (end.stateGap !== undefined || !after.nextCrash!.isSpoilt) return { ...after, stateGap: end.stateGap };

@@ -17,13 +17,12 @@ export interface Leftover {
   readonly sentence: string;
 }
 
+const CHANGING_COMMAND =
+  /^(?:config (?:set|rewrite)|acl (?:setuser|deluser|load|save)|sentinel (?:set|remove|reset|monitor|config set)|flush(?:all|db))\b/i;
+
 export const changesCluster = ({ lineResults }: StepRun): boolean =>
   lineResults.some(({ records }) =>
-    records.some(
-      (record) =>
-        isDisruption(record) ||
-        hasSent(record, /^(?:config set|sentinel (?:set|remove|reset)|flush(?:all|db))\b/i),
-    ),
+    records.some((record) => isDisruption(record) || hasSent(record, CHANGING_COMMAND)),
   );
 
 /** Describes the nodes that are in another state than at the start, by node. */

@@ -24,14 +24,27 @@ export interface Stage {
   readonly scriptArgs: readonly string[];
 }
 
+export interface PlayEnd {
+  readonly host: DockerHost;
+  readonly runs: readonly StepRun[];
+  /** Set if the state of the cluster is unknown, as after a command that could not be followed. A clause. */
+  readonly stateGap: string | undefined;
+  readonly hasChangedFiles: boolean;
+}
+
 export interface RunbookPlay {
   /** The host at the end. In a Makefile, each target has its own, and this is the last. */
   readonly host: DockerHost;
-  /** One for each host. The state of its cluster is unknown after a command that could not be followed. */
-  readonly ends: readonly (Pick<RunbookPlay, 'host' | 'runs'> & { readonly stateGap: string | undefined })[];
+  /** One for each host. */
+  readonly ends: readonly PlayEnd[];
   readonly runs: readonly StepRun[];
   readonly judgements: ReadonlyMap<RunbookStep, Judgement>;
   readonly simulatedMs: number;
+}
+
+function fileGapOf({ runtime, editedFiles }: DockerHost): string | undefined {
+  const [file] = [...runtime.data.unknownFiles(), ...editedFiles.unknownFiles()];
+  return file && `sentinelsim does not simulate the new content of ${file}`;
 }
 
 function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
@@ -40,6 +53,7 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
   if (stage.missingNodes !== undefined)
     judge.uncertainty.open({ reason: stage.missingNodes, reach: 'state', step: null });
   const lockedOut = findLockedOutNodes(host.runtime);
+  const firstEntries = host.runtime.writtenEntries();
   /** Adds the findings that only the end of the document shows. */
   const finish = (runs: readonly StepRun[], judgements: Map<RunbookStep, Judgement>): RunbookPlay => {
     const lockout = findLockoutStep(
@@ -50,7 +64,10 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
       const findings = [...judgements.get(lockout.run.step)!.findings, lockout.finding];
       judgements.set(lockout.run.step, { verdict: 'wrong', what: findings[0]!.what, findings });
     }
-    const ends = [{ host, runs, stateGap: judge.uncertainty.stateGap }];
+    const entries = host.runtime.writtenEntries();
+    const hasChangedFiles =
+      entries.length !== firstEntries.length || entries.some((each, index) => each !== firstEntries[index]);
+    const ends = [{ host, runs, stateGap: judge.uncertainty.stateGap ?? fileGapOf(host), hasChangedFiles }];
     return { host, ends, runs, judgements, simulatedMs: host.runtime.nowMs };
   };
   return { host, judge, executor: new RunbookExecutor(host), finish };

@@ -1,15 +1,18 @@
 /** A further fault that does clearly more harm after a run's actions than without them. */
 
+import { isAllowed } from '../deployment/allowedRules.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 import {
   type CrashTrial,
   longestDowntimeMsOf,
   missingKeysOf,
   type NextCrash,
+  SURVIVES_NEXT_CRASH,
   TRIAL_HARMS,
   type TrialHarm,
 } from './nextCrash.ts';
 
-/** The code of the warning, and the id that allows it. */
+/** The code of the warning, and the id that allows all follow-up faults. */
 export const FOLLOW_UP_FAULTS = 'follow-up-faults';
 
 export interface FollowUp {
@@ -28,10 +31,26 @@ export interface FollowUp {
   readonly seed?: number;
 }
 
-/** What further faults would cost after a run. Both are undefined without a Sentinel. */
+/** What further faults would cost after a run. It is empty without a Sentinel. */
 export interface AfterRun {
   readonly nextCrash?: NextCrash | undefined;
+  /** The one of `followUps` that a report tells. */
   readonly followUp?: FollowUp | undefined;
+  /** All that got worse, allowed or not, the worst first. Absent if there are none. */
+  readonly followUps?: readonly FollowUp[] | undefined;
+}
+
+/** The id that allows only this follow-up fault. */
+export const followUpIdOf = ({ name }: Pick<FollowUp, 'name'>): string => `${FOLLOW_UP_FAULTS}/${name}`;
+
+/** The worst that is not allowed, or else the worst. A degraded next crash is told alone, unless it is allowed. */
+export function toldFollowUpOf(
+  { isSpoilt }: NextCrash,
+  followUps: readonly FollowUp[],
+  deployment: Deployment,
+): FollowUp | undefined {
+  if (isSpoilt && !isAllowed(deployment, SURVIVES_NEXT_CRASH)) return undefined;
+  return followUps.find((each) => !isAllowed(deployment, followUpIdOf(each))) ?? followUps[0];
 }
 
 const FIGURES: Partial<Record<TrialHarm, (trial: CrashTrial) => number>> = {
@@ -46,10 +65,15 @@ function increaseOf({ harm, trial, reference }: FollowUp): number {
   return figureOf === undefined ? 0 : figureOf(trial) - figureOf(reference);
 }
 
-/** A sequence of faults also has the harm of its first, so a single fault comes before it. */
+/** The nodes that do not start again after the fault, if all do in the reference. */
+export const notStartedOf = ({ trial, reference }: FollowUp): readonly string[] =>
+  reference.notStarted === undefined ? (trial.notStarted ?? []) : [];
+
+/** A node that does not start is the worst. A sequence of faults also has the harm of its first, so a single fault comes before it. */
 export function worstFollowUpsFirst(followUps: readonly FollowUp[]): FollowUp[] {
   return followUps.toSorted(
     (a, b) =>
+      Math.sign(notStartedOf(b).length) - Math.sign(notStartedOf(a).length) ||
       TRIAL_HARMS.indexOf(a.harm) - TRIAL_HARMS.indexOf(b.harm) ||
       a.trial.faults!.length - b.trial.faults!.length ||
       increaseOf(b) - increaseOf(a),

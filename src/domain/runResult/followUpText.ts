@@ -8,7 +8,7 @@ import {
   formatNumber,
   pluralize,
 } from '../../util/text/format.ts';
-import type { AfterRun, FollowUp } from './followUp.ts';
+import { type AfterRun, type FollowUp, notStartedOf } from './followUp.ts';
 import { hasResumed, missingKeysOf, type TrialHarm } from './nextCrash.ts';
 import { crashSentencesOf, obstacleText, spoiltText } from './nextCrashText.ts';
 import { mostHarmedClientOf } from './trialHarm.ts';
@@ -18,12 +18,17 @@ const HARM_TEXTS: Readonly<Record<TrialHarm, string>> = {
   'writes-stop': 'stop writes',
   'no-master': 'end without a single master',
   'lost-writes': 'lose more writes',
-  'out-of-sync': 'leave a server out of sync',
+  'out-of-sync': 'leave a node out of sync',
   downtime: 'stop writes for much longer',
 };
 
 /** A clause for a headline. */
-export const followUpHarmText = ({ text, harm }: FollowUp): string => `${text} would now ${HARM_TEXTS[harm]}`;
+export function followUpHarmText(followUp: FollowUp): string {
+  const { text, harm } = followUp;
+  const down = notStartedOf(followUp);
+  if (down.length > 0) return `after ${text}, ${formatList(down)} would not start again`;
+  return `${text} would now ${HARM_TEXTS[harm]}`;
+}
 
 const countText = (count: number): string => (count === 0 ? 'none' : formatNumber(count));
 
@@ -36,6 +41,12 @@ function downtimeTexts({ trial, reference }: FollowUp): [string, string] {
   return [`stop ${whose} for over ${formatExactMs(trial.waitedMs)}${obstacleText(trial)}`, before];
 }
 
+function outOfSyncTexts({ trial, reference }: FollowUp): [string, string] {
+  const before = reference.outOfSync === undefined ? 'no node' : `only ${formatList(reference.outOfSync)}`;
+  if (trial.notStarted !== undefined) return [`leave ${formatList(trial.notStarted)} down`, before];
+  return [`leave ${formatList(trial.outOfSync!)} out of sync`, before];
+}
+
 /** What the fault would do, and what it does in the reference. */
 function figureTexts(followUp: FollowUp): [string, string] {
   const { harm, trial, reference } = followUp;
@@ -45,7 +56,7 @@ function figureTexts(followUp: FollowUp): [string, string] {
     case 'lost-writes':
       return [`lose ${pluralize(trial.lostWrites!, 'write')}`, countText(reference.lostWrites!)];
     case 'out-of-sync':
-      return [`leave ${formatList(trial.outOfSync!)} out of sync`, 'no server'];
+      return outOfSyncTexts(followUp);
     case 'no-master':
       return ['not end with one master that the Sentinels report', 'it would'];
     default:

@@ -39,8 +39,10 @@ export interface CrashTrial {
   readonly lostWrites: number | null;
   /** Set if the master has fewer keys afterwards. `written` counts the writes that were acknowledged in between. */
   readonly keys?: { readonly before: number; readonly after: number; readonly written?: number } | undefined;
-  /** After a fault that ends: the servers that were in sync, and do not get in sync again. Absent if there are none. */
+  /** After a fault that ends: the servers and Sentinels that followed the master, and no longer do. Absent if there are none. */
   readonly outOfSync?: readonly string[] | undefined;
+  /** Those of `outOfSync` that do not start again. Absent if there are none. */
+  readonly notStarted?: readonly string[] | undefined;
   /** In a report, if writes do not resume: the condition for a write that stays unmet. */
   readonly obstacle?: string;
 }

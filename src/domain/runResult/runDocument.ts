@@ -236,6 +236,8 @@ export interface RunDocument {
   readonly nextCrash?: NextCrash | undefined;
   /** Set there too, if an operator's actions have made another follow-up fault clearly worse. */
   readonly followUp?: FollowUp | undefined;
+  /** Set there too: all follow-up faults that got clearly worse. */
+  readonly followUps?: readonly FollowUp[] | undefined;
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */
   readonly unmodelled: readonly string[];

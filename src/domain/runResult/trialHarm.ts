@@ -62,7 +62,7 @@ export function trialHarmOf(
     'writes-stop': stopsWrites(trial, reference),
     'no-master': lacksMaster(trial, reference),
     'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,
-    'out-of-sync': isComparable && trial.outOfSync !== undefined && reference.outOfSync === undefined,
+    'out-of-sync': isComparable && (trial.outOfSync?.length ?? 0) > (reference.outOfSync?.length ?? 0),
     downtime: harmedClientsOf(trial, reference, marginMs).length > 0,
   };
   return TRIAL_HARMS.find((harm) => isWorse[harm]);

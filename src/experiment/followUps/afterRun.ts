@@ -1,9 +1,14 @@
-/** What a report says about further faults after a run: the next crash, and the worst other follow-up. */
+/** What a report says about further faults after a run: the next crash, and the other follow-ups that got worse. */
 
-import { type AfterRun, type FollowUp, worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
+import {
+  type AfterRun,
+  type FollowUp,
+  toldFollowUpOf,
+  worstFollowUpsFirst,
+} from '../../domain/runResult/followUp.ts';
 import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
-import { hasResumed, SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
-import { isWorseTrial } from '../../domain/runResult/trialHarm.ts';
+import { hasResumed } from '../../domain/runResult/nextCrash.ts';
+import { isWorseTrial, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
 import { type ActionName, MEMBERSHIP_ACTIONS } from '../../domain/scenario/actionTable.ts';
 import { OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -13,7 +18,7 @@ import { partText } from '../../simulation/conditions/breakdown.ts';
 import { type JudgedTrial, obstacleOfTrial } from '../../simulation/conditions/trialObstacle.ts';
 import { ENDS_PROCESS } from '../../simulation/run/builtInChecks.ts';
 import { trialPlanOf, tryFaults } from '../../simulation/run/faultTrial.ts';
-import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
+import { type MasterGroup, masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import {
   copyOfRun,
   referenceRunOf,
@@ -23,9 +28,9 @@ import {
 } from '../../simulation/run/referenceRun.ts';
 import { settle } from '../../simulation/run/settling.ts';
 import { nextCrashOfRun, type Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
-import { closeMarginsOf } from '../../simulation/run/worstTrial.ts';
+import { closeMarginsOf, marginsOf } from '../../simulation/run/worstTrial.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
-import { worstFollowUpOf } from './compareStates.ts';
+import { worseFollowUpsOf } from './compareStates.ts';
 import { type FollowUpRow, followUpsOf, NEXT_CRASH } from './followUpTable.ts';
 
 /** A run that has ended, and the means to repeat it. */
@@ -92,38 +97,42 @@ function explainNextCrash(run: EndedRun, next: NextCrash): NextCrash {
   };
 }
 
-/** A spoilt crash is told first, and alone. If the user allows it, what ends in a crash would only tell it again. */
-function rowsAfter(
-  { isSpoilt, trial, unsimulatedCommands }: NextCrash,
-  { cluster }: Simulation,
-): FollowUpRow[] {
-  const { deployment } = cluster.scenario;
-  const rows = followUpsOf(longFaultMs(deployment, false)).filter((row) => row !== NEXT_CRASH);
-  if (trial === null || unsimulatedCommands !== undefined) return [];
-  if (!isSpoilt) return rows;
-  if (!deployment.allow?.includes(SURVIVES_NEXT_CRASH)) return [];
-  return rows.filter(({ faults }) => faults.every(({ removesMaster }) => !removesMaster));
-}
+const endsInCrash = ({ faults }: FollowUpRow): boolean => faults.some(({ removesMaster }) => removesMaster);
 
-function followUpOf(run: EndedRun, next: NextCrash): FollowUp | undefined {
+const rowsOf = ({ cluster }: Simulation): FollowUpRow[] =>
+  followUpsOf(longFaultMs(cluster.scenario.deployment, false)).filter((row) => row !== NEXT_CRASH);
+
+/** A degraded next crash shows again in each fault that ends in a crash. Such a fault counts only if it is worse still. */
+function followUpsOfGroup(run: EndedRun, next: NextCrash, group: MasterGroup): FollowUp[] {
   const changed = run.simulation();
-  const rows = rowsAfter(next, changed);
-  if (rows.length === 0) return undefined;
-  const { prepared } = changed;
   const kept = referenceTimelineOf(changed, next);
-  const reference = () => referenceRunOf(prepared, kept, run.simulate);
-  const found = touchedGroupsOf(changed).flatMap(
-    ({ name }) =>
-      inCopy(changed, () => worstFollowUpOf({ changed, reference, masterName: name }, rows)) ?? [],
+  const reference = () => referenceRunOf(changed.prepared, kept, run.simulate);
+  const compare = (rows: readonly FollowUpRow[]) =>
+    inCopy(changed, () => [...worseFollowUpsOf({ changed, reference, masterName: group.name }, rows)]);
+  const rows = rowsOf(changed);
+  if (!next.isSpoilt || next.masterName !== group.name) return compare(rows);
+  if (!next.trial!.clients.some(hasResumed)) return compare(rows.filter((row) => !endsInCrash(row)));
+  const margins = marginsOf(changed.cluster, group);
+  const crashes = rows.filter(endsInCrash).map(({ name }) => name);
+  return compare(rows).filter(
+    ({ name, trial }) => !crashes.includes(name) || trialHarmOf(trial, next.trial!, margins) !== undefined,
   );
-  const [worst] = worstFollowUpsFirst(found);
-  if (worst === undefined) return undefined;
-  return { ...worst, trial: explainedTrialOf(run, worst, rows.find(({ name }) => name === worst.name)!) };
 }
 
 /** Outages alone get only the next crash, so `hasActions` says whether an operator has done anything. */
 export function judgeAfterRun(run: EndedRun, next: NextCrash, hasActions: boolean): AfterRun {
-  return { nextCrash: explainNextCrash(run, next), followUp: hasActions ? followUpOf(run, next) : undefined };
+  const nextCrash = explainNextCrash(run, next);
+  if (!hasActions || next.trial === null || next.unsimulatedCommands !== undefined) return { nextCrash };
+  const simulation = run.simulation();
+  const found = worstFollowUpsFirst(
+    touchedGroupsOf(simulation).flatMap((group) => followUpsOfGroup(run, next, group)),
+  );
+  if (found.length === 0) return { nextCrash };
+  const told = toldFollowUpOf(next, found, simulation.cluster.scenario.deployment);
+  if (told === undefined) return { nextCrash, followUps: found };
+  const row = rowsOf(simulation).find(({ name }) => name === told.name)!;
+  const followUp = { ...told, trial: explainedTrialOf(run, told, row) };
+  return { nextCrash, followUp, followUps: found.map((each) => (each === told ? followUp : each)) };
 }
 
 const knownResultsOf = memoize((_: PreparedRun) => new Map<number, AfterRun>());

@@ -46,19 +46,19 @@ function compareNow(
 }
 
 /**
- * The follow-up with the gravest harm that `reference` does not have. One trial can be worse by chance, or in a state
+ * The follow-ups with a harm that `reference` does not have, the worst first. One trial can be worse by chance, or in a state
  * that passes, so it must be worse again when every such state has passed.
  * @param isCost Set for a change that we advise, of which a few seconds of downtime count too.
  */
-export function worstFollowUpOf(
+export function* worseFollowUpsOf(
   states: ComparedStates,
   rows: readonly FollowUpRow[],
   isCost = false,
-): FollowUp | undefined {
+): Generator<FollowUp, undefined> {
   const { changed, masterName } = states;
   const group = groupIn(changed, masterName);
   const latestUs = latestSettledUs(changed);
-  if (settle(changed, group) !== undefined) return undefined;
+  if (settle(changed, group) !== undefined) return;
   const settledReference = lazy(() => {
     const reference = states.reference();
     return settle(reference, groupIn(reference, masterName)) === undefined ? reference : undefined;
@@ -69,7 +69,8 @@ export function worstFollowUpOf(
   const compare = (row: FollowUpRow) => compareNow(states, settledReference, row, { margins, isCost });
 
   const suspects = rows.flatMap((row) => compare(row) ?? []);
-  if (suspects.length === 0) return undefined;
-  if (idleUntil(changed, group, Math.max(latestUs, changed.nowUs + MIN_PAUSE_US))) return undefined;
-  return worstFollowUpsFirst(suspects).find(({ name }) => compare(rows.find((row) => row.name === name)!));
+  if (suspects.length === 0) return;
+  if (idleUntil(changed, group, Math.max(latestUs, changed.nowUs + MIN_PAUSE_US))) return;
+  for (const suspect of worstFollowUpsFirst(suspects))
+    if (compare(rows.find(({ name }) => name === suspect.name)!)) yield suspect;
 }

@@ -31,6 +31,14 @@ const QUICK_RESTART: TrialFault = {
   },
 };
 
+/** The master returns when another has taken over, and must become a replica with what its files say. */
+const crashFor = (forMs: number): TrialFault => ({
+  aimAt: ({ master }) => ({
+    verb: { do: 'kill', target: [master], forUs: 1000 * forMs },
+    option: `crash ${master} for ${forMs / 1000}s`,
+  }),
+});
+
 /** A Sentinel in the master's pod cannot restart without the master. */
 const OTHER_RESTARTS: TrialFault = {
   aimAt({ cluster, group, master }) {
@@ -78,8 +86,8 @@ export const NEXT_CRASH: FollowUpRow = {
   describe: (master) => `a crash of ${master}`,
 };
 
-/** The simplest first. `partitionMs` must outlast a failover in both states. */
-export function followUpsOf(partitionMs: number): FollowUpRow[] {
+/** The simplest first. `longMs` must outlast a failover in both states. */
+export function followUpsOf(longMs: number): FollowUpRow[] {
   return [
     NEXT_CRASH,
     {
@@ -99,9 +107,14 @@ export function followUpsOf(partitionMs: number): FollowUpRow[] {
       describe: (master) => `a planned failover from ${master}`,
     },
     {
+      name: 'rejoin',
+      faults: [crashFor(longMs)],
+      describe: (master) => `a crash of ${master} for ${formatExactMs(longMs)}`,
+    },
+    {
       name: 'partition',
-      faults: [partitionFor(partitionMs)],
-      describe: (master) => `a partition of ${master} and its client for ${formatExactMs(partitionMs)}`,
+      faults: [partitionFor(longMs)],
+      describe: (master) => `a partition of ${master} and its client for ${formatExactMs(longMs)}`,
     },
     {
       name: 'crash-after-restarts',
@@ -112,6 +125,11 @@ export function followUpsOf(partitionMs: number): FollowUpRow[] {
       name: 'crash-after-failover',
       faults: [PLANNED_FAILOVER, MASTER_CRASH],
       describe: (master) => `a crash of the new master after a planned failover from ${master}`,
+    },
+    {
+      name: 'restart-after-failover',
+      faults: [PLANNED_FAILOVER, QUICK_RESTART],
+      describe: (master) => `a quick restart of the new master after a planned failover from ${master}`,
     },
   ];
 }

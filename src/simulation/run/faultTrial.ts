@@ -1,5 +1,6 @@
 /** Tries faults on a simulation that nobody observes, measures what they cost, and rewinds it. */
 
+import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import { masterByName } from '../../../models/sentinel/state.ts';
 import { countElections } from '../../domain/metrics/elections.ts';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
@@ -14,7 +15,7 @@ import type { Cluster } from './cluster.ts';
 import { hasStartingPod, isWriting } from './clusterHealth.ts';
 import { groupStateOf } from './groupState.ts';
 import type { MasterGroup } from './masterGroups.ts';
-import { currentMaster, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
+import { currentMaster, processOf, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { advanceTo, settle, TRIAL_STEP_US, type TrialSimulation, waitUntil } from './settling.ts';
 import { followsFailover, isStandIn, trialClientsOf } from './trialClients.ts';
@@ -39,8 +40,8 @@ export interface Injection {
   /** The master that it is aimed at. */
   readonly master: string;
   readonly removesMaster: boolean;
-  /** The master and its replicas in sync, just before. */
-  readonly servers: readonly string[];
+  /** The nodes that were in sync just before. */
+  readonly nodes: readonly string[];
 }
 
 /** Writes count as resumed once they have succeeded for this long, which outlasts the start of a resync. */
@@ -63,9 +64,14 @@ function giveLowestRunId(cluster: Cluster, replica: string): void {
   server.runId = LOWEST_RUN_ID;
 }
 
-function servingServersOf(cluster: Cluster, group: MasterGroup): string[] {
+/** The master, its replicas in sync, and the Sentinels that it answers. */
+function nodesInSyncOf(cluster: Cluster, group: MasterGroup): string[] {
   const { masters, replicasInSync } = groupStateOf(cluster, group);
-  return [...masters, ...replicasInSync];
+  const sentinels = runningSentinels(cluster).filter(({ state }) => {
+    const master = masterByName(state, group.name);
+    return master !== null && (master.flags & S_DOWN) === 0;
+  });
+  return [...masters, ...replicasInSync, ...sentinels.map(({ name }) => name)];
 }
 
 /** Adds the fault at the next whole second. */
@@ -85,7 +91,7 @@ function inject(simulation: TrialSimulation, plan: TrialPlan, fault: TrialFault)
     option: `${aimed.option} at ${seconds}s`,
     master,
     removesMaster: fault.removesMaster === true,
-    servers: servingServersOf(cluster, group),
+    nodes: nodesInSyncOf(cluster, group),
   };
 }
 
@@ -96,11 +102,11 @@ function masterAfter(cluster: Cluster, group: MasterGroup, injection: Injection)
   return master === currentMaster(cluster, group.name) ? master : null;
 }
 
-/** After a fault that ends, each server should serve again. */
-function missingServersOf(cluster: Cluster, group: MasterGroup, injection: Injection): string[] {
+/** After a fault that ends, each node should be in sync again. */
+function missingNodesOf(cluster: Cluster, group: MasterGroup, injection: Injection): string[] {
   if (injection.removesMaster) return [];
-  const serving = servingServersOf(cluster, group);
-  return injection.servers.filter((name) => !serving.includes(name));
+  const inSync = nodesInSyncOf(cluster, group);
+  return injection.nodes.filter((name) => !inSync.includes(name));
 }
 
 /** A client on the host of a node goes down with it, and is then not measured. */
@@ -122,7 +128,7 @@ function awaitRecovery(
     masterAfter(cluster, group, injection) !== null &&
     followers.every((each) => isWriting(cluster, each) || !isRunning(cluster, each)) &&
     isOver() &&
-    missingServersOf(cluster, group, injection).length === 0;
+    missingNodesOf(cluster, group, injection).length === 0;
   return (
     advanceTo(simulation, fromUs) && waitUntil(simulation, fromUs + 1000 * waitMs, RESUMED_US, hasRecovered)
   );
@@ -199,7 +205,8 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
   const lost = lostWritesOf(results);
   const after = masterKeysOf(cluster, group) ?? before;
   const written = acknowledgedOf(simulation.said.clients) - acknowledgedOf(resultsBefore);
-  const outOfSync = missingServersOf(cluster, group, last);
+  const outOfSync = missingNodesOf(cluster, group, last);
+  const notStarted = outOfSync.filter((name) => processOf(cluster, name).status === 'down');
   const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
   const [promotion] = promotionsOf({ failovers });
   const isUndetected = runningSentinels(cluster).some(
@@ -226,6 +233,7 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
     lostWrites: lost === null ? null : Math.max(0, lost - lostBefore),
     ...(after < before && { keys: { before, after, written } }),
     ...(outOfSync.length > 0 && { outOfSync }),
+    ...(notStarted.length > 0 && { notStarted }),
   };
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { afterOptions, afterText } from '../../../src/domain/runResult/followUpText.ts';
 import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
-import { worstFollowUpOf } from '../../../src/experiment/followUps/compareStates.ts';
+import { worseFollowUpsOf } from '../../../src/experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
@@ -93,7 +93,8 @@ test('any two states can be compared', () => {
   const compare = (flags, referenceFlags) => {
     const state = stateOf(flags);
     const states = { changed: state, reference: () => stateOf(referenceFlags), masterName: 'mymaster' };
-    return worstFollowUpOf(states, followUpsOf(longFaultMs(state.cluster.scenario.deployment, false)));
+    return worseFollowUpsOf(states, followUpsOf(longFaultMs(state.cluster.scenario.deployment, false))).next()
+      .value;
   };
   expect(compare(changed('quorum=3'), [])).toMatchObject({ name: 'host-loss', harm: 'writes-stop' });
   expect(compare([], changed('quorum=3'))).toBeUndefined();

@@ -39,6 +39,10 @@ interface DataFolderContents {
   readonly isAofInFolder: boolean;
 }
 
+const BASE_FILE = '../appendonly.aof.1.base.rdb';
+const MANIFEST_FILE = '../appendonly.aof.manifest';
+const MANIFEST = 'file appendonly.aof.1.base.rdb seq 1 type b\n';
+
 function dataFolderOf({ config, server }: RedisNode, { files, folder }: DataPlace): DataFolderContents {
   const {
     dbfilename = 'dump.rdb',
@@ -67,6 +71,16 @@ function textAt({ files }: DataFolderContents, path: string): string | null {
   return entryOf(files, path)?.kind === 'file' ? unlessFileError(() => readFile(files, path).text, '') : null;
 }
 
+/** The token of the AOF. Null if a server would find no AOF, and empty if its files do not belong together. */
+function aofTextIn(folder: DataFolderContents): string | null {
+  const text = textAt(folder, folder.aofPath);
+  if (!folder.isAofInFolder) return text;
+  const manifest = textAt(folder, posix.join(folder.aofPath, MANIFEST_FILE));
+  if (manifest === null) return null;
+  const base = textAt(folder, posix.join(folder.aofPath, BASE_FILE));
+  return manifest === MANIFEST && text !== null && text === base ? text : '';
+}
+
 export class DataFiles {
   readonly #cluster: Cluster;
   readonly #folders: ReadonlyMap<string, DataFolderContents>;
@@ -93,6 +107,14 @@ export class DataFiles {
     return processOf(this.#cluster, node).disk as RedisDisk;
   }
 
+  /** A server appends to the file that it has open, so only a rewrite replaces files that the user has changed. */
+  #isAofOutdated(node: string, folder: DataFolderContents, aof: AofFiles): boolean {
+    const token = this.#aofTokenByNode.get(node);
+    const known = this.#aofByToken.get(token ?? '');
+    if (known?.base !== aof.base) return true;
+    return known.commands.length !== aof.commands.length && aofTextIn(folder) === token;
+  }
+
   /** Updates the files with the data that the servers have persisted since the last call. */
   refresh(): void {
     for (const [node, folder] of this.#folders) {
@@ -105,8 +127,7 @@ export class DataFiles {
         this.#rdbTokenByNode.set(node, text);
         write(folder, folder.rdbPath, text);
       }
-      const knownAof = this.#aofByToken.get(this.#aofTokenByNode.get(node) ?? '');
-      if (aof !== null && (knownAof?.base !== aof.base || knownAof.commands.length !== aof.commands.length)) {
+      if (aof !== null && this.#isAofOutdated(node, folder, aof)) {
         const text = `append-only file ${this.#aofByToken.size + 1} of ${node}\n`;
         this.#aofByToken.set(text, {
           ...aof,
@@ -116,12 +137,8 @@ export class DataFiles {
         this.#aofTokenByNode.set(node, text);
         write(folder, folder.aofPath, text);
         if (folder.isAofInFolder) {
-          write(folder, posix.join(folder.aofPath, '../appendonly.aof.1.base.rdb'), text);
-          write(
-            folder,
-            posix.join(folder.aofPath, '../appendonly.aof.manifest'),
-            'file appendonly.aof.1.base.rdb seq 1 type b\n',
-          );
+          write(folder, posix.join(folder.aofPath, BASE_FILE), text);
+          write(folder, posix.join(folder.aofPath, MANIFEST_FILE), MANIFEST);
         }
       }
     }
@@ -135,7 +152,7 @@ export class DataFiles {
     if (folder === undefined) return;
     const disk = this.#disk(node);
     const { config } = this.#cluster.scenario.deployment.redis.find(({ name }) => name === node)!;
-    const aofText = textAt(folder, folder.aofPath);
+    const aofText = aofTextIn(folder);
     if (aofText !== (this.#aofTokenByNode.get(node) ?? null)) {
       disk.aof = this.#aofByToken.get(aofText ?? '') ?? null;
       if (aofText === null) this.#aofTokenByNode.delete(node);
@@ -151,6 +168,18 @@ export class DataFiles {
     if (text === null) this.#rdbTokenByNode.delete(node);
     else this.#rdbTokenByNode.set(node, text);
     if (file !== null) this.restorations.push({ node, file, isIgnored: (disk.config ?? config).appendonly });
+  }
+
+  /** The data files that a server had written, and whose content is now none that the simulation knows. */
+  unknownFiles(): string[] {
+    return [...this.#folders].flatMap(([node, folder]) => {
+      const [aof, rdb] = [aofTextIn(folder), textAt(folder, folder.rdbPath)];
+      if (this.#aofTokenByNode.has(node) && aof !== null && !this.#aofByToken.has(aof))
+        return `the AOF of ${node}`;
+      if (this.#rdbTokenByNode.has(node) && rdb !== null && !this.#rdbByToken.has(rdb))
+        return `the RDB file of ${node}`;
+      return [];
+    });
   }
 
   hasFiles(node: string): boolean {

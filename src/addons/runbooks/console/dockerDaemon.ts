@@ -6,7 +6,11 @@ import type { ContainerDefinition } from '../../../domain/deployment/platforms/c
 import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import { KILLED_STATUS } from '../../../engine/controller.ts';
 import type { Attachment } from '../../../engine/worldState.ts';
-import { type ContainerFiles, isInside } from '../../../platforms/containers/containerFiles.ts';
+import {
+  type ContainerFiles,
+  type FileEntry,
+  isInside,
+} from '../../../platforms/containers/containerFiles.ts';
 import { type ApplyAction, Docker } from '../../../platforms/docker/docker.ts';
 import {
   type DockerContainer,
@@ -19,6 +23,7 @@ import {
   DOCKER,
   runtimeOf,
 } from '../../../platforms/runtime/containerRuntime.ts';
+import { runtimeStateOf } from '../../../platforms/runtime/runtimeState.ts';
 import { applyAction } from '../../../simulation/run/applyAction.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { isScriptedNode } from '../../../simulation/run/scriptedNodes.ts';
@@ -65,6 +70,7 @@ export class DockerDaemon<Spec extends ContainerSpec> {
   /** The nodes of each container that was told to stop, whether or not it was running. */
   readonly stopped: string[] = [];
   removalCount = 0;
+  readonly #files: ContainerFiles;
   #oneOffCount = 0;
 
   /** Advances a simulation that has just been created to time zero. Without containers, the nodes use `files`. */
@@ -72,6 +78,7 @@ export class DockerDaemon<Spec extends ContainerSpec> {
     const { cluster } = simulation;
     const { world } = cluster;
     this.simulation = simulation;
+    this.#files = files;
     this.storage = new DockerStorage(files, () => this.#runtime);
     if (specs.length > 0) {
       const apply: ApplyAction = (own, action) => {
@@ -317,6 +324,24 @@ export class DockerDaemon<Spec extends ContainerSpec> {
       this.onStart(node);
       this.data.beforeStart(node);
     }
+  }
+
+  /**
+   * Gives each running node's disk what is now in its files, for starts that a timeline causes without Docker.
+   * A container that starts again has the command and variables with which it was created.
+   */
+  loadFiles(): void {
+    this.refreshFiles();
+    for (const { name } of [...this.deployment.redis, ...this.deployment.sentinels]) {
+      if (!this.hasContainers) this.onStart(name);
+      this.data.beforeStart(name);
+    }
+  }
+
+  /** Each entry that was written on the host or in a container. A later write replaces the entry. */
+  writtenEntries(): FileEntry[] {
+    const stores = this.hasContainers ? runtimeStateOf(this.simulation.cluster.world).stores.values() : [];
+    return [this.#files.written, ...stores].flatMap((store) => [...store.values()]);
   }
 
   startNodes(names: readonly string[], others = 0): void {

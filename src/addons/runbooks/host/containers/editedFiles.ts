@@ -2,6 +2,7 @@
  * Applies a runbook's edits of the deployment's files, such as `.env`, to a server or Sentinel at its next start.
  * The runtime reads a container's own configuration file.
  */
+import { basename, resolve } from 'node:path';
 import type { AclDisk } from '../../../../../models/acl/user.ts';
 import type { RedisSpec } from '../../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../../models/sentinel/config.ts';
@@ -12,7 +13,7 @@ import { nodeIn } from '../../../../domain/deployment/deployment.ts';
 import type { Program } from '../../../../engine/worldPlan.ts';
 import type { ContainerFiles } from '../../../../platforms/containers/containerFiles.ts';
 import { processOf } from '../../../../simulation/run/nodeRoles.ts';
-import { InputError } from '../../../../util/parsing/diagnostic.ts';
+import { type Diagnostic, InputError } from '../../../../util/parsing/diagnostic.ts';
 import { withFileOverrides } from '../../../../util/parsing/readFiles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
 
@@ -22,6 +23,8 @@ export class EditedFiles {
   readonly #reload: () => Deployment;
   #lastEditsJson = '';
   #deployment: Deployment;
+  /** The errors in the edited files, because of which `#deployment` lacks the last edits. */
+  #errors: readonly Diagnostic[] = [];
   /** Node → the deployment of its last start. */
   readonly #applied = new Map<string, Deployment>();
 
@@ -57,8 +60,12 @@ export class EditedFiles {
     this.#lastEditsJson = editsJson;
     try {
       this.#deployment = withFileOverrides(texts, this.#reload);
+      this.#errors = [];
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
+      this.#errors = error.diagnostics.filter(
+        ({ severity, at }) => severity === 'error' && texts.has(resolve(at.file)),
+      );
     }
     return this.#deployment;
   }
@@ -75,9 +82,31 @@ export class EditedFiles {
     }
   }
 
+  /** Why a node without a container would exit as it reads its file. */
+  #refusalOf({ at }: RedisNode | SentinelNode): string | undefined {
+    const path = resolve(at.file);
+    if (this.#files.written.get(path)?.kind === 'gone') return "can't open config file";
+    this.#reloadIfEdited();
+    return this.#errors.find((error) => resolve(error.at.file) === path && error.quoted !== undefined)
+      ?.quoted;
+  }
+
+  /** The edited files of nodes without containers that cannot be simulated, although no node refuses them. */
+  unknownFiles(): string[] {
+    const { hasContainers, deployment } = this.#runtime;
+    if (hasContainers) return [];
+    this.#reloadIfEdited();
+    if ([...deployment.redis, ...deployment.sentinels].some((node) => this.#refusalOf(node))) return [];
+    return this.#errors.map(({ at }) => basename(at.file));
+  }
+
   beforeStart(name: string): void {
-    if (!this.#runtime.hasContainers) this.#readAclFiles();
     const { cluster } = this.#runtime.simulation;
+    if (!this.#runtime.hasContainers) {
+      this.#readAclFiles();
+      const node = nodeIn(this.#runtime.deployment, name);
+      processOf(cluster, name).configError = node && this.#refusalOf(node);
+    }
     const find = ({ redis, sentinels }: Deployment): RedisNode | SentinelNode | undefined =>
       [...redis, ...sentinels].find((node) => node.name === name);
     const before = find(this.#applied.get(name) ?? this.#runtime.deployment);
