@@ -68,6 +68,14 @@ export function trialHarmOf(
   return TRIAL_HARMS.find((harm) => isWorse[harm]);
 }
 
+const OUTAGES: readonly TrialHarm[] = ['writes-stop', 'no-master', 'downtime'];
+
+/** True for the same harm, and for a lesser outage. */
+export function isCoveredBy(harm: TrialHarm, known: TrialHarm): boolean {
+  if (harm === known) return true;
+  return OUTAGES.includes(known) && OUTAGES.indexOf(harm) > OUTAGES.indexOf(known);
+}
+
 /** If each is worse in some respect, the graver one decides. */
 export function isWorseTrial(trial: CrashTrial, other: CrashTrial, margins: Margins): boolean {
   const rankOf = (harm: TrialHarm | undefined): number => (harm ? TRIAL_HARMS.indexOf(harm) : Infinity);

@@ -8,7 +8,7 @@ import {
 } from '../../domain/runResult/followUp.ts';
 import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { hasResumed } from '../../domain/runResult/nextCrash.ts';
-import { isWorseTrial, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import { isWorseTrial } from '../../domain/runResult/trialHarm.ts';
 import { type ActionName, MEMBERSHIP_ACTIONS } from '../../domain/scenario/actionTable.ts';
 import { OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -28,7 +28,7 @@ import {
 } from '../../simulation/run/referenceRun.ts';
 import { settle } from '../../simulation/run/settling.ts';
 import { nextCrashOfRun, type Simulation, simulatorFor } from '../../simulation/run/simulation.ts';
-import { closeMarginsOf, marginsOf } from '../../simulation/run/worstTrial.ts';
+import { closeMarginsOf } from '../../simulation/run/worstTrial.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
 import { worseFollowUpsOf } from './compareStates.ts';
 import { type FollowUpRow, followUpsOf, NEXT_CRASH } from './followUpTable.ts';
@@ -102,21 +102,16 @@ const endsInCrash = ({ faults }: FollowUpRow): boolean => faults.some(({ removes
 const rowsOf = ({ cluster }: Simulation): FollowUpRow[] =>
   followUpsOf(longFaultMs(cluster.scenario.deployment, false)).filter((row) => row !== NEXT_CRASH);
 
-/** A degraded next crash shows again in each fault that ends in a crash. Such a fault counts only if it is worse still. */
-function followUpsOfGroup(run: EndedRun, next: NextCrash, group: MasterGroup): FollowUp[] {
+function followUpsOfGroup(run: EndedRun, next: NextCrash, { name }: MasterGroup): FollowUp[] {
   const changed = run.simulation();
   const kept = referenceTimelineOf(changed, next);
   const reference = () => referenceRunOf(changed.prepared, kept, run.simulate);
-  const compare = (rows: readonly FollowUpRow[]) =>
-    inCopy(changed, () => [...worseFollowUpsOf({ changed, reference, masterName: group.name }, rows)]);
-  const rows = rowsOf(changed);
-  if (!next.isSpoilt || next.masterName !== group.name) return compare(rows);
-  if (!next.trial!.clients.some(hasResumed)) return compare(rows.filter((row) => !endsInCrash(row)));
-  const margins = marginsOf(changed.cluster, group);
-  const crashes = rows.filter(endsInCrash).map(({ name }) => name);
-  return compare(rows).filter(
-    ({ name, trial }) => !crashes.includes(name) || trialHarmOf(trial, next.trial!, margins) !== undefined,
-  );
+  const known =
+    next.isSpoilt && next.masterName === name ? [{ name: NEXT_CRASH.name, harm: next.harm! }] : [];
+  // If the next crash stops all writes, a fault that ends in a crash can show no more.
+  const isStopped = known.length > 0 && !next.trial!.clients.some(hasResumed);
+  const rows = rowsOf(changed).filter((row) => !(isStopped && endsInCrash(row)));
+  return inCopy(changed, () => [...worseFollowUpsOf({ changed, reference, masterName: name, known }, rows)]);
 }
 
 /** Outages alone get only the next crash, so `hasActions` says whether an operator has done anything. */

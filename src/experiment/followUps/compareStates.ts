@@ -2,7 +2,13 @@
 
 import type { FollowUp } from '../../domain/runResult/followUp.ts';
 import { worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
-import { isWorseTrial, type Margins, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import {
+  isCoveredBy,
+  isWorseTrial,
+  type Margins,
+  mayBeWorse,
+  trialHarmOf,
+} from '../../domain/runResult/trialHarm.ts';
 import { trialPlanOf } from '../../simulation/run/faultTrial.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
@@ -17,6 +23,8 @@ export interface ComparedStates {
   /** Called at most once, and only if a fault does harm to `changed`. */
   readonly reference: () => TrialSimulation;
   readonly masterName: string;
+  /** The follow-ups that are already known to be worse. */
+  readonly known?: readonly Pick<FollowUp, 'name' | 'harm'>[];
 }
 
 /** A second trial meets the timers of the nodes in other phases, and draws other random numbers. */
@@ -71,6 +79,13 @@ export function* worseFollowUpsOf(
   const suspects = rows.flatMap((row) => compare(row) ?? []);
   if (suspects.length === 0) return;
   if (idleUntil(changed, group, Math.max(latestUs, changed.nowUs + MIN_PAUSE_US))) return;
-  for (const suspect of worstFollowUpsFirst(suspects))
-    if (compare(rows.find(({ name }) => name === suspect.name)!)) yield suspect;
+  const confirmed = [...(states.known ?? [])];
+  for (const suspect of worstFollowUpsFirst(suspects)) {
+    const row = rows.find(({ name }) => name === suspect.name)!;
+    if (confirmed.some(({ name, harm }) => row.contains?.includes(name) && isCoveredBy(suspect.harm, harm)))
+      continue;
+    if (compare(row) === undefined) continue;
+    confirmed.push(suspect);
+    yield suspect;
+  }
 }

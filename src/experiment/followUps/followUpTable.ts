@@ -18,12 +18,14 @@ import { containerCrash, plannedFailover } from '../faults/catalogue.ts';
 export interface FollowUpRow {
   readonly name: string;
   readonly faults: readonly TrialFault[];
+  /** The names of the simpler follow-ups that it contains. A harm that one of them shows is not told again. */
+  readonly contains?: readonly string[];
   /** A noun phrase. It names the master, because there may be several. */
   describe(master: string): string;
 }
 
 /** Too short for a failover, so the replicas copy whatever the master loads. A new pod would come too late. */
-const QUICK_RESTART: TrialFault = {
+const MASTER_RESTART: TrialFault = {
   aimAt({ cluster, master }) {
     if (podOfNode(cluster.scenario.deployment, master) !== undefined)
       return { verb: containerCrash([master]).begin[0]!, option: `crash-container ${master}` };
@@ -86,50 +88,74 @@ export const NEXT_CRASH: FollowUpRow = {
   describe: (master) => `a crash of ${master}`,
 };
 
+const HOST_LOSS: FollowUpRow = {
+  name: 'host-loss',
+  faults: [hostLossIn()],
+  contains: [NEXT_CRASH.name],
+  describe: (master) => `the loss of the host of ${master}`,
+};
+
+const QUICK_RESTART: FollowUpRow = {
+  name: 'quick-restart',
+  faults: [MASTER_RESTART],
+  describe: (master) => `a quick restart of ${master}`,
+};
+
+const RESTARTS: FollowUpRow = {
+  name: 'other-restarts',
+  faults: [OTHER_RESTARTS],
+  describe: (master) => `a restart of all nodes but ${master}`,
+};
+
+const FAILOVER: FollowUpRow = {
+  name: 'failover',
+  faults: [PLANNED_FAILOVER],
+  describe: (master) => `a planned failover from ${master}`,
+};
+
+function sequenceOf(first: FollowUpRow, second: FollowUpRow, suffix: string): Omit<FollowUpRow, 'describe'> {
+  const { name, faults, contains = [] } = second;
+  return {
+    name: name + suffix,
+    faults: [...first.faults, ...faults],
+    contains: [first.name, name, ...contains, ...contains.map((each) => each + suffix)],
+  };
+}
+
+/** The other nodes then run with what their files say. */
+const afterRestarts = (row: FollowUpRow): FollowUpRow => ({
+  ...sequenceOf(RESTARTS, row, '-after-restarts'),
+  describe: (master) => `${row.describe(master)} after a restart of the other nodes`,
+});
+
+/** It meets the settings, the disk and the host of a promoted replica. */
+const afterFailover = (row: FollowUpRow): FollowUpRow => ({
+  ...sequenceOf(FAILOVER, row, '-after-failover'),
+  describe: (master) => `${row.describe('the new master')} after ${FAILOVER.describe(master)}`,
+});
+
 /** The simplest first. `longMs` must outlast a failover in both states. */
 export function followUpsOf(longMs: number): FollowUpRow[] {
+  const rejoin: FollowUpRow = {
+    name: 'rejoin',
+    faults: [crashFor(longMs)],
+    contains: [NEXT_CRASH.name],
+    describe: (master) => `a crash of ${master} for ${formatExactMs(longMs)}`,
+  };
+  const partition: FollowUpRow = {
+    name: 'partition',
+    faults: [partitionFor(longMs)],
+    describe: (master) => `a partition of ${master} and its client for ${formatExactMs(longMs)}`,
+  };
   return [
     NEXT_CRASH,
-    {
-      name: 'host-loss',
-      faults: [hostLossIn()],
-      describe: (master) => `the loss of the host of ${master}`,
-    },
-    { name: 'quick-restart', faults: [QUICK_RESTART], describe: (master) => `a quick restart of ${master}` },
-    {
-      name: 'other-restarts',
-      faults: [OTHER_RESTARTS],
-      describe: (master) => `a restart of all nodes but ${master}`,
-    },
-    {
-      name: 'failover',
-      faults: [PLANNED_FAILOVER],
-      describe: (master) => `a planned failover from ${master}`,
-    },
-    {
-      name: 'rejoin',
-      faults: [crashFor(longMs)],
-      describe: (master) => `a crash of ${master} for ${formatExactMs(longMs)}`,
-    },
-    {
-      name: 'partition',
-      faults: [partitionFor(longMs)],
-      describe: (master) => `a partition of ${master} and its client for ${formatExactMs(longMs)}`,
-    },
-    {
-      name: 'crash-after-restarts',
-      faults: [OTHER_RESTARTS, MASTER_CRASH],
-      describe: (master) => `a crash of ${master} after a restart of the other nodes`,
-    },
-    {
-      name: 'crash-after-failover',
-      faults: [PLANNED_FAILOVER, MASTER_CRASH],
-      describe: (master) => `a crash of the new master after a planned failover from ${master}`,
-    },
-    {
-      name: 'restart-after-failover',
-      faults: [PLANNED_FAILOVER, QUICK_RESTART],
-      describe: (master) => `a quick restart of the new master after a planned failover from ${master}`,
-    },
+    HOST_LOSS,
+    QUICK_RESTART,
+    RESTARTS,
+    FAILOVER,
+    rejoin,
+    partition,
+    ...[NEXT_CRASH, HOST_LOSS].map(afterRestarts),
+    ...[NEXT_CRASH, HOST_LOSS, QUICK_RESTART, partition].map(afterFailover),
   ];
 }
