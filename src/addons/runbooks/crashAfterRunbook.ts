@@ -8,9 +8,13 @@ import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { judgeAfterRun } from '../../experiment/followUps/afterRun.ts';
 import { obstacleOfNextCrash } from '../../simulation/conditions/trialObstacle.ts';
 import { judgeNextCrash } from '../../simulation/run/nextCrash.ts';
+import { runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import type { Simulate } from '../../simulation/run/referenceRun.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
+import { advanceTo } from '../../simulation/run/settling.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { joinSentences } from '../../util/text/format.ts';
+import { SECOND_US } from '../../util/time.ts';
 import { combineAfterRuns } from '../../verdict/followUpFailures.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { changesCluster } from './leftoverState.ts';
@@ -21,6 +25,8 @@ import type { StepRun } from './stepRun.ts';
 
 /** Each takes a replay of the runbook. */
 const MAX_OMITTED_STEPS = 6;
+/** Long enough for a pod to start and run its scripts. */
+const RESTART_WAIT_US = 30 * SECOND_US;
 
 export interface RunbookEnd extends AfterRun {
   /** Set if the runbook has spoilt the next failover. Sentences. */
@@ -73,10 +79,32 @@ async function spoilingStepOf(
 const endsTakenDown = (runs: readonly StepRun[]): boolean =>
   runs.findLast((run) => run.isRestarted || changesCluster(run))?.isRestarted === true;
 
+/** What the simulation would assume about the start scripts if all running nodes crashed and started again. */
+function assumptionsAtRestartOf(host: DockerHost): string[] {
+  const simulation = withoutRestarts(host);
+  const { cluster, nowUs } = simulation;
+  const target = [...runningRedis(cluster), ...runningSentinels(cluster)].map(({ name }) => name);
+  const rewind = simulation.checkpoint();
+  simulation.endAt(nowUs + SECOND_US);
+  simulation.add({ atUs: nowUs + 1, verb: { do: 'kill', target, forUs: SECOND_US } });
+  advanceTo(simulation, nowUs + RESTART_WAIT_US);
+  const assumptions = scriptAssumptionsOf(cluster.world);
+  rewind();
+  return assumptions;
+}
+
+/** The follow-up faults would pass if an edit has made a start impossible to simulate, since it is then assumed to work. */
+function startGapOf({ host, hasChangedFiles }: PlayEnd, stage: Stage): string | undefined {
+  const assumptions = hasChangedFiles && host.runtime.hasContainers ? assumptionsAtRestartOf(host) : [];
+  if (assumptions.length === 0) return undefined;
+  const usual = assumptionsAtRestartOf(stage.openHost());
+  return assumptions.find((each) => !usual.includes(each));
+}
+
 function afterRunOn({ host, runs, hasChangedFiles }: PlayEnd, stage: Stage): AfterRun {
   const next = nextCrashOnHost(host, stage);
   if (next === undefined) return {};
-  const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage) };
+  const run = { simulation: () => host.runtime.simulation, simulate: simulatorOn(stage), hasChangedFiles };
   return judgeAfterRun(run, next, hasChangedFiles || runs.some(changesCluster));
 }
 
@@ -84,12 +112,12 @@ function afterRunOn({ host, runs, hasChangedFiles }: PlayEnd, stage: Stage): Aft
 export async function endOfRunbook(runbook: Runbook, play: RunbookPlay, stage: Stage): Promise<RunbookEnd> {
   const ends = play.ends
     .filter(({ runs }) => !endsTakenDown(runs))
-    .map((end) => ({ ...afterRunOn(end, stage), end }))
+    .map((end) => ({ ...afterRunOn(end, stage), end, stateGap: end.stateGap ?? startGapOf(end, stage) }))
     .filter((each) => each.end.stateGap === undefined || worseningText(each) !== undefined);
   const worst = combineAfterRuns(ends, play.host.runtime.deployment);
   if (worst === undefined) return {};
   const { end, ...after } = worst;
-  if (end.stateGap !== undefined || !after.nextCrash!.isSpoilt) return { ...after, stateGap: end.stateGap };
+  if (after.stateGap !== undefined || !after.nextCrash!.isSpoilt) return after;
 
   const reason = obstacleOfNextCrash(end.host.runtime.simulation, after.nextCrash!)?.reason;
   const step = await spoilingStepOf(runbook, play, stage);

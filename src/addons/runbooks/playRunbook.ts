@@ -42,7 +42,12 @@ export interface RunbookPlay {
   readonly simulatedMs: number;
 }
 
-function fileGapOf({ runtime, editedFiles }: DockerHost): string | undefined {
+function fileGapOf(
+  { runtime, editedFiles }: DockerHost,
+  installedFile: string | undefined,
+): string | undefined {
+  if (installedFile !== undefined && !runtime.hasContainers && !runtime.data.isInDataFolder(installedFile))
+    return `sentinelsim does not know which node's file ${installedFile} is`;
   const [file] = [...runtime.data.unknownFiles(), ...editedFiles.unknownFiles()];
   return file && `sentinelsim does not simulate the new content of ${file}`;
 }
@@ -67,7 +72,14 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
     const entries = host.runtime.writtenEntries();
     const hasChangedFiles =
       entries.length !== firstEntries.length || entries.some((each, index) => each !== firstEntries[index]);
-    const ends = [{ host, runs, stateGap: judge.uncertainty.stateGap ?? fileGapOf(host), hasChangedFiles }];
+    const ends = [
+      {
+        host,
+        runs,
+        stateGap: judge.uncertainty.stateGap ?? fileGapOf(host, judge.uncertainty.installedFile),
+        hasChangedFiles,
+      },
+    ];
     return { host, ends, runs, judgements, simulatedMs: host.runtime.nowMs };
   };
   return { host, judge, executor: new RunbookExecutor(host), finish };

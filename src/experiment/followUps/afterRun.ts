@@ -38,6 +38,7 @@ export interface EndedRun {
   /** A copy that nobody observes. Each function here leaves it as it was. */
   simulation(): Simulation;
   readonly simulate: Simulate;
+  readonly hasChangedFiles?: boolean;
   /** The same run with another seed. Absent if a user could not ask for that. */
   withSeed?(seed: number): Simulation;
 }
@@ -99,8 +100,10 @@ function explainNextCrash(run: EndedRun, next: NextCrash): NextCrash {
 
 const endsInCrash = ({ faults }: FollowUpRow): boolean => faults.some(({ removesMaster }) => removesMaster);
 
-const rowsOf = ({ cluster }: Simulation): FollowUpRow[] =>
-  followUpsOf(longFaultMs(cluster.scenario.deployment, false)).filter((row) => row !== NEXT_CRASH);
+const rowsOf = ({ simulation, hasChangedFiles }: EndedRun): FollowUpRow[] =>
+  followUpsOf(longFaultMs(simulation().cluster.scenario.deployment, false), hasChangedFiles).filter(
+    (row) => row !== NEXT_CRASH,
+  );
 
 function followUpsOfGroup(run: EndedRun, next: NextCrash, { name }: MasterGroup): FollowUp[] {
   const changed = run.simulation();
@@ -110,7 +113,7 @@ function followUpsOfGroup(run: EndedRun, next: NextCrash, { name }: MasterGroup)
     next.isSpoilt && next.masterName === name ? [{ name: NEXT_CRASH.name, harm: next.harm! }] : [];
   // If the next crash stops all writes, a fault that ends in a crash can show no more.
   const isStopped = known.length > 0 && !next.trial!.clients.some(hasResumed);
-  const rows = rowsOf(changed).filter((row) => !(isStopped && endsInCrash(row)));
+  const rows = rowsOf(run).filter((row) => !(isStopped && endsInCrash(row)));
   return inCopy(changed, () => [...worseFollowUpsOf({ changed, reference, masterName: name, known }, rows)]);
 }
 
@@ -125,7 +128,7 @@ export function judgeAfterRun(run: EndedRun, next: NextCrash, hasActions: boolea
   if (found.length === 0) return { nextCrash };
   const told = toldFollowUpOf(next, found, simulation.cluster.scenario.deployment);
   if (told === undefined) return { nextCrash, followUps: found };
-  const row = rowsOf(simulation).find(({ name }) => name === told.name)!;
+  const row = rowsOf(run).find(({ name }) => name === told.name)!;
   const followUp = { ...told, trial: explainedTrialOf(run, told, row) };
   return { nextCrash, followUp, followUps: found.map((each) => (each === told ? followUp : each)) };
 }

@@ -35,6 +35,7 @@ const MASTER_RESTART: TrialFault = {
 
 /** The master returns when another has taken over, and must become a replica with what its files say. */
 const crashFor = (forMs: number): TrialFault => ({
+  needsAllServers: true,
   aimAt: ({ master }) => ({
     verb: { do: 'kill', target: [master], forUs: 1000 * forMs },
     option: `crash ${master} for ${forMs / 1000}s`,
@@ -51,6 +52,17 @@ const OTHER_RESTARTS: TrialFault = {
         (name) => [...group.servers, ...group.sentinels].includes(name) && podOf(name) !== podOf(master),
       );
     return target.length === 0 ? undefined : { verb: { do: 'restart', target }, option: `restart ${target}` };
+  },
+};
+
+/** In pods only, where it is the only way to restart the Sentinel beside the master. */
+const SENTINEL_CONTAINER_CRASHES: TrialFault = {
+  aimAt({ cluster, group }) {
+    const target = runningSentinels(cluster)
+      .map(({ name }) => name)
+      .filter((name) => group.sentinels.includes(name) && podOfNode(cluster.scenario.deployment, name));
+    if (target.length === 0) return undefined;
+    return { verb: containerCrash(target).begin[0]!, option: `crash-container ${target}` };
   },
 };
 
@@ -125,7 +137,8 @@ function sequenceOf(first: FollowUpRow, second: FollowUpRow, suffix: string): Om
 /** The other nodes then run with what their files say. */
 const afterRestarts = (row: FollowUpRow): FollowUpRow => ({
   ...sequenceOf(RESTARTS, row, '-after-restarts'),
-  describe: (master) => `${row.describe(master)} after a restart of the other nodes`,
+  describe: (master) =>
+    `${row.describe(master)} ${row.faults.length > 1 ? 'that follows' : 'after'} a restart of the other nodes`,
 });
 
 /** It meets the settings, the disk and the host of a promoted replica. */
@@ -134,8 +147,19 @@ const afterFailover = (row: FollowUpRow): FollowUpRow => ({
   describe: (master) => `${row.describe('the new master')} after ${FAILOVER.describe(master)}`,
 });
 
-/** The simplest first. `longMs` must outlast a failover in both states. */
-export function followUpsOf(longMs: number): FollowUpRow[] {
+const SENTINEL_RESTARTS: FollowUpRow = {
+  name: 'sentinel-restarts',
+  faults: [SENTINEL_CONTAINER_CRASHES],
+  contains: [RESTARTS.name],
+  describe: () => 'a restart of the Sentinels',
+};
+
+/**
+ * The simplest first.
+ * @param longMs It must outlast a failover in both states.
+ * @param hasChangedFiles An edit takes effect only at a restart, and a failover before that overwrites it.
+ */
+export function followUpsOf(longMs: number, hasChangedFiles = false): FollowUpRow[] {
   const rejoin: FollowUpRow = {
     name: 'rejoin',
     faults: [crashFor(longMs)],
@@ -147,7 +171,7 @@ export function followUpsOf(longMs: number): FollowUpRow[] {
     faults: [partitionFor(longMs)],
     describe: (master) => `a partition of ${master} and its client for ${formatExactMs(longMs)}`,
   };
-  return [
+  const rows = [
     NEXT_CRASH,
     HOST_LOSS,
     QUICK_RESTART,
@@ -158,4 +182,6 @@ export function followUpsOf(longMs: number): FollowUpRow[] {
     ...[NEXT_CRASH, HOST_LOSS].map(afterRestarts),
     ...[NEXT_CRASH, HOST_LOSS, QUICK_RESTART, partition].map(afterFailover),
   ];
+  if (!hasChangedFiles) return rows;
+  return [...rows, SENTINEL_RESTARTS, ...[QUICK_RESTART, partition].map(afterFailover).map(afterRestarts)];
 }

@@ -17,6 +17,7 @@ import { configVersionsOf } from '../../simulation/run/currentDeployment.ts';
 import { memoize } from '../../util/memoize.ts';
 import {
   type ContainerFiles,
+  entryOf,
   type FileEntry,
   readFile,
   unlessFileError,
@@ -31,6 +32,7 @@ import { readStartConfig, type StartConfig } from './startConfig.ts';
 const DATA_FILES = ['rdb', 'aof'] as const;
 /** Stands for a data file, whose content only the server model knows. */
 const DATA_FILE: FileEntry = { kind: 'file', text: 'REDIS\n', executable: false, origin: null };
+const AOF_FILE = 'appendonly.aof.1.incr.aof';
 const DATA_FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
 /** No server can write to these volumes, from which probes read their scripts. */
@@ -196,6 +198,17 @@ export class LiveFiles {
     return runtimeStateOf(this.#world).host === null ? this.#dataFilesIn(location) : [];
   }
 
+  /** True for the folder of an AOF that no store has. */
+  #isAofFolder(location: FileLocation): boolean {
+    const isAof = this.#unstoredDataIn(location).some(({ kind, rest }) => kind === 'aof' && rest === '');
+    return isAof && posix.extname(location.path) === '';
+  }
+
+  /** True for the one file that such a folder shows, which stands for all of its files. */
+  #isInAofFolder({ store, path }: FileLocation): boolean {
+    return posix.basename(path) === AOF_FILE && this.#isAofFolder({ store, path: posix.dirname(path) });
+  }
+
   #removeDataIn(location: FileLocation): void {
     for (const { node, kind } of this.#dataFilesIn(location)) this.#diskOf(node)[kind] = null;
   }
@@ -203,6 +216,7 @@ export class LiveFiles {
   read(container: ContainerDefinition, path: string): FileEntry | null {
     const location = locate(container, path);
     if (configStoresOf(this.#index.deployment).has(location.store)) return this.#stores.read(location);
+    if (this.#isInAofFolder(location)) return DATA_FILE;
     const data = this.#unstoredDataIn(location).find(({ rest }) => rest === '');
     if (data !== undefined)
       return data.kind === 'aof' && posix.extname(path) === '' ? DATA_FOLDER : DATA_FILE;
@@ -212,6 +226,7 @@ export class LiveFiles {
 
   list(container: ContainerDefinition, path: string): string[] {
     const location = locate(container, path);
+    if (this.#isAofFolder(location)) return [AOF_FILE];
     const data = this.#unstoredDataIn(location).flatMap(({ rest }) => rest.split('/')[0] || []);
     return [...new Set([...this.#stores.list(location), ...data])].sort();
   }
@@ -221,7 +236,10 @@ export class LiveFiles {
     this.sync(
       ({ store, path: file }) => store === location.store && pathWithin(location.path, file) !== null,
     );
-    if (entry.kind === 'gone') this.#removeDataIn(location);
+    if (entry.kind === 'gone')
+      this.#removeDataIn(
+        this.#isInAofFolder(location) ? { ...location, path: posix.dirname(location.path) } : location,
+      );
     this.#stores.write(location, entry);
   }
 
@@ -277,6 +295,13 @@ export class LiveFiles {
     return textIn(new FileStores(this.#index.deployment).filesOf(container), path);
   }
 
+  /** True for a file of the host's project folder, which no container generates. */
+  #isUsersFile({ container }: PlacedNode, path: string): boolean {
+    const { host } = runtimeStateOf(this.#world);
+    const onHost = hostPathOf(host, locate(container, path));
+    return onHost !== null && entryOf({ ...host!.files, written: new Map() }, onHost)?.kind === 'file';
+  }
+
   /** Nodes that share a file each keep what they saved, so a rewrite by one of them is no change. */
   #isRewritten(node: PlacedNode, text: string | null): boolean {
     const onHost = (each: PlacedNode) =>
@@ -300,7 +325,11 @@ export class LiveFiles {
     if (configPath === null) return false;
     const view = this.viewOf(node.container);
     const first = new FileStores(this.#index.deployment).read(locate(node.container, configPath));
-    if (first !== null && this.read(node.container, configPath)?.kind !== 'file')
+    if (
+      first !== null &&
+      this.read(node.container, configPath)?.kind !== 'file' &&
+      !this.#isUsersFile(node, configPath)
+    )
       this.restoreFirst(node.container, new Set(), (text) => text);
     const text = textIn(view, configPath);
     if (text === (files.text ?? this.#firstTextOf(node, configPath))) return files.isUnread === true;

@@ -201,9 +201,13 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     this.#markRunning(container, false);
     if (!this.#context.files.takeConfigChange(node)) return false;
     const call = firstStart!.calls.find((each) => each.node === name)!;
-    const { kind } = startServer(this.#context, this.#index.containers.get(container)!, call);
-    if (kind === 'refused' && this.#areNodesDown(container)) this.#end(container, 1);
-    return kind !== 'unsimulated';
+    const start = startServer(this.#context, this.#index.containers.get(container)!, call);
+    if (start.kind === 'refused' && this.#areNodesDown(container)) this.#end(container, 1);
+    if (start.kind !== 'unsimulated') return true;
+    runtimeStateOf(this.#world).assumptions.add(
+      scriptAssumption(`the start of ${name}`, start.reason, 'do what it did at the first start'),
+    );
+    return false;
   }
 
   // --- Commands

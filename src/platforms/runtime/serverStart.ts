@@ -1,4 +1,5 @@
 /** Starts a node with the configuration that its command line and files give now. */
+import { posix } from 'node:path';
 import type { RedisSpec } from '../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../models/sentinel/index.ts';
@@ -6,6 +7,7 @@ import { applyConfigChanges, withSettingsOf } from '../../domain/deployment/conf
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import { specOf } from '../../engine/worldState.ts';
+import { type ContainerFiles, entryOf, unlessFileError } from '../containers/containerFiles.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
 import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
 import type { ContainerScript } from './runtimeState.ts';
@@ -70,18 +72,37 @@ function refuse(world: World, { process }: PlacedNode, reason: string): ServerSt
   return { kind: 'refused' };
 }
 
+/** A server exits if its `dir`, or the folder of its `logfile`, is missing. Loading has checked those of the first start. */
+function pathRefusalOf(
+  files: ContainerFiles,
+  { folder }: ServerCall,
+  first: StartConfig | null,
+  now: StartConfig,
+): string | undefined {
+  if (first?.kind !== 'redis' || now.kind !== 'redis') return undefined;
+  const { dir = '', logfile = '' } = now.config.unmodelled;
+  const isMissing = (path: string) =>
+    unlessFileError(() => entryOf(files, posix.resolve(folder, dir, path)), null) === null;
+  if (dir !== (first.config.unmodelled.dir ?? '') && isMissing('.')) return 'No such file or directory';
+  if (logfile !== (first.config.unmodelled.logfile ?? '') && isMissing(posix.dirname(logfile)))
+    return "Can't open the log file: No such file or directory";
+  return undefined;
+}
+
 function startNode(
   { world, index, files }: StartContext,
   { definition, nodes }: PlacedContainer,
   call: ServerCall,
 ): ServerStart {
-  const now = readStartConfig(call, files.viewOf(definition), nodes[0]!.server?.server);
+  const view = files.viewOf(definition);
+  const now = readStartConfig(call, view, nodes[0]!.server?.server);
   const ofKind = nodes.filter(({ server }) => server?.kind === now.kind);
   const onPort = ofKind.find(({ process }) => world.plan.programs[process]!.port === now.config.port);
   const node = onPort ?? (ofKind.length === 1 ? ofKind[0] : undefined);
   const first = node === undefined ? null : firstConfigOf(index.deployment, node);
   // Errors that the first start had too are being simulated as fixed.
-  const refusal = now.refusals.find((each) => !first?.refusals.includes(each));
+  const refusal =
+    now.refusals.find((each) => !first?.refusals.includes(each)) ?? pathRefusalOf(view, call, first, now);
   if (node !== undefined && refusal !== undefined) return refuse(world, node, refusal);
   if (node === undefined || first?.config.port !== now.config.port) {
     return {

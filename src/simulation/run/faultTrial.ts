@@ -14,7 +14,7 @@ import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import { hasStartingPod, isWriting } from './clusterHealth.ts';
 import { groupStateOf } from './groupState.ts';
-import type { MasterGroup } from './masterGroups.ts';
+import { isChainedReplica, type MasterGroup } from './masterGroups.ts';
 import { currentMaster, processOf, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { advanceTo, settle, TRIAL_STEP_US, type TrialSimulation, waitUntil } from './settling.ts';
@@ -40,7 +40,7 @@ export interface Injection {
   /** The master that it is aimed at. */
   readonly master: string;
   readonly removesMaster: boolean;
-  /** The nodes that were in sync just before. */
+  /** The nodes that must be in sync after it. */
   readonly nodes: readonly string[];
 }
 
@@ -86,12 +86,15 @@ function inject(simulation: TrialSimulation, plan: TrialPlan, fault: TrialFault)
   const entry = { atUs: SECOND_US * seconds, verb: aimed.verb };
   simulation.endAt(entry.atUs);
   simulation.add(entry);
+  const running = runningRedis(cluster)
+    .map(({ name }) => name)
+    .filter((name) => group.servers.includes(name) && !isChainedReplica(cluster.scenario.deployment, name));
   return {
     entry,
     option: `${aimed.option} at ${seconds}s`,
     master,
     removesMaster: fault.removesMaster === true,
-    nodes: nodesInSyncOf(cluster, group),
+    nodes: [...new Set([...nodesInSyncOf(cluster, group), ...(fault.needsAllServers ? running : [])])],
   };
 }
 

@@ -21,6 +21,8 @@ export interface TrialTarget {
 export interface TrialFault {
   /** Set if the master does not return, so that another must take over. */
   readonly removesMaster?: true;
+  /** Set if each running server must be in sync afterwards, and not only those that were before. */
+  readonly needsAllServers?: true;
   /** `option` is the same as a value of `--fault`, without its start. Undefined if there is nothing to aim at. */
   aimAt(target: TrialTarget): { readonly verb: Action; readonly option: string } | undefined;
 }

@@ -9,6 +9,7 @@ import type { RedisNode } from '../../../domain/deployment/deployment.ts';
 import {
   type ContainerFiles,
   entryOf,
+  isInside,
   makeFolder,
   readFile,
   unlessFileError,
@@ -180,6 +181,10 @@ export class DataFiles {
         return `the RDB file of ${node}`;
       return [];
     });
+  }
+
+  isInDataFolder(path: string): boolean {
+    return [...this.#folders.values()].some(({ rdbPath }) => isInside(path, posix.dirname(rdbPath)));
   }
 
   hasFiles(node: string): boolean {

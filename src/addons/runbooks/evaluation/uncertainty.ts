@@ -48,6 +48,10 @@ const SHELL_PROBLEM =
 const CHANGES_NODES =
   /\b(?:docker|podman|kubectl|systemctl|-cli)\b.*\b(?:stop|kill|(?:un)?pause|start|failover|shutdown|(?:dis)?connect|replicaof|slaveof|debug|config set)\b/i;
 
+/** A command that changes a file where the packages of Redis keep theirs. The host has the deployment's files elsewhere. */
+const CHANGES_INSTALLED_FILE =
+  /(?:\b(?:rm|mv|tee|truncate|sed -i)\b[^|;&\n]*\s|>\s*)["']?(\/(?:etc|var\/lib)\/(?:redis|valkey)[^\s"';|&]*)/;
+
 export function shellProblemIn(stderr: string): string | undefined {
   const message = SHELL_PROBLEM.exec(stderr)?.[1];
   return message === undefined ? undefined : `the simulated shell reports "${message.slice(0, 120)}"`;
@@ -69,6 +73,8 @@ export class Uncertainty {
   readonly #openAfter = new Map<LineResult, readonly OpenGap[]>();
   #open: readonly OpenGap[] = [];
   #previousProblem: string | undefined;
+  /** The first installed file that a step has tried to change, on a host without containers. */
+  installedFile: string | undefined;
 
   /** `fixedAddresses` are the addresses that Docker does not choose. Null if there are no containers. */
   constructor({ text, stepFunctions }: Runbook, fixedAddresses: ReadonlySet<string> | null) {
@@ -103,6 +109,7 @@ export class Uncertainty {
 
   #examine(result: LineResult, step: RunbookStep): void {
     const text = withCalledFunctions(result.source, this.#functions);
+    if (this.#fixedAddresses === null) this.installedFile ??= CHANGES_INSTALLED_FILE.exec(text)?.[1];
     const reads = [...readVariablesOf(text)];
     const files = result.source.match(/[\w./-]+/g) ?? [];
     const unknownInput =
