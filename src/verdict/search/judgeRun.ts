@@ -29,6 +29,7 @@ import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize } from '../../util/memoize.ts';
 import { type BadEnd, badEndsOf, cutOffReplicasOf } from './badEnds.ts';
+import { NEAR_LIMIT_SHARE } from './moreSeeds.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 
 export interface RunChecks extends Pick<SearchPlan, 'questions' | 'properties' | 'requirements'> {
@@ -131,9 +132,6 @@ export function judgeRun(
     scriptAssumptions: scriptAssumptionsOf(cluster.world),
   };
 }
-
-/** A figure above this share of its threshold could exceed it with another seed. */
-const NEAR_LIMIT_SHARE = 2 / 3;
 
 export interface JudgedCase extends JudgedRun {
   readonly outcome: CaseOutcome;

@@ -5,9 +5,11 @@
 
 import { uniqBy } from 'es-toolkit';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { type PropertyVerdict, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { underNamedFaults } from '../../experiment/requirements/namedFaults.ts';
 import { allowsEarlyStop, type JudgedRun, judgeRun, type RunChecks } from './judgeRun.ts';
+import { MAX_ADDED_RUNS, needsMoreSeeds, RUNS_PER_ROUND } from './moreSeeds.ts';
 
 const DEFAULT_SEEDS = { everyRun: 40, percentile: 100 };
 
@@ -34,6 +36,38 @@ export function namedFaultIndexes(
   seeds = defaultNamedFaultSeeds(requirements),
 ): number[] {
   return Array.from({ length: seeds * faultListsOf(requirements).length }, (_, count) => -1 - count);
+}
+
+/**
+ * The default runs, and then further seeds for each fault that comes near a threshold. `verdictOf` gives a run's verdict
+ * on a requirement, and is asked about a round only once the next is wanted.
+ */
+export function* namedFaultRounds(
+  requirements: readonly Requirement[],
+  verdictOf: (index: number, position: number) => PropertyVerdict,
+): Generator<number[]> {
+  const firstSeeds = defaultNamedFaultSeeds(requirements);
+  const done: number[] = [];
+  const isOf = ({ faults }: Requirement, index: number) =>
+    String(namedFaultsAt(requirements, index)) === String(faults);
+  const isUndecided = (requirement: Requirement, position: number): boolean => {
+    const verdicts = done
+      .filter((index) => isOf(requirement, index))
+      .map((index) => verdictOf(index, position));
+    return (
+      verdicts.every(({ witnessed }) => witnessed) && needsMoreSeeds(requirement, verdicts.map(upperBoundOf))
+    );
+  };
+  let round = namedFaultIndexes(requirements, firstSeeds);
+  for (let seeds = firstSeeds; round.length > 0; seeds += RUNS_PER_ROUND) {
+    yield round;
+    done.push(...round);
+    if (seeds >= firstSeeds + MAX_ADDED_RUNS) return;
+    const open = requirements.filter(isUndecided);
+    round = namedFaultIndexes(requirements, seeds + RUNS_PER_ROUND)
+      .slice(namedFaultIndexes(requirements, seeds).length)
+      .filter((index) => open.some((each) => isOf(each, index)));
+  }
 }
 
 /** A named fault may be meant to stop writes, so only its own thresholds judge the run. */

@@ -7,6 +7,7 @@ import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampl
 import { type SingleFaultPlan, variedIndexOf } from '../../experiment/runner/singleFaults.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { allowsSampling } from './judgeRun.ts';
+import { MAX_ADDED_RUNS, needsMoreSeeds, RUNS_PER_ROUND } from './moreSeeds.ts';
 
 /** With another seed, a figure above this share of its limit may exceed it. */
 const VARIED_SHARE = 1 / 2;
@@ -78,5 +79,28 @@ export function* variationsNearLimits(
   yield raceRuns;
   done.push(...raceRuns);
   const worstKinds = rankings().flatMap((ranking) => uniqBy(ranking, kindOf).slice(0, WORST_KINDS));
-  yield varied(worstKinds, 1 + RACE_VARIATIONS, WORST_VARIATIONS);
+  const worstRuns = varied(worstKinds, 1 + RACE_VARIATIONS, WORST_VARIATIONS);
+  yield worstRuns;
+  done.push(...worstRuns);
+
+  /** The worst run of each kind of fault that may still exceed a limit. */
+  const undecided = (): number[] =>
+    requirements.flatMap((requirement, position) => {
+      const figureOf = (index: number) => outcomeOf(index).figures[position]!;
+      const ranking = done.toSorted((a, b) => figureOf(b) - figureOf(a));
+      if (figureOf(ranking[0]!) > (limitOf(requirement.expectation) ?? 0)) return [];
+      return [...groupBy(ranking, kindOf).values()]
+        .filter((runs) => needsMoreSeeds(requirement, runs.map(figureOf)))
+        .slice(0, WORST_KINDS)
+        .map(([worst]) => worst!);
+    });
+  const maxRuns = done.length + MAX_ADDED_RUNS;
+  let variation = 1 + RACE_VARIATIONS + WORST_VARIATIONS;
+  for (let open = undecided(); open.length > 0 && done.length < maxRuns; open = undecided()) {
+    const count = Math.ceil(RUNS_PER_ROUND / open.length);
+    const runs = varied(open, variation, count);
+    yield runs;
+    done.push(...runs);
+    variation += count;
+  }
 }

@@ -15,7 +15,12 @@ import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexa
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { failureRankOf } from './checkAdvice.ts';
 import { CornerTally } from './cornerTally.ts';
-import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
+import {
+  defaultNamedFaultSeeds,
+  isNamedFaultRun,
+  namedFaultIndexes,
+  namedFaultRounds,
+} from './namedFaultRuns.ts';
 import { neededCases, variationsNearLimits } from './neededCases.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
 import {
@@ -80,7 +85,7 @@ export interface SearchOptions {
   readonly runs: number;
   /** Lets `neededCases` choose among the single faults. `runs` must be the number of cases. */
   readonly isAdaptive?: boolean;
-  /** The runs of each fault that a threshold names. They come first, and in addition to `runs`. */
+  /** The runs of each fault that a threshold names. They come first, and in addition to `runs`. Default: as many as needed. */
   readonly namedFaultSeeds?: number | undefined;
   /** No new run starts after this time. Null: no limit. */
   readonly timeMs: number | null;
@@ -123,15 +128,27 @@ async function* outcomesOf(
   stop: AbortSignal,
 ): AsyncGenerator<RunOutcome> {
   const outcomes = new Map<number, CaseOutcome>();
+  const namedVerdicts = new Map<number, RunOutcome['verdicts']>();
   async function* play(tasks: Iterable<SearchTask>): AsyncGenerator<RunOutcome> {
     for await (const result of workers.results(tasks, stop)) {
       if (!('outcome' in result)) continue;
       if (result.outcome.caseOutcome) outcomes.set(result.outcome.index, result.outcome.caseOutcome);
+      if (isNamedFaultRun(result.outcome.index))
+        namedVerdicts.set(result.outcome.index, result.outcome.verdicts);
       yield result.outcome;
     }
   }
-  const named = namedFaultIndexes(requirements, options.namedFaultSeeds);
-  if (named.length > 0) yield* play(named.map((index) => ({ do: 'play', index })));
+  const verdictOf = (index: number, position: number) =>
+    namedVerdicts.get(index)!.at(position - requirements.length)!;
+  const { namedFaultSeeds } = options;
+  const namedRounds =
+    namedFaultSeeds === undefined
+      ? namedFaultRounds(requirements, verdictOf)
+      : [namedFaultIndexes(requirements, namedFaultSeeds)];
+  for (const round of namedRounds) {
+    if (round.length > 0) yield* play(round.map((index) => ({ do: 'play', index })));
+    if (stop.aborted) return;
+  }
   if (space.kind !== 'single' || !options.isAdaptive) yield* play(simulationTasks(options));
   if (space.kind !== 'single') return;
   const outcomeOf = (index: number) => outcomes.get(index)!;

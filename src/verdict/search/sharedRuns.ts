@@ -21,7 +21,7 @@ import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
 import { type BadEnd, distinctEnds } from './badEnds.ts';
 import { type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
-import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
+import { isNamedFaultRun, judgeNamedFault, namedFaultRounds, namedFaultsAt } from './namedFaultRuns.ts';
 import { neededCases } from './neededCases.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 import { unboundedFiguresOf } from './unboundedFigures.ts';
@@ -119,10 +119,14 @@ export class SharedRuns {
   }
 
   *#neededRuns({ requirement }: Check): Generator<number> {
-    if (requirement?.faults)
-      return yield* namedFaultIndexes(this.requirements).filter(
-        (index) => String(namedFaultsAt(this.#runChecks.requirements, index)) === String(requirement.faults),
-      );
+    if (requirement?.faults) {
+      const isOwn = (index: number) =>
+        String(namedFaultsAt(this.requirements, index)) === String(requirement.faults);
+      const verdictOf = (index: number, position: number) =>
+        this.#judged(index).verdicts.at(position - this.requirements.length)!;
+      for (const round of namedFaultRounds(this.requirements, verdictOf)) yield* round.filter(isOwn);
+      return;
+    }
     const plan = this.plan();
     if (plan === null) return yield* Array(this.count).keys();
     const outcomeOf = (index: number) => this.#judged(index).outcome!;
