@@ -28,6 +28,8 @@ export interface CrashTrial {
   readonly waitedMs: number;
   /** The only master at the end, if the Sentinels report it. Null if there is none. */
   readonly promoted: string | null;
+  /** Set after several faults: the replica that was promoted first. */
+  readonly firstPromoted?: string;
   /** From the crash until a Sentinel saw the promotion. Null if none did. */
   readonly failoverMs: number | null;
   /** The elections after the crash in which no Sentinel won. */

@@ -1,7 +1,9 @@
 /** Compares two states of a cluster under the same faults, at the same times. */
 
+import { groupBy, zip } from 'es-toolkit';
 import type { FollowUp } from '../../domain/runResult/followUp.ts';
 import { worstFollowUpsFirst } from '../../domain/runResult/followUp.ts';
+import type { CrashTrial } from '../../domain/runResult/nextCrash.ts';
 import {
   isCoveredBy,
   isWorseTrial,
@@ -13,7 +15,7 @@ import { trialPlanOf } from '../../simulation/run/faultTrial.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import { idleUntil, latestSettledUs, settle, type TrialSimulation } from '../../simulation/run/settling.ts';
-import { closeMarginsOf, marginsOf, worstTrialOf } from '../../simulation/run/worstTrial.ts';
+import { closeMarginsOf, marginsOf, worstTrialsOf } from '../../simulation/run/worstTrial.ts';
 import { lazy } from '../../util/memoize.ts';
 import type { FollowUpRow } from './followUpTable.ts';
 
@@ -33,24 +35,46 @@ const MIN_PAUSE_US = 7_000_000;
 const groupIn = ({ cluster }: TrialSimulation, masterName: string): MasterGroup =>
   masterGroupOf(cluster.scenario.deployment, masterName)!;
 
+/** Rows that differ only in their last fault share the simulation of the others. Leaves out those that cannot be tried. */
+function trialsOf(
+  simulation: TrialSimulation,
+  masterName: string,
+  rows: readonly FollowUpRow[],
+): Map<FollowUpRow, CrashTrial> {
+  const faults = rows.flatMap((row) => row.faults);
+  const prefixOf = (row: FollowUpRow) => row.faults.slice(0, -1);
+  const trials = new Map<FollowUpRow, CrashTrial>();
+  for (const alike of Object.values(
+    groupBy(rows, (row) => `[${prefixOf(row).map((each) => faults.indexOf(each))}]`),
+  )) {
+    const plan = trialPlanOf(simulation.cluster, groupIn(simulation, masterName), prefixOf(alike[0]!));
+    const endings = alike.map((row) => row.faults.at(-1)!);
+    for (const [row, trial] of zip(alike, worstTrialsOf(simulation, plan, endings)))
+      if (trial !== null) trials.set(row, trial);
+  }
+  return trials;
+}
+
 function compareNow(
   { changed, masterName }: ComparedStates,
   settledReference: () => TrialSimulation | undefined,
-  { name, faults, describe }: FollowUpRow,
+  rows: readonly FollowUpRow[],
   { margins, isCost }: { readonly margins: Margins; readonly isCost: boolean },
-): FollowUp | undefined {
-  const trialOn = (simulation: TrialSimulation) =>
-    worstTrialOf(simulation, trialPlanOf(simulation.cluster, groupIn(simulation, masterName), faults));
-  const trial = trialOn(changed);
-  if (trial === null || !mayBeWorse(trial, margins)) return undefined;
-  const other = settledReference();
-  if (other === undefined || idleUntil(other, groupIn(other, masterName), changed.nowUs)) return undefined;
-  const reference = trialOn(other);
-  if (reference === null) return undefined;
-  const harm = trialHarmOf(trial, reference, margins);
-  // Writes that go on only to be lost are no advantage of the reference.
-  if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return undefined;
-  return harm && { name, text: describe(trial.master), masterName, harm, trial, reference };
+): FollowUp[] {
+  const trials = trialsOf(changed, masterName, rows);
+  const harmful = rows.filter((row) => trials.has(row) && mayBeWorse(trials.get(row)!, margins));
+  const other = harmful.length === 0 ? undefined : settledReference();
+  if (other === undefined || idleUntil(other, groupIn(other, masterName), changed.nowUs)) return [];
+  const references = trialsOf(other, masterName, harmful);
+  return harmful.flatMap((row) => {
+    const [trial, reference] = [trials.get(row)!, references.get(row)];
+    if (reference === undefined) return [];
+    const harm = trialHarmOf(trial, reference, margins);
+    if (harm === undefined) return [];
+    // Writes that go on only to be lost are no advantage of the reference.
+    if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return [];
+    return { name: row.name, text: row.describe(trial.master), masterName, harm, trial, reference };
+  });
 }
 
 /**
@@ -74,9 +98,10 @@ export function* worseFollowUpsOf(
   const wide = marginsOf(changed.cluster, group);
   const { downtimeMs } = isCost ? closeMarginsOf(changed.cluster, group) : wide;
   const margins = { ...wide, downtimeMs };
-  const compare = (row: FollowUpRow) => compareNow(states, settledReference, row, { margins, isCost });
+  const compare = (some: readonly FollowUpRow[]) =>
+    compareNow(states, settledReference, some, { margins, isCost });
 
-  const suspects = rows.flatMap((row) => compare(row) ?? []);
+  const suspects = compare(rows);
   if (suspects.length === 0) return;
   if (idleUntil(changed, group, Math.max(latestUs, changed.nowUs + MIN_PAUSE_US))) return;
   const confirmed = [...(states.known ?? [])];
@@ -84,7 +109,7 @@ export function* worseFollowUpsOf(
     const row = rows.find(({ name }) => name === suspect.name)!;
     if (confirmed.some(({ name, harm }) => row.contains?.includes(name) && isCoveredBy(suspect.harm, harm)))
       continue;
-    if (compare(row) === undefined) continue;
+    if (compare([row]).length === 0) continue;
     confirmed.push(suspect);
     yield suspect;
   }

@@ -1,4 +1,5 @@
 /** Starts a node with the configuration that its command line and files give now. */
+
 import { posix } from 'node:path';
 import type { RedisSpec } from '../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
@@ -7,10 +8,12 @@ import { applyConfigChanges, withSettingsOf } from '../../domain/deployment/conf
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import { specOf } from '../../engine/worldState.ts';
+import { scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
 import { type ContainerFiles, entryOf, unlessFileError } from '../containers/containerFiles.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
 import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
 import type { ContainerScript } from './runtimeState.ts';
+import { runtimeStateOf } from './runtimeState.ts';
 import { readStartConfig, type ServerCall, type StartConfig } from './startConfig.ts';
 
 export type ServerStart =
@@ -114,6 +117,10 @@ function startNode(
   if (world.state.processes[node.process]!.status !== 'down') return { kind: 'refused' };
   const config = configFor(world, node, first, now);
   if (config === null) return refuse(world, node, UNRESOLVED);
+  for (const item of now.notChecked.filter((each) => !first.notChecked.includes(each)))
+    runtimeStateOf(world).assumptions.add(
+      scriptAssumption(`the new config of ${node.name}`, `it has ${item}`, 'let it start'),
+    );
   files.prepareStart(node, now, config);
   world.start(node.process);
   return { kind: 'started', node, isDaemon: now.isDaemon };

@@ -33,6 +33,8 @@ export type StartConfig = {
   readonly isDaemon: boolean;
   /** The reasons why the process would exit at once, in its own words. */
   readonly refusals: readonly string[];
+  /** The names of what is not simulated, and may keep it from starting too. */
+  readonly notChecked: readonly string[];
 } & (
   | { readonly kind: 'redis'; readonly config: RedisConfig }
   | { readonly kind: 'sentinel'; readonly config: SentinelConfig }
@@ -54,9 +56,12 @@ function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileV
   };
 }
 
-function refusalsOf(problems: Problems): string[] {
+function startProblemsOf(problems: Problems): Pick<StartConfig, 'refusals' | 'notChecked'> {
   const errors = problems.filter(({ severity }) => severity === 'error');
-  return errors.map(({ quoted, message }) => quoted ?? message);
+  return {
+    refusals: errors.map(({ quoted, message }) => quoted ?? message),
+    notChecked: problems.flatMap(({ notChecked }) => notChecked ?? []),
+  };
 }
 
 /** Leaves symbolic links in the paths unresolved. */
@@ -78,7 +83,7 @@ function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersi
   };
   if (kind === 'sentinel') {
     const { config } = readSentinelLines(lines, problems, version);
-    return { ...common, kind, config, rdbPath: null, aofPaths: [], refusals: refusalsOf(problems) };
+    return { ...common, kind, config, rdbPath: null, aofPaths: [], ...startProblemsOf(problems) };
   }
   const config = defaultRedisConfig();
   applyRedisLines(config, lines, problems, version);
@@ -95,7 +100,7 @@ function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersi
     config,
     rdbPath: absolute(dir, dbfilename),
     aofPaths: aofNames.map((name) => absolute(dir, name)),
-    refusals: refusalsOf(problems),
+    ...startProblemsOf(problems),
   };
 }
 

@@ -146,22 +146,35 @@ function followersOf(cluster: Cluster, { clients }: TrialPlan): ClientPlan[] {
   );
 }
 
+/** Goes through all faults of the plan, and lets the cluster recover and settle after each. Undefined if it does not. */
+function passFaults(
+  simulation: TrialSimulation,
+  plan: TrialPlan,
+  followers: readonly ClientPlan[],
+): Injection[] | undefined {
+  const injections: Injection[] = [];
+  for (const fault of plan.faults) {
+    const injection = inject(simulation, plan, fault);
+    if (injection === undefined || !awaitRecovery(simulation, plan, injection, followers)) return undefined;
+    if (settle(simulation, plan.group) !== undefined) return undefined;
+    injections.push(injection);
+  }
+  return injections;
+}
+
+export const withoutLastFault = (plan: TrialPlan): TrialPlan => ({
+  ...plan,
+  faults: plan.faults.slice(0, -1),
+});
+
 /**
  * Goes through all faults of the plan but the last, and adds that one. Undefined if a fault has nothing to aim at, or if
  * the cluster does not get as far as the last.
  */
 export function injectFaults(simulation: TrialSimulation, plan: TrialPlan): Injection[] | undefined {
-  const followers = followersOf(simulation.cluster, plan);
-  const injections: Injection[] = [];
-  for (const fault of plan.faults) {
-    const previous = injections.at(-1);
-    if (previous !== undefined && !awaitRecovery(simulation, plan, previous, followers)) return undefined;
-    if (previous !== undefined && settle(simulation, plan.group) !== undefined) return undefined;
-    const injection = inject(simulation, plan, fault);
-    if (injection === undefined) return undefined;
-    injections.push(injection);
-  }
-  return injections;
+  const earlier = passFaults(simulation, withoutLastFault(plan), followersOf(simulation.cluster, plan));
+  const last = earlier && inject(simulation, plan, plan.faults.at(-1)!);
+  return last && [...earlier!, last];
 }
 
 function resultsOf(all: readonly RunClient[], clients: readonly ClientPlan[]): RunClient[] {
@@ -183,22 +196,32 @@ function masterKeysOf(cluster: Cluster, group: MasterGroup): number | undefined 
     .find(({ node }) => node === master)?.keys;
 }
 
-function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial | null {
+/** The state before the first fault of a trial. */
+function startOf({ cluster, said }: TrialSimulation, plan: TrialPlan) {
+  return {
+    blocked: plan.clients.filter((client) => !isWriting(cluster, client)),
+    followers: followersOf(cluster, plan),
+    resultsBefore: said.clients,
+    before: masterKeysOf(cluster, plan.group) ?? 0,
+  };
+}
+
+function measureFaults(
+  simulation: TrialSimulation,
+  plan: TrialPlan,
+  injections: readonly Injection[],
+  { blocked, followers, resultsBefore, before }: ReturnType<typeof startOf>,
+): CrashTrial | null {
   const { cluster } = simulation;
   const { group, preferred } = plan;
-  const blocked = plan.clients.filter((client) => !isWriting(cluster, client));
-  const followers = followersOf(cluster, plan);
-  const resultsBefore = simulation.said.clients;
-  const before = masterKeysOf(cluster, group) ?? 0;
-  const injections = injectFaults(simulation, plan);
-  if (injections === undefined) return null;
   const [first, last] = [injections[0]!, injections.at(-1)!];
   if (!awaitRecovery(simulation, plan, last, followers)) return null;
 
+  const { said } = simulation;
   const atMs = first.entry.atUs / 1000;
   const waitedMs = Math.min(plan.waitMs, (simulation.nowUs - last.entry.atUs) / 1000);
   const clients = plan.clients.filter((client) => isRunning(cluster, client));
-  const results = resultsOf(simulation.said.clients, clients);
+  const results = resultsOf(said.clients, clients);
   const lostBefore = lostWritesOf(resultsOf(resultsBefore, clients)) ?? 0;
   const downtimeOf = (client: ClientPlan, result: RunClient): number | null => {
     if (!blocked.includes(client)) return downtimeSince(atMs, result);
@@ -207,10 +230,10 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
   };
   const lost = lostWritesOf(results);
   const after = masterKeysOf(cluster, group) ?? before;
-  const written = acknowledgedOf(simulation.said.clients) - acknowledgedOf(resultsBefore);
+  const written = acknowledgedOf(said.clients) - acknowledgedOf(resultsBefore);
   const outOfSync = missingNodesOf(cluster, group, last);
   const notStarted = outOfSync.filter((name) => processOf(cluster, name).status === 'down');
-  const failovers = simulation.said.failovers.filter(({ tryAt }) => tryAt > atMs);
+  const failovers = said.failovers.filter(({ tryAt }) => tryAt > atMs);
   const [promotion] = promotionsOf({ failovers });
   const isUndetected = runningSentinels(cluster).some(
     ({ state }) => (masterByName(state, group.name)?.downAfterMs ?? 0) > plan.waitMs,
@@ -222,6 +245,7 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
     ...(preferred !== undefined && { preferred }),
     waitedMs,
     promoted: masterAfter(cluster, group, last),
+    ...(injections.length > 1 && promotion?.to && { firstPromoted: promotion.to }),
     failoverMs: promotion === undefined ? null : Math.round(promotion.promotedAt! - atMs),
     splitVotes: countElections({ failovers }).split,
     ...(isUndetected && { isUndetected }),
@@ -240,10 +264,30 @@ function measureFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial
   };
 }
 
-/** Leaves the simulation as it was. Null if the faults cannot be tried, as when a limit of the simulator is reached. */
+/**
+ * Tries each of `endings` after the faults of the plan, which are simulated only once. Leaves the simulation as it was.
+ * A trial is null if its faults cannot be tried, as when a limit of the simulator is reached.
+ */
+export function tryEndings(
+  simulation: TrialSimulation,
+  plan: TrialPlan,
+  endings: readonly TrialFault[],
+): (CrashTrial | null)[] {
+  const start = startOf(simulation, plan);
+  const rewind = plan.faults.length > 0 ? simulation.checkpoint() : undefined;
+  const earlier = passFaults(simulation, plan, start.followers);
+  const rewindEnding = simulation.checkpoint();
+  const trials = endings.map((ending) => {
+    const last = earlier && inject(simulation, plan, ending);
+    if (last === undefined) return null;
+    const trial = measureFaults(simulation, plan, [...earlier!, last], start);
+    rewindEnding();
+    return trial;
+  });
+  rewind?.();
+  return trials;
+}
+
 export function tryFaults(simulation: TrialSimulation, plan: TrialPlan): CrashTrial | null {
-  const rewind = simulation.checkpoint();
-  const trial = measureFaults(simulation, plan);
-  rewind();
-  return trial;
+  return tryEndings(simulation, withoutLastFault(plan), plan.faults.slice(-1))[0]!;
 }

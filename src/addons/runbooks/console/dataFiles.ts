@@ -9,6 +9,7 @@ import type { RedisNode } from '../../../domain/deployment/deployment.ts';
 import {
   type ContainerFiles,
   entryOf,
+  type FileEntry,
   isInside,
   makeFolder,
   readFile,
@@ -181,6 +182,11 @@ export class DataFiles {
         return `the RDB file of ${node}`;
       return [];
     });
+  }
+
+  isDataFile(entry: FileEntry): boolean {
+    if (entry.kind !== 'file') return false;
+    return entry.text === MANIFEST || this.#aofByToken.has(entry.text) || this.#rdbByToken.has(entry.text);
   }
 
   isInDataFolder(path: string): boolean {

@@ -338,10 +338,12 @@ export class DockerDaemon<Spec extends ContainerSpec> {
     }
   }
 
-  /** Each entry that was written on the host or in a container. A later write replaces the entry. */
-  writtenEntries(): FileEntry[] {
+  /** Each entry that was written on the host or in a container. A later write replaces the entry. Null for a server's data. */
+  writtenEntries(): (FileEntry | null)[] {
     const stores = this.hasContainers ? runtimeStateOf(this.simulation.cluster.world).stores.values() : [];
-    return [this.#files.written, ...stores].flatMap((store) => [...store.values()]);
+    return [this.#files.written, ...stores]
+      .flatMap((store) => [...store.values()])
+      .map((entry) => (this.data.isDataFile(entry) ? null : entry));
   }
 
   startNodes(names: readonly string[], others = 0): void {
