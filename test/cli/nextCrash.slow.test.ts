@@ -176,14 +176,13 @@ test('a runbook is judged by what it leaves', async () => {
     followUp: { name: 'host-loss' },
   });
   const remove = (node) => onSentinel(node, 'SENTINEL REMOVE mymaster');
-  expect(await rehearse([1, 2, 3].map((n) => remove(`sentinel-${n}`)).join('\n'))).toMatchObject({
-    verdict: 'WARN',
-    knownFailures: [{ cause: expect.stringMatching(/step 1.*no Sentinel monitors mymaster/) }],
-  });
-  expect(await rehearse(exclude('redis-2'), exclude('redis-3'))).toMatchObject({
-    verdict: 'WARN',
-    knownFailures: [
-      { code: 'survives-next-crash', cause: expect.stringMatching(/step 2.*replica-priority 0/) },
-    ],
+  const removed = await rehearse([1, 2, 3].map((n) => remove(`sentinel-${n}`)).join('\n'));
+  expect(removed.verdict).toBe('WARN');
+  expect(removed.knownFailures[0].cause).toMatch(/step 1.*no Sentinel monitors mymaster/);
+  const excluded = await rehearse(exclude('redis-2'), exclude('redis-3'));
+  expect(excluded.verdict).toBe('WARN');
+  expect(excluded.knownFailures[0]).toMatchObject({
+    code: 'survives-next-crash',
+    cause: expect.stringMatching(/step 2.*replica-priority 0/),
   });
 });

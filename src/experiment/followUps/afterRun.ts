@@ -108,7 +108,9 @@ const rowsOf = ({ simulation, hasChangedFiles }: EndedRun): FollowUpRow[] =>
 function followUpsOfGroup(run: EndedRun, next: NextCrash, { name }: MasterGroup): FollowUp[] {
   const changed = run.simulation();
   const kept = referenceTimelineOf(changed, next);
-  const reference = () => referenceRunOf(changed.prepared, kept, run.simulate);
+  // The trials move its end.
+  const { prepared } = changed;
+  const reference = () => referenceRunOf(prepared, kept, run.simulate);
   const known =
     next.isSpoilt && next.masterName === name ? [{ name: NEXT_CRASH.name, harm: next.harm! }] : [];
   // If the next crash stops all writes, a fault that ends in a crash can show no more.

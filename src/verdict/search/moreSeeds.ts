@@ -5,8 +5,8 @@ import { limitOf, type Requirement } from '../../experiment/requirements/evaluat
 /** A figure above this share of its threshold could exceed it with another seed. */
 export const NEAR_LIMIT_SHARE = 2 / 3;
 export const RUNS_PER_ROUND = 40;
-/** So many runs miss a result that occurs in 2% of them about once in 3,000 tests. */
-export const MAX_ADDED_RUNS = 400;
+/** So many runs miss a result that occurs in 1% of them about once in 400 tests. */
+export const MAX_ADDED_RUNS = 600;
 
 const TAIL_RUNS = 10;
 const TAIL_FACTOR = 3;

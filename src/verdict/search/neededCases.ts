@@ -83,7 +83,7 @@ export function* variationsNearLimits(
   yield worstRuns;
   done.push(...worstRuns);
 
-  /** The worst run of each kind of fault that may still exceed a limit. */
+  /** Of each kind of fault that may still exceed a limit: the worst run, and the worst with another length. */
   const undecided = (): number[] =>
     requirements.flatMap((requirement, position) => {
       const figureOf = (index: number) => outcomeOf(index).figures[position]!;
@@ -92,7 +92,7 @@ export function* variationsNearLimits(
       return [...groupBy(ranking, kindOf).values()]
         .filter((runs) => needsMoreSeeds(requirement, runs.map(figureOf)))
         .slice(0, WORST_KINDS)
-        .map(([worst]) => worst!);
+        .flatMap((runs) => uniqBy(runs, (index) => caseOf(index).shortMs).slice(0, 2));
     });
   const maxRuns = done.length + MAX_ADDED_RUNS;
   let variation = 1 + RACE_VARIATIONS + WORST_VARIATIONS;

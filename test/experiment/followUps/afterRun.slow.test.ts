@@ -7,6 +7,7 @@ import { worseFollowUpsOf } from '../../../src/experiment/followUps/compareState
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
+import { afterRunsOf, followUpFailures } from '../../../src/verdict/followUpFailures.ts';
 import { preparedRunOf } from '../../support/diagnosis.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -28,6 +29,16 @@ test.each([
     ['command redis-1 CONFIG SET repl-diskless-sync-delay 50', 'command redis-1 CONFIG REWRITE at 1s'],
   ],
   ['partition', 'lost-writes', ['command redis-1 CONFIG SET min-replicas-max-lag 0']],
+  ['quick-restart-after-failover', 'lost-writes', ['command redis-3 CONFIG SET appendonly no']],
+  ['partition-after-failover', 'lost-writes', ['command @replicas CONFIG SET min-replicas-to-write 0']],
+  ['host-loss-after-failover', 'writes-stop', ['command sentinel-1 SENTINEL REMOVE mymaster']],
+  [
+    'rejoin',
+    'out-of-sync',
+    ['SET masterauth old', 'REWRITE at 1s', 'SET masterauth "" at 2s'].map(
+      (each) => `command redis-1 CONFIG ${each}`,
+    ),
+  ],
   ['crash-after-failover', 'writes-stop', ['command redis-1 CONFIG SET masterauth old']],
   [
     'other-restarts',
@@ -84,8 +95,43 @@ test('an outage that is left open stays in the reference', () => {
 
 test('a spoilt crash is told alone, and to allow it hides no other harm', () => {
   const faults = ['command @sentinels SENTINEL SET mymaster quorum 4', NO_AOF];
-  expect(after(faults)).toMatchObject({ nextCrash: { isSpoilt: true }, followUp: undefined });
+  expect(after(faults)).toMatchObject({
+    nextCrash: { isSpoilt: true },
+    followUps: [{ name: 'quick-restart' }],
+  });
+  expect(after(faults).followUp).toBeUndefined();
   expect(after(faults, ['--set', 'allow=survives-next-crash']).followUp.name).toBe('quick-restart');
+});
+
+test('each id accepts only its own fault, and all of them together leave nothing', () => {
+  const faults = [
+    NO_AOF,
+    'command redis-1 CONFIG SET min-replicas-max-lag 0',
+    'command @sentinels SENTINEL SET mymaster quorum 4',
+  ];
+  const idsWith = (allowed) => {
+    const prepared = runOf(faults, allowed.length === 0 ? [] : ['--set', `allow=${allowed}`]);
+    const runs = [1, 2].map((seed) => ({ seed, endState: '' }));
+    return followUpFailures(afterRunsOf(prepared, runs), prepared.scenario.deployment)
+      .map(({ allow }) => allow)
+      .sort();
+  };
+  const ids = idsWith([]);
+  expect(ids).toEqual(expect.arrayContaining(['follow-up-faults/quick-restart', 'survives-next-crash']));
+  for (const id of ids) expect(idsWith([id])).toEqual(ids.filter((each) => each !== id));
+  expect(idsWith(ids)).toEqual([]);
+  expect(idsWith(['follow-up-faults'])).toEqual(['survives-next-crash']);
+});
+
+test('the row tells the worst fault that is not allowed', () => {
+  const faults = [NO_AOF, 'remove-node sentinel-2'];
+  expect(after(faults).followUp.name).toBe('host-loss');
+  expect(after(faults, ['--set', 'allow=follow-up-faults/host-loss']).followUp.name).toBe('quick-restart');
+});
+
+test('a fault after a failover does not repeat the harm that it has without one', () => {
+  const { followUps } = after(['command redis-1,redis-2,redis-3 CONFIG SET appendonly no']);
+  expect(followUps.map(({ name }) => name)).toEqual(['quick-restart']);
 });
 
 test('any two states can be compared', () => {

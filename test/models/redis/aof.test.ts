@@ -208,6 +208,21 @@ describe('start-up and rewrite', () => {
     },
   );
 
+  test.each([
+    ['PING', 0],
+    ['BGREWRITEAOF', 3],
+  ])('1 master whose AOF is deleted, then %s: restarts with %i keys (R-AOF-10)', (command, keys) => {
+    const lab = new RedisLab({ r1: aof('everysec') });
+    lab.ask('r1', 'SET a 1');
+    lab.ask('r1', 'SAVE');
+    lab.diskOf('r1').aof = null;
+    expect(lab.ask('r1', 'SET b 2')).toBe('OK');
+    lab.ask('r1', command);
+    lab.ask('r1', 'SET c 3');
+    lab.run(1).restart('r1').run(1);
+    expect(lab.view('r1').keys).toBe(keys);
+  });
+
   test('1 master with 1 M keys: a rewrite keeps what was written since its fork (R-AOF-9)', () => {
     const lab = new RedisLab({ r1: aof('everysec') }, { dataset: BIG });
     lab.ask('r1', 'SET before 1');
