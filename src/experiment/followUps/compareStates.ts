@@ -55,6 +55,10 @@ function trialsOf(
   return trials;
 }
 
+/** True if the last fault has led to no failover. */
+const keepsMaster = ({ master, firstPromoted = master, promoted }: CrashTrial): boolean =>
+  promoted === firstPromoted;
+
 function compareNow(
   { changed, masterName }: ComparedStates,
   settledReference: () => TrialSimulation | undefined,
@@ -73,6 +77,8 @@ function compareNow(
     if (harm === undefined) return [];
     // Writes that go on only to be lost are no advantage of the reference.
     if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return [];
+    // An action that makes a failover possible is no mistake, although a failover loses writes.
+    if (!isCost && harm === 'lost-writes' && keepsMaster(reference) && !keepsMaster(trial)) return [];
     return { name: row.name, text: row.describe(trial.master), masterName, harm, trial, reference };
   });
 }

@@ -73,11 +73,15 @@ function resultOf(document, { atMs }) {
   const { gaps, hasOpenOutage, lost } = document.clients.find(({ name }) => name === 'app');
   const lengths = gaps.filter(([, to]) => to > atMs).map(([from, to]) => Math.round(to - from));
   const masters = document.final.filter(({ role }) => role === 'master');
+  const isInSync = ({ role, link, master, flags }) => {
+    if (role === 'master') return masters.length === 1;
+    return link !== 'down' && !flags?.includes('s_down') && masters.some(({ node }) => node === master);
+  };
   return {
     downtimeMs: hasOpenOutage ? null : Math.max(0, ...lengths),
     lostWrites: lost?.count ?? null,
     master: masters.length === 1 ? masters[0].node : null,
-    outOfSync: document.final.filter(({ link }) => link === 'down').map(({ node }) => node),
+    outOfSync: document.final.filter((view) => !isInSync(view)).map(({ node }) => node),
   };
 }
 
