@@ -172,7 +172,7 @@ export const pathKind = recorded('kind', (path: string): PathKind => {
 
 /** Archives, pictures, programs and dumps begin with control characters. A NUL may also come from UTF-16. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ESC colours a log.
-const BINARY_START = /[^\0\t-\r\x1b -\uffff]/;
+const BINARY_START = /[^\0\t-\r\x1b -~\x80-\uffff]/;
 const START_BYTES = 32;
 
 /** Reads the bytes of a file that is not binary. */
