@@ -5,7 +5,7 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withActions } from '../domain/scenario/preparedRun.ts';
 import { longFaultMs } from '../domain/scenario/timeSpans.ts';
 import { worseFollowUpsOf } from '../experiment/followUps/compareStates.ts';
-import { followUpsOf } from '../experiment/followUps/followUpTable.ts';
+import { basicFollowUpsOf } from '../experiment/followUps/followUpTable.ts';
 import { masterGroupOf, masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
 import { type Simulation, simulatorFor } from '../simulation/run/simulation.ts';
@@ -25,7 +25,7 @@ export function costOf(
   changed: PreparedRun,
 ): FollowUp | undefined {
   const [before, after] = [prepared.scenario.deployment, changed.scenario.deployment];
-  const rows = followUpsOf(Math.max(longFaultMs(before, false), longFaultMs(after, false)));
+  const rows = basicFollowUpsOf(Math.max(longFaultMs(before, false), longFaultMs(after, false)));
   const reference = () => untouchedCopyOf(prepared, seed);
   const costs = masterGroupsOf(before)
     .filter(({ name }) => masterGroupOf(after, name) !== undefined)

@@ -154,9 +154,20 @@ const SENTINEL_RESTARTS: FollowUpRow = {
   describe: () => 'a restart of the Sentinels',
 };
 
+const partitionOf = (forMs: number): FollowUpRow => ({
+  name: 'partition',
+  faults: [partitionFor(forMs)],
+  describe: (master) => `a partition of ${master} and its client for ${formatExactMs(forMs)}`,
+});
+
+/** Enough for a change of the deployment. The simplest first. `longMs` must outlast a failover in both states. */
+export function basicFollowUpsOf(longMs: number): FollowUpRow[] {
+  const singles = [NEXT_CRASH, HOST_LOSS, QUICK_RESTART, RESTARTS, FAILOVER, partitionOf(longMs)];
+  return [...singles, afterRestarts(NEXT_CRASH), afterFailover(NEXT_CRASH)];
+}
+
 /**
- * The simplest first.
- * @param longMs It must outlast a failover in both states.
+ * For actions, which can also set one node apart from the others, or from its files.
  * @param hasChangedFiles An edit takes effect only at a restart, and a failover before that overwrites it.
  */
 export function followUpsOf(longMs: number, hasChangedFiles = false): FollowUpRow[] {
@@ -166,21 +177,12 @@ export function followUpsOf(longMs: number, hasChangedFiles = false): FollowUpRo
     contains: [NEXT_CRASH.name],
     describe: (master) => `a crash of ${master} for ${formatExactMs(longMs)}`,
   };
-  const partition: FollowUpRow = {
-    name: 'partition',
-    faults: [partitionFor(longMs)],
-    describe: (master) => `a partition of ${master} and its client for ${formatExactMs(longMs)}`,
-  };
+  const partition = partitionOf(longMs);
   const rows = [
-    NEXT_CRASH,
-    HOST_LOSS,
-    QUICK_RESTART,
-    RESTARTS,
-    FAILOVER,
+    ...basicFollowUpsOf(longMs),
     rejoin,
-    partition,
-    ...[NEXT_CRASH, HOST_LOSS].map(afterRestarts),
-    ...[NEXT_CRASH, HOST_LOSS, QUICK_RESTART, partition].map(afterFailover),
+    afterRestarts(HOST_LOSS),
+    ...[HOST_LOSS, QUICK_RESTART, partition].map(afterFailover),
   ];
   if (!hasChangedFiles) return rows;
   return [...rows, SENTINEL_RESTARTS, ...[QUICK_RESTART, partition].map(afterFailover).map(afterRestarts)];
