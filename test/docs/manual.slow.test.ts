@@ -23,10 +23,12 @@ function run(command, project, expectedStatus = 0) {
   return stdout.trimEnd();
 }
 
+const withStatedStatuses = (script) => script.replace(/# exits with 1$/gm, () => '&& exit 9 || [ $? = 1 ]');
+
 /** Returns a console block with the current output. A block that ends with "…" shows only the first lines. */
 async function currentSession(block, project) {
   const [, command, shown] = block.match(/^\$ (npx sentinelsim [^\n]+)\n(.*)\n$/s);
-  const printed = await runInProcess(command, project, shown.startsWith('FAIL') ? 1 : 0);
+  const printed = await runInProcess(command, project, /^(FAIL|WARN)/.test(shown) ? 1 : 0);
   // The text around the block depends on the verdict, so an update must not change it.
   expect(printed.split(' ')[0], printed).toBe(shown.split(' ')[0]);
   if (shown.endsWith('\n…') && printed.startsWith(shown.slice(0, -1))) return block;
@@ -47,7 +49,7 @@ test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md', 'docs
       if (language === 'sh' && /^npx sentinelsim check [\w -]+\n$/.test(code))
         await runInProcess(code, project);
       // The npm commands build and install the package, which .ci/run and installedProject have done.
-      else if (language === 'sh') run(code.replace(/^npm .*/gm, ''), project);
+      else if (language === 'sh') run(withStatedStatuses(code.replace(/^npm .*/gm, '')), project);
       if (language === 'console') current = current.split(code).join(await currentSession(code, project));
     }
     expectGoldenFile(pathToFileURL(page), current);

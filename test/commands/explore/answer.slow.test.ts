@@ -97,7 +97,9 @@ describe('remarks', () => {
   });
 
   test('the WARN of a year has its reason in every format', () => {
-    const knownFailures = [{ source: 'check', code: 'a', text: 'A <b> is wrong.', isOfFiles: true }] as const;
+    const knownFailures = [
+      { source: 'check', code: 'a', allow: 'a', text: 'A <b> is wrong.', isOfFiles: true },
+    ] as const;
     const variants = [0, 1].map((index) => variantAt(index, 2000));
     const answer = { ...answerWith(variants), recommended: null, verdict: 'WARN', knownFailures } as const;
     const page = studyPage(answer);

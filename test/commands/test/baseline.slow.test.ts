@@ -279,13 +279,13 @@ test('each repetition of a fault after a failover has its own seed', () => {
   expect(new Set([0, 1, 2].map((count) => repeat(count).run.seed)).size).toBe(3);
 });
 
-test('a baseline that does not start gives no PASS, and does not fail the job', async () => {
+test('a baseline that does not start gives no PASS, and fails the job until the change is accepted', async () => {
   const baseline = editedExample('ci', (text) =>
     text.replace(/^ {2}sentinel-[12]:\n/gm, '$&    command: redis-sentinel /etc/redis/sentinel.conf\n'),
   );
   const { status, out } = await compared('examples/ci', baseline);
-  expect(status).toBe(0);
-  expect(out).toMatch(/^WARN {2}Nothing was compared/);
+  expect(status).toBe(1);
+  expect(out).toMatch(/^WARN {2}Nothing was compared.*--accept /s);
 });
 
 test.each(shareOf(['kill @master for 2s'], 4))('a new probe is the cause under %s', async (fault) => {

@@ -40,7 +40,7 @@ test('a failed operation leads a WARN, breaks no threshold, and can be replayed'
   const cwd = projectOf(readFileSync(OVERWRITTEN, 'utf8'));
   const args = ['test', '.', ...ONE_RUN, '--require', 'downtime within 60s'];
   const output = await runCli(args, { cwd });
-  expect(output.status).toBe(0);
+  expect(output.status).toBe(1);
   expectScreen('test-operation', args, output);
   const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(output.out)[1].split(' '), { cwd });
   expect(replay.out).toMatch(/^FAIL {2}Writes do not resume/);

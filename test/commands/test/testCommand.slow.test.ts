@@ -189,7 +189,7 @@ it.each([
   writeFileSync(join(project, 'app/Dockerfile'), 'FROM node:22\nCOPY . .\nCMD ["node", "main.js"]\n');
   writeFileSync(join(project, 'app/package.json'), JSON.stringify({ dependencies: { [name]: '*' } }));
   const { text, status } = await outcomeOf(`${project} --runs 5`);
-  expect(status).toBe(0);
+  expect(status).toBe(text.startsWith('PASS') ? 0 : 1);
   expect(text).toMatch(verdict);
 });
 
