@@ -29,6 +29,7 @@ import { type PlanningOptions, singleFaultCases } from '../experiment/runner/sin
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';
+import { asksForLoss } from '../verdict/search/expectedHarms.ts';
 import { turnsFor } from '../verdict/search/judgeRun.ts';
 import type { PropertyInfo, SearchPlan } from '../verdict/search/searchPlan.ts';
 import type { ClientOption } from './options/deploymentOptions.ts';
@@ -217,6 +218,7 @@ export function buildSearchPlan(
   const { base } = space;
   const stated = projectThresholdsOfTest(base);
   const isOwnTimeline = space.kind === 'around' && space.kinds.length === 0 && hasTimeline(base);
+  const expectsLoss = isOwnTimeline && base.scenario.expect.some(asksForLoss);
   return {
     space,
     seed: request.seed,
@@ -225,7 +227,9 @@ export function buildSearchPlan(
     }),
     questions: checksProperties(request)
       ? []
-      : builtInChecksFor(base.scenario.deployment).map(({ name }) => name),
+      : builtInChecksFor(base.scenario.deployment)
+          .map(({ name }) => name)
+          .filter((name) => name !== 'keeps-data' || !expectsLoss),
     properties,
     requirements:
       checksProperties(request) && request.require.length === 0

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import { isAsLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { idsOf } from '../domain/verdict/acceptance.ts';
 import { refutingInputOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
@@ -161,12 +162,11 @@ function knownFailuresPropertyOf({ target, knownFailures }: Suite): fc.IProperty
   return fc.property<[ArbitraryRun]>(fc.constant(run), () => {
     const failures = knownFailures();
     if (failures.length === 0) return;
-    const ids = [...new Set(failures.flatMap(({ allow }) => allow?.split(',') ?? []))];
-    const lines = [`${NO_KNOWN_FAILURE}: WARN`, ...failures.map(({ text }) => text)];
-    if (ids.length > 0)
-      lines.push(
-        `To accept this, give propertiesOf or defineCluster the option { allow: ${JSON.stringify(ids)} }.`,
-      );
+    const lines = [
+      `${NO_KNOWN_FAILURE}: WARN`,
+      ...failures.map(({ text }) => text),
+      `To accept this, give propertiesOf or defineCluster the option { allow: ${JSON.stringify(idsOf(failures))} }.`,
+    ];
     throw new Error(lines.join('\n'));
   });
 }

@@ -1,10 +1,9 @@
 /** A test must not go on without the effect of a command that it has injected. */
 
-import { NOT_SIMULATED_MARKER } from '../../models/connection/notSimulated.ts';
 import { notCheckedId } from '../domain/deployment/allowedRules.ts';
 import { rejectedCommandTexts } from '../domain/runResult/actions/rejectedCommands.ts';
 import { notCheckedItemOf, unsimulatedCommandsOf } from '../domain/runResult/actions/unsimulatedCommands.ts';
-import { declaredMastersOf, isWrongCommand } from '../domain/runResult/actions/wrongCommands.ts';
+import { wrongCommandsOf } from '../domain/runResult/actions/wrongCommands.ts';
 import type { Action } from '../domain/scenario/scenario.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
 import { warnOnce } from '../util/parsing/options.ts';
@@ -34,9 +33,7 @@ export function faultyCommandText(
       `sentinelsim does not simulate ${unsimulated}, so this run lacks its effect.\n` +
       `Fix: if the test does not depend on it, give defineCluster the option { allow: ['${notCheckedId(notCheckedItemOf(unsimulated))}'] }.`
     );
-  const masters = declaredMastersOf(deployment, timeline.entries);
-  const simulated = actions.filter(({ reply }) => !String(reply).includes(NOT_SIMULATED_MARKER));
-  const [wrong] = rejectedCommandTexts(simulated.filter((action) => isWrongCommand(action, masters)));
+  const [wrong] = rejectedCommandTexts(wrongCommandsOf(actions, deployment, timeline.entries));
   if (wrong !== undefined) return maskKnownPasswords(`${wrong}\nFix: correct the injected command.`);
   rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
   return null;

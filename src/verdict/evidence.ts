@@ -1,7 +1,8 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
+import { DATA_LOSS_RULE } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
+import { idOfFailedCheck, narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
 import {
   notCheckedInRun,
   notCheckedOf,
@@ -31,6 +32,7 @@ import { unboundedFailures } from './search/unboundedFigures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
+import { wrongCommandFailures } from './wrongCommandFailures.ts';
 import { assumedZoneFailures } from './zoneFailures.ts';
 
 /**
@@ -89,8 +91,12 @@ const shownByRun = (code: string, text: string, allow = code): KnownFailure => (
   allow,
 });
 
-const failedTest = (clauses: Clauses, check: string, code: string = RUN_RULES.testFails): KnownFailure => ({
-  ...shownByRun(code, paragraphOf([clauses]), narrowId(RUN_RULES.testFails, check)),
+const failedTest = (
+  clauses: Clauses,
+  checks: readonly string[],
+  code: string = RUN_RULES.testFails,
+): KnownFailure => ({
+  ...shownByRun(code, paragraphOf([clauses]), checks.map(idOfFailedCheck).join(',') || RUN_RULES.testFails),
   sentences: [clauses],
 });
 
@@ -102,6 +108,16 @@ export const EVIDENCE = {
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [['They run no timeline.', 'check', 'survive']],
+  },
+  wrongCommands: {
+    when: 'A node rejects a command of your timeline as wrong, such as one with a bad argument or an unknown master.',
+    find: ({ commands, prepared }) => wrongCommandFailures(commands(), prepared.scenario),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [
+      ['They run no timeline.', 'check', 'survive'],
+      ['They fail instead.', 'rehearse', 'assertions'],
+    ],
   },
   ineffectiveActions: {
     when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
@@ -183,8 +199,8 @@ export const EVIDENCE = {
   singleFaults: {
     when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
     find({ singleFaults }) {
-      const { failure, failedCheck, ineffectiveActions = [] } = singleFaults();
-      if (failure) return [failedTest(failure, failedCheck!)];
+      const { failure, failedChecks = [], ineffectiveActions = [] } = singleFaults();
+      if (failure) return [failedTest(failure, failedChecks)];
       return ineffectiveActionFailures(ineffectiveActions);
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
@@ -273,6 +289,11 @@ export const COMMAND_EVIDENCE = {
     warn: (statement: string, line: number) =>
       shownByRun(RUN_RULES.falseStatement, statement, narrowId(RUN_RULES.falseStatement, `line ${line}`)),
   },
+  lostData: {
+    when: '`rehearse` loses earlier data, in a second play on a cluster that has keys.',
+    warn: (loss: string) =>
+      shownByRun('data-lost', `On a cluster with data, that data is lost: ${loss}.`, DATA_LOSS_RULE),
+  },
   skippedStep: {
     when: '`rehearse` skips a command that may change the cluster.',
     warn: (deployment: Deployment, reason: string) =>
@@ -280,8 +301,8 @@ export const COMMAND_EVIDENCE = {
   },
   failedTest: {
     when: '`explore` leads with a variant that fails a check of `test`.',
-    warn: ({ main, detail }: Clauses, check: string, code?: string) =>
-      failedTest({ main: capitalize(main), detail }, check, code),
+    warn: ({ main, detail }: Clauses, checks: readonly string[], code?: string) =>
+      failedTest({ main: capitalize(main), detail }, checks, code),
   },
   unmeasuredThreshold: {
     when: '`explore` leads with a variant on which `test` cannot measure a threshold.',
@@ -311,6 +332,7 @@ export const LEADING_ROWS: readonly WarningSource[] = [
 export const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
   [
     ...LEADING_ROWS,
+    EVIDENCE.wrongCommands,
     EVIDENCE.badEnds,
     EVIDENCE.followUps,
     EVIDENCE.resources,

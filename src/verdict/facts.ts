@@ -78,6 +78,11 @@ export function factsOf(known: KnownFacts) {
   const libraries = () =>
     plain().isDeployment && !namedLibraries.length ? untestedLibrariesOf(prepared) : [];
   const failoverTest = knownOr(prepared.isDeployment ? run : undefined, () => simulate(plain(), seed));
+  const runWithCommands = lazy(() => {
+    if (!prepared.scenario.timeline.some(({ verb }) => verb.do === 'command' || verb.do === 'redis-cli'))
+      return undefined;
+    return (run ?? simulateLazily(prepared, seed)).document;
+  });
   return {
     ...known,
     seed,
@@ -92,16 +97,20 @@ export function factsOf(known: KnownFacts) {
       return independentFailuresOfRun({ prepared, namedRuns: known.namedRuns ?? [] }, seed, checks);
     }),
     lintContext: lazy(() => filesOf(prepared)),
-    singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
+    singleFaults: lazy(() =>
+      noted(
+        known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries, { findsAllFailures: true }),
+      ),
+    ),
     operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),
     afterRun: knownOr(known.afterRun, () =>
       run === undefined && !hasTimeline(prepared) ? {} : afterRunOf(prepared, seed),
     ),
-    unsimulatedCommands: knownOr(known.unsimulatedCommands, () => {
-      if (!prepared.scenario.timeline.some(({ verb }) => verb.do === 'command' || verb.do === 'redis-cli'))
-        return [];
-      return (run ?? simulateLazily(prepared, seed)).document.unsimulatedCommands ?? [];
-    }),
+    commands: () => runWithCommands()?.actions.filter((action) => action.do === 'command') ?? [],
+    unsimulatedCommands: knownOr(
+      known.unsimulatedCommands,
+      () => runWithCommands()?.unsimulatedCommands ?? [],
+    ),
     splitVote: knownOr(known.splitVote, () =>
       requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),
     ),

@@ -1,7 +1,6 @@
 /** A run whose actions have made a further fault clearly worse gets no plain PASS. */
 
 import { uniqBy } from 'es-toolkit';
-import { isAllowed } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import {
   type AfterRun,
@@ -14,6 +13,7 @@ import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import { SURVIVES_NEXT_CRASH, worstNextCrash } from '../domain/runResult/nextCrash.ts';
 import { spoiltText } from '../domain/runResult/nextCrashText.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { unlessAllowed } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { afterRunOf } from '../experiment/followUps/afterRun.ts';
 import { capitalize } from '../util/text/format.ts';
@@ -91,5 +91,5 @@ export function followUpFailures(
   const warning = nextCrash && crashWarningOf(nextCrash);
   if (warning !== undefined)
     failures.unshift(failureOf(SURVIVES_NEXT_CRASH, SURVIVES_NEXT_CRASH, warning, nextCrash!.seed));
-  return failures.filter(({ allow }) => !isAllowed(deployment, allow!));
+  return unlessAllowed(deployment, failures);
 }

@@ -1,8 +1,10 @@
 /** Tries the faults of `test` in this process, so that other callers do not pass what `test` fails. */
 
+import { isAllowed } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { IneffectiveAction } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { idOfFailedCheck } from '../domain/verdict/acceptance.ts';
 import { notCheckedInRun } from '../domain/verdict/notChecked.ts';
 import type { PropertyVerdict } from '../domain/verdict/propertyVerdict.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
@@ -24,7 +26,8 @@ import { neededCases } from './search/neededCases.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
-  readonly failedCheck?: string;
+  /** With `findsAllFailures`, the names of all checks that fail and are not allowed. */
+  readonly failedChecks?: readonly string[];
   /** The run of `failure`, and what it violates. */
   readonly failedRun?: { readonly run: ArbitraryRun; readonly violation: string };
   readonly ineffectiveActions?: readonly IneffectiveAction[];
@@ -44,6 +47,8 @@ interface TrialOptions {
   /** Without it, each fault gets only one run. */
   readonly repeats?: boolean;
   readonly requirements?: readonly Requirement[];
+  /** Goes on after a failure, and ignores the checks whose failure the user allows. */
+  readonly findsAllFailures?: boolean;
   /** Leaves out the faults of other scopes. */
   readonly scope?: SingleFaultCase['scope'];
 }
@@ -53,7 +58,7 @@ export function trySingleFaults(
   prepared: PreparedRun,
   seed: number,
   applications: readonly ApplicationUnderTest[],
-  { repeats = false, requirements = [], scope }: TrialOptions = {},
+  { repeats = false, requirements = [], scope, findsAllFailures = false }: TrialOptions = {},
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);
   const checks = { ...builtInChecksOf(base), requirements };
@@ -63,6 +68,8 @@ export function trySingleFaults(
   const outcomes = new Map<number, CaseOutcome>();
   const scriptAssumptions: string[] = [];
   const ineffectiveActions: IneffectiveAction[] = [];
+  const failedChecks = new Set<string>();
+  let first: Pick<TriedFaults, 'failure' | 'failedRun'> = {};
   for (const round of neededCases(
     plan,
     base.scenario.deployment,
@@ -75,21 +82,20 @@ export function trySingleFaults(
       outcomes.set(index, run.outcome);
       scriptAssumptions.push(...run.scriptAssumptions);
       ineffectiveActions.push(...(run.document.ineffectiveActions ?? []));
-      const failed = run.verdicts.find((each) => each.violation);
-      if (failed === undefined) continue;
-      const failedRun = { run: run.run, violation: failed.clauses?.main ?? failed.violation! };
-      const failedCheck = checkNames[run.verdicts.indexOf(failed)]!;
-      return {
-        failure: failureOf(faultCase, failed),
-        failedCheck,
-        failedRun,
-        untriedMasters: [],
-        scriptAssumptions,
-      };
+      for (const [at, verdict] of run.verdicts.entries()) {
+        const name = checkNames[at]!;
+        if (!verdict.violation) continue;
+        if (findsAllFailures && isAllowed(base.scenario.deployment, idOfFailedCheck(name))) continue;
+        const failedRun = { run: run.run, violation: verdict.clauses?.main ?? verdict.violation };
+        if (failedChecks.size === 0) first = { failure: failureOf(faultCase, verdict), failedRun };
+        if (!findsAllFailures) return { ...first, untriedMasters: [], scriptAssumptions };
+        failedChecks.add(name);
+      }
     }
     if (!repeats) break;
   }
-  return { untriedMasters: plan.untriedMasters, scriptAssumptions, ineffectiveActions };
+  const { untriedMasters } = plan;
+  return { ...first, failedChecks: [...failedChecks], untriedMasters, scriptAssumptions, ineffectiveActions };
 }
 
 /** A replica that could not be made the master leaves its faults untried. */

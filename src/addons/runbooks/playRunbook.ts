@@ -19,6 +19,8 @@ const OMISSIONS_MAX = 8;
 export interface Stage {
   /** Creates a host whose cluster is at time zero. */
   openHost(): DockerHost;
+  /** The same, with keys at time zero. */
+  withKeys(): Stage;
   /** Why the cluster lacks nodes. Undefined if it is whole. */
   readonly missingNodes: string | undefined;
   readonly scriptArgs: readonly string[];

@@ -6,6 +6,7 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import { afterText } from '../../domain/runResult/followUpText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { unlessAllowed } from '../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
@@ -21,6 +22,7 @@ import { collectEvidence } from './checklist/evidence.ts';
 import { findDeploymentFor } from './deployment/findDeployment.ts';
 import { clusterSnapshotOf } from './host/containers/clusterSnapshot.ts';
 import { healthOf, type RunningContainer } from './host/containers/runningContainer.ts';
+import { lostDataOf } from './lostData.ts';
 import { isMakefile, parseMakefileRunbook } from './parser/parseMakefile.ts';
 import { parseMarkdownRunbook } from './parser/parseMarkdown.ts';
 import { parseScriptRunbook } from './parser/parseScript.ts';
@@ -176,7 +178,7 @@ export async function rehearse(
   const choice = path === null ? findDeploymentFor(runbook, options) : { path, options };
   const rehearsal = await rehearseOn(runbook, choice, seed, scriptArgs);
   const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
-  const { prepared, play } = rehearsal.simulated ?? {};
+  const { prepared, play, stage } = rehearsal.simulated ?? {};
   const deployment = prepared?.scenario.deployment;
   const { cause, stateGap, ...afterRun } = (await rehearsal.end?.()) ?? {};
   const unsimulated = play?.ends.flatMap(
@@ -190,6 +192,9 @@ export async function rehearse(
   const gap = stateGap ?? play?.ends.find((end) => end.stateGap !== undefined)?.stateGap;
   const evidence = prepared ? gatherEvidence('rehearse', { prepared, ...facts }) : [];
   if (deployment && gap) evidence.unshift(...COMMAND_EVIDENCE.skippedStep.warn(deployment, gap));
+  const loss = play && (await lostDataOf(runbook, play, stage!));
+  if (deployment && loss)
+    evidence.unshift(...unlessAllowed(deployment, [COMMAND_EVIDENCE.lostData.warn(loss)]));
   return {
     file,
     text: runbook.text,

@@ -46,6 +46,8 @@ function workingFolderOf({ file, kind }: Runbook, root: string, projectFolder: s
   return kind === 'makefile' || projectFolder.startsWith(own) ? own : root;
 }
 
+const SOME_KEYS = { keys: 100, valueBytes: 10, assumed: true } as const;
+
 function stageOf(
   runbook: Runbook,
   loaded: LoadedDeployment,
@@ -73,6 +75,17 @@ function stageOf(
   const { variables } = withFileOverrides(loaded.fileOverrides, () => findProjectFiles([folder], []));
   return {
     scriptArgs,
+    withKeys() {
+      const { scenario } = given;
+      const dataset = scenario.dataset.keys > 0 ? scenario.dataset : SOME_KEYS;
+      return stageOf(
+        runbook,
+        { ...loaded, prepared: { ...given, scenario: { ...scenario, dataset } } },
+        seed,
+        scriptArgs,
+        more,
+      );
+    },
     missingNodes:
       loaded.leftOut.length === 0 ? undefined : `the simulation lacks ${formatList(loaded.leftOut)}`,
     openHost() {

@@ -18,6 +18,7 @@ export const RUN_RULES = {
   timelineNotRun: 'timeline-not-run',
   unbounded: 'unbounded',
   worseVariant: 'worse-variant',
+  wrongCommand: 'wrong-command',
 } as const;
 
 /** The result needs no quotes in a shell, a YAML list or a comment. */
@@ -25,6 +26,8 @@ export function narrowId(rule: string, subject: string): string {
   const words = subject.toLowerCase().match(/[a-z\d]+/g) ?? [];
   return `${rule}/${words.join('-')}`;
 }
+
+export const idOfFailedCheck = (name: string): string => narrowId(RUN_RULES.testFails, name);
 
 type Acceptable = Pick<KnownFailure, 'allow'>;
 

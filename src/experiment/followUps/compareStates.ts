@@ -73,12 +73,16 @@ function compareNow(
   return harmful.flatMap((row) => {
     const [trial, reference] = [trials.get(row)!, references.get(row)];
     if (reference === undefined) return [];
-    const harm = trialHarmOf(trial, reference, margins);
+    // An action that makes a failover possible is no mistake, although a failover loses writes.
+    const isNewFailover = !isCost && keepsMaster(reference) && !keepsMaster(trial);
+    const harm = trialHarmOf(
+      trial,
+      reference,
+      isNewFailover ? { ...margins, lostWrites: Infinity } : margins,
+    );
     if (harm === undefined) return [];
     // Writes that go on only to be lost are no advantage of the reference.
     if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return [];
-    // An action that makes a failover possible is no mistake, although a failover loses writes.
-    if (!isCost && harm === 'lost-writes' && keepsMaster(reference) && !keepsMaster(trial)) return [];
     return { name: row.name, text: row.describe(trial.master), masterName, harm, trial, reference };
   });
 }

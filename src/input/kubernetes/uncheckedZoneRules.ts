@@ -28,6 +28,12 @@ interface UncheckedRule {
   readonly reason: string;
 }
 
+/** A label for places that fail together, unlike one for a kind of node. */
+const LIKE_SITE_LABEL = new RegExp(
+  `${LIKE_ZONE_LABEL.source}|region|rack|room|site|cent(?:er|re)|domain|location|(?<![a-z])dc`,
+  'i',
+);
+
 const separatingTermsOf = (pod: PlannedPod): SpreadTerm[] =>
   spreadTermsOf(pod).filter(({ kind, node }) => kind !== 'affinity' && !isAboutHosts(node));
 
@@ -78,7 +84,7 @@ function whyFewerZones(term: SpreadTerm, own: PlannedPod, pods: readonly Planned
 function whyUnchecked(term: SpreadTerm, own: PlannedPod, pods: readonly PlannedPod[]): UncheckedRule | null {
   if (!isAboutZones(term.node)) {
     // Beside a rule on zones, such a label stands for something else, such as racks.
-    if (zoneTermsOf(own).length > 0) return null;
+    if (zoneTermsOf(own).length > 0 || !LIKE_SITE_LABEL.test(topologyKeyOf(term.node))) return null;
     return { item: 'zone-label', reason: `takes no zone down, because the label is not ${ZONE_LABEL}` };
   }
   if (!hasEffect(term, own, pods))

@@ -1,7 +1,7 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
 import { uniqBy } from 'es-toolkit';
-import { allowsDataLoss, isAllowed } from '../../domain/deployment/allowedRules.ts';
+import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -25,7 +25,7 @@ function lostDataOf(run: RunDocument, prepared: PreparedRun): StatedOutcome[] {
   const { scenario } = prepared;
   const [kept] = evaluateBuiltInChecks(run, scenario, ['keeps-data']);
   if (kept!.violation !== null) return [{ outcome: 'data-lost', text: kept!.violation }];
-  const evicted = isAllowed(scenario.deployment, 'memory-limit') ? 0 : addedEvictionsOf(prepared, run);
+  const evicted = addedEvictionsOf(prepared, run);
   if (evicted === 0) return [];
   return [
     { outcome: 'data-lost', text: `data is lost: the master evicts ${pluralize(evicted, 'earlier key')}` },

@@ -5,7 +5,7 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 
-function asksForLoss(expectation: Expectation): boolean {
+export function asksForLoss(expectation: Expectation): boolean {
   if (expectation.kind === 'lostWrites') return Boolean(expectation.atLeast);
   return expectation.kind === 'keys' && expectation.atMost !== null && !expectation.atLeast;
 }

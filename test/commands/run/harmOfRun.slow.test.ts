@@ -21,6 +21,7 @@ test.each([
   ['defaults', ['pause redis-2 for 1s', 'crash @master at 60s for 0.5s'], 'FAIL', ['data-loss-on-restart']],
   ['basic', ['crash @replicas'], 'WARN', ['bad-end/writes-stop']],
   ['basic', ['command @sentinels SENTINEL SET mymaster quorum 4'], 'WARN', ['survives-next-crash']],
+  ['basic', ['command redis-2 CONFIG SET maxmemory banana'], 'WARN', ['wrong-command/config-set-maxmemory']],
   ['basic', ['command redis-2 MODULE LOAD own.so'], 'WARN', ['not-checked/module-load']],
 ])('example:%s with %j', async (example, faults, verdict, ids) => {
   const args = ['run', `example:${example}`, ...faultArgs(faults)];
@@ -85,6 +86,15 @@ test.each([
   const path = scenarioWith(timeline, expectations);
   expect(parseOutput(await runCli(['run', path, '--json'])).verdict).toBe(verdict);
   expect(simulate(path, 1).verdict).toBe(verdict);
+});
+
+test.each([
+  ['FLUSHALL', ['data-loss-on-restart']],
+  ['CONFIG SET hz 20', []],
+])('a runbook that sends %s', async (command, ids) => {
+  const cwd = writeFiles({ 'run.sh': `redis-cli -h 10.0.0.1 ${command}\n` });
+  const result = parseOutput(await runCli(['rehearse', 'run.sh', 'example:basic', '--json'], { cwd }));
+  expect([result.status, idsOf(result)]).toEqual([ids.length, ids]);
 });
 
 test('a threshold of no failover does not ask for an outage', async () => {

@@ -171,7 +171,11 @@ export function createTestCluster(run: ApplicationTestRun, home: SimulatedContex
       }),
     waitFor: (event: string | readonly string[], options: WaitOptions = {}) =>
       whileRunning('waitFor', async () => waitForEvent(run, event, options)),
-    app: (name, code) => runInContext(contextOn(run, name), code),
+    app(name, code) {
+      const value = runInContext(contextOn(run, name), code);
+      if (!(value instanceof Promise)) return value;
+      return mustBeAwaited('cluster.app', value, run.unusedCalls) as typeof value;
+    },
     load: (importer) => whileRunning('load', () => runInContext(caller(), () => load(run, importer))),
     outside: (work) => whileRunning('outside', () => run.outside(work)),
     result: () => testResultOf(run),

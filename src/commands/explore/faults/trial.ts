@@ -3,7 +3,7 @@
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { narrowId, RUN_RULES, unlessAllowed } from '../../../domain/verdict/acceptance.ts';
+import { unlessAllowed } from '../../../domain/verdict/acceptance.ts';
 import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../../../domain/verdict/otherValues.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -138,15 +138,9 @@ export async function runTrial(
     const libraries = await interruptibly(() =>
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
-    const warning = COMMAND_EVIDENCE.failedTest.warn(
-      failureClauses(failed, plan),
-      failed.check.name,
-      failed.check.name,
-    );
-    const allow = failedWorstFirst(summary.findings)
-      .map(({ check }) => narrowId(RUN_RULES.testFails, check.name))
-      .join(',');
-    const [open] = unlessAllowed(prepared.scenario.deployment, [{ ...warning, allow }]);
+    const names = failedWorstFirst(summary.findings).map(({ check }) => check.name);
+    const warning = COMMAND_EVIDENCE.failedTest.warn(failureClauses(failed, plan), names, failed.check.name);
+    const [open] = unlessAllowed(prepared.scenario.deployment, [warning]);
     if (open === undefined) return [...others, ...libraries];
     return [{ ...open, ...(await diagnosisTexts(prepared, results[0]!)) }, ...others, ...libraries];
   };

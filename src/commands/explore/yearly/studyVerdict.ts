@@ -47,14 +47,15 @@ export function studyVerdictOf(
 
 async function failuresOfVariant({
   failure,
-  check = '',
+  failedChecks,
   advice,
   knownFailures,
 }: VariantTest): Promise<KnownFailure[]> {
   const own = await knownFailures();
   if (failure === null || own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
     return [...own];
-  return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure, check), ...(await advice?.()) }, ...own];
+  const checks = (await failedChecks?.()) ?? [];
+  return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure, checks), ...(await advice?.()) }, ...own];
 }
 
 /** The same failure of the current files. Undefined if they lack it, or if a requirement is about it. */

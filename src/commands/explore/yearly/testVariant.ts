@@ -20,6 +20,8 @@ export interface VariantTest {
   readonly failure: Clauses | null;
   /** The check that has failed. */
   readonly check?: string | undefined;
+  /** All checks that fail. Takes a whole test. */
+  failedChecks?(): Promise<string[]>;
   /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
   readonly missed?: { readonly text: string; readonly value: number } | undefined;
   /** The cause and the fix of `failure`. Takes further runs. */
@@ -76,6 +78,10 @@ export async function testVariant(
     failure: failed?.counterexample ? failureClauses(failed, plan) : null,
     check: failed?.check.name,
     advice: () => diagnosisTexts(prepared, test, true),
+    async failedChecks() {
+      const whole = await testDeployment(prepared, setup, { plan });
+      return failedWorstFirst(whole.summary.findings).map(({ check }) => check.name);
+    },
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }

@@ -235,13 +235,14 @@ async function compare(
       .map((text) => ` ${text}`)
       .join('');
   const paint = createPaint(output.colour);
+  const isSilent = request.quiet && unreadFilesOf(base.scenario.deployment).length === 0;
   if (change.isSame && !request.json && request.junit === undefined) {
     collectRequirements(
       withTestClients(base),
       request.require.filter((text) => !isRestartRequirement(text)),
     );
     const result = `${UNCHANGED}, so nothing was simulated.${note}`;
-    if (!request.quiet) printText(output, unchangedText(result, request.md === true, paint));
+    if (!isSilent) printText(output, unchangedText(result, request.md === true, paint));
     return EXIT_OK;
   }
   const tests = await testBoth(request, base, change.isSame ? null : change.old, host);
@@ -267,7 +268,7 @@ async function compare(
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, baselineAnnotations(result));
   if (request.json) printText(output, JSON.stringify(inRepository(jsonOf(judged, change, name, target))));
   else if (request.md) printText(output, baselineMarkdown(result));
-  else if (!request.quiet || result.verdict !== 'PASS')
+  else if (!isSilent || result.verdict !== 'PASS')
     printText(output, baselineText(result, paint, linesLeftAfter(warnings, request.verbose)));
   const isKnown = result.verdict === 'WARN' && !result.differences.some(isNew);
   return isKnown ? EXIT_OK : exitStatusOf(result.verdict, request);

@@ -1,5 +1,6 @@
 /** Tells a command that is wrong in itself from one that a node refuses in its present state. */
 
+import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 import type { TimelineEntry } from '../../scenario/scenario.ts';
 import type { RunAction } from '../runDocument.ts';
@@ -20,7 +21,7 @@ const REFUSALS_BY_STATE = [
 const UNKNOWN_MASTER = 'ERR No such master';
 
 /** The master names that the deployment monitors, or that a command of the timeline adds. */
-export function declaredMastersOf({ sentinels }: Deployment, timeline: readonly TimelineEntry[]): string[] {
+function declaredMastersOf({ sentinels }: Deployment, timeline: readonly TimelineEntry[]): string[] {
   const configured = sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name));
   const added = timeline.flatMap(({ verb }) => {
     if (!('words' in verb)) return [];
@@ -35,7 +36,17 @@ export function isWrongCommand(
   declaredMasters: readonly string[],
 ): boolean {
   if (typeof reply !== 'string' || errorCodeOf(reply) !== 'ERR') return false;
+  if (reply.includes(NOT_SIMULATED_MARKER)) return false;
   // The arguments are the node, SENTINEL, its subcommand and the master's name.
   if (reply.startsWith(UNKNOWN_MASTER)) return !declaredMasters.includes(String(args[3]));
   return !REFUSALS_BY_STATE.some((refusal) => refusal.test(reply));
+}
+
+export function wrongCommandsOf(
+  actions: readonly RunAction[],
+  deployment: Deployment,
+  timeline: readonly TimelineEntry[],
+): RunAction[] {
+  const masters = declaredMastersOf(deployment, timeline);
+  return actions.filter((action) => isWrongCommand(action, masters));
 }
