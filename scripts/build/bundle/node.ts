@@ -1,5 +1,5 @@
 /** Bundles the library, the command line, its worker process and its threads for Node. */
-import { rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { LIBRARY_ENTRY_POINTS } from './entryPoints.ts';
 import { collectPackages } from './notices.ts';
@@ -14,8 +14,6 @@ const COMMON_OPTIONS: BuildOptions = {
   target: 'node20',
   // The `main` of jsonc-parser loads its parts in a way that esbuild cannot follow.
   mainFields: ['module', 'main'],
-  // This variant uses Node's own TextDecoder. The other one brings tables of legacy encodings, which slow the start.
-  alias: { '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js' },
   // Identifiers stay, so that a stack trace names functions even without the source map.
   minifySyntax: true,
   minifyWhitespace: true,
@@ -30,6 +28,16 @@ async function bundle(packages: Set<string>, options: BuildOptions): Promise<voi
   const plugins = [collectPackages(packages)];
   const { metafile } = await build({ ...COMMON_OPTIONS, ...options, plugins, metafile: true });
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith('.map')) reduceSourceMap(file);
+}
+
+/** CommonJS dependencies load Node's built-in modules with `require`. */
+const REQUIRE_BANNER =
+  "import { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);";
+
+/** Few chunks need the banner, and each one slows the start. Its lines stay, for the source map. */
+function dropUnusedBanner(file: string): void {
+  const code = readFileSync(file, 'utf8').replace(REQUIRE_BANNER, '\n');
+  if (!/\brequire\b/.test(code)) writeFileSync(file, code);
 }
 
 export async function bundleModules(packages: Set<string>): Promise<void> {
@@ -48,11 +56,10 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
     splitting: true,
     format: 'esm',
     external: EXTERNAL,
-    banner: {
-      // CommonJS dependencies load Node's built-in modules with `require`.
-      js: "import { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);",
-    },
+    banner: { js: REQUIRE_BANNER },
   });
+  for (const name of readdirSync('dist/chunks'))
+    if (name.endsWith('.js')) dropUnusedBanner(`dist/chunks/${name}`);
 }
 
 /** The reader of Ansible projects loads the parser with `require`, when it first needs it. */

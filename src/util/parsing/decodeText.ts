@@ -1,6 +1,5 @@
 /** Turns the bytes of a file for sentinelsim into text. For the files of other programs, see `rawBytes.ts`. */
-import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-browser.js';
-import { utf16fromStringLoose } from '@exodus/bytes/utf16.js';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { decodeVerbatim, encodeVerbatim } from '../text/rawBytes.ts';
 
 /**
@@ -9,8 +8,10 @@ import { decodeVerbatim, encodeVerbatim } from '../text/rawBytes.ts';
  */
 export const normalizeText = (text: string) => text.replace(/\r\r?\n|\r/g, '\n').replace(/^\uFEFF+/gm, '');
 
+const decoderFor = (bytes: Uint8Array) => new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8');
+
 /** Decodes UTF-8, or UTF-16 with a byte order mark. An invalid byte becomes U+FFFD, and each line end `\n`. */
-export const decodeText = (bytes: Uint8Array): string => normalizeText(legacyHookDecode(bytes));
+export const decodeText = (bytes: Uint8Array): string => normalizeText(decoderFor(bytes).decode(bytes));
 
 export const isUtf16 = (bytes: Uint8Array): boolean => getBOMEncoding(bytes)?.startsWith('utf-16') ?? false;
 
@@ -21,7 +22,7 @@ export class StreamDecoder {
   #returns = '';
 
   write(chunk: Uint8Array): string {
-    this.#decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? 'utf-8');
+    this.#decoder ??= decoderFor(chunk);
     const text = this.#returns + this.#decoder.decode(chunk, { stream: true });
     this.#returns = /\r*$/.exec(text.slice(-2))![0];
     return normalizeText(text.slice(0, text.length - this.#returns.length));
@@ -45,8 +46,15 @@ export function decodeForEditing(bytes: Uint8Array): EditableText | null {
   const mark = encoding === null ? '' : '\uFEFF';
   if (!isUtf16(bytes))
     return { text: decodeVerbatim(bytes).slice(mark.length), encode: (text) => encodeVerbatim(mark + text) };
-  const format = encoding === 'utf-16le' ? 'uint8-le' : 'uint8-be';
-  const text = legacyHookDecode(bytes);
+  const text = decoderFor(bytes).decode(bytes);
   if (text.includes('\uFFFD')) return null;
-  return { text, encode: (edited) => utf16fromStringLoose(mark + edited, format) as Uint8Array };
+  const encode = (edited: string): Uint8Array => {
+    const whole = mark + edited;
+    // Not with Buffer, which the lab lacks.
+    const view = new DataView(new ArrayBuffer(2 * whole.length));
+    for (let index = 0; index < whole.length; index++)
+      view.setUint16(2 * index, whole.charCodeAt(index), encoding === 'utf-16le');
+    return new Uint8Array(view.buffer);
+  };
+  return { text, encode };
 }
