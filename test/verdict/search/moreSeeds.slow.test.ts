@@ -9,7 +9,7 @@ const SEEDS = [1, 2, 3, 4, 5, 6];
 const resultOf = (target, threshold, ...flags) =>
   testResultOf(...target, '--require', threshold, '--set', 'allow=survives-restarts', ...flags);
 
-/** A partitioned master takes writes for 3 to 5 s, so the first three limits are exceeded only in a few runs. */
+/** A partitioned master takes writes for 3 to 5 s, so only a few runs lose more than 44. */
 const THRESHOLDS = [
   [FAST, 'lostWrites atMost 45', true],
   [['example:basic'], 'lostWrites atMost 44', true],
