@@ -15,7 +15,7 @@ import { Simulation } from '../simulation/run/simulation.ts';
 import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
-import { knownFailuresOfRun } from '../verdict/runVerdict.ts';
+import { knownFailuresOfRun } from '../verdict/evidence.ts';
 import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
 
 export interface SimulationResult extends RunResult {

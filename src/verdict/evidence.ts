@@ -14,6 +14,7 @@ import {
 import { withIndependentFailures } from '../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { isStartFailure, type Verdict } from '../domain/verdict/verdict.ts';
 import { type Clauses, paragraphOf } from '../util/text/clauses.ts';
 import { capitalize } from '../util/text/format.ts';
 import { applicationFailures } from './applicationFailures.ts';
@@ -329,7 +330,7 @@ export const LEADING_ROWS: readonly WarningSource[] = [
   EVIDENCE.unreadFiles,
 ];
 /** What gives a verdict to a run without expectations: its own harm, and what it has left out. */
-export const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
+const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
   [
     ...LEADING_ROWS,
     EVIDENCE.wrongCommands,
@@ -363,4 +364,24 @@ export function gatherEvidence(caller: Caller, known: KnownFacts, rows = ROWS): 
     }
   }
   return found.sort((a, b) => a.rank - b.rank || a.outcomeRank - b.outcomeRank).map(({ failure }) => failure);
+}
+
+/** Most known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
+function rowsFor(verdict: Verdict | null, runs: number): typeof ROWS {
+  if (verdict === null) return HARM_ROWS;
+  if (verdict === 'PASS' || runs > 1) return ROWS;
+  return verdict === 'FAIL' ? LEADING_ROWS : [...LEADING_ROWS, EVIDENCE.badEnds];
+}
+
+/** `verdict` is that of the run's checks alone. In a batch of several `runs`, each adds its own evidence. */
+export function knownFailuresOfRun(
+  caller: 'run' | 'simulate',
+  facts: KnownFacts,
+  verdict: Verdict | null,
+  runs = 1,
+): KnownFailure[] {
+  const rows = rowsFor(verdict, runs).filter(({ isPerRun }) => runs === 1 || !isPerRun);
+  const found = gatherEvidence(caller, facts, rows);
+  // A finding of `check` that had a part in the run shows in its harm.
+  return verdict === null ? found.filter((each) => each.source !== 'check' || isStartFailure(each)) : found;
 }

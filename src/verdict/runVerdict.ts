@@ -1,14 +1,12 @@
 /** The verdict of `run`, and the further runs that it rests on. */
 
 import type { CheckOutcome, KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
-import { isStartFailure } from '../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../experiment/requirements/runThresholds.ts';
 import { type ApplicationUnderTest, selectApplications } from '../experiment/runner/applications.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import type { RunResult } from '../simulation/run/simulate.ts';
 import { type Forecasts, forecastsOf } from './clients/libraryForecasts.ts';
-import { EVIDENCE, gatherEvidence, HARM_ROWS, LEADING_ROWS, ROWS } from './evidence.ts';
-import type { KnownFacts } from './facts.ts';
+import { EVIDENCE, gatherEvidence, knownFailuresOfRun } from './evidence.ts';
 import { type CornerTest, simulateCornerTests } from './pods/cornerTests.ts';
 import { type PodRestart, podRestartChecksOf, simulatePodRestarts } from './pods/podRestarts.ts';
 
@@ -34,26 +32,6 @@ export function overallVerdictOf(
 }
 
 const CAUTIONS = [EVIDENCE.podRestarts, EVIDENCE.directConnections];
-
-/** Most known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
-function rowsFor(verdict: Verdict | null, runs: number): typeof ROWS {
-  if (verdict === null) return HARM_ROWS;
-  if (verdict === 'PASS' || runs > 1) return ROWS;
-  return verdict === 'FAIL' ? LEADING_ROWS : [...LEADING_ROWS, EVIDENCE.badEnds];
-}
-
-/** `verdict` is that of the run's checks alone. In a batch of several `runs`, each adds its own evidence. */
-export function knownFailuresOfRun(
-  caller: 'run' | 'simulate',
-  facts: KnownFacts,
-  verdict: Verdict | null,
-  runs = 1,
-): KnownFailure[] {
-  const rows = rowsFor(verdict, runs).filter(({ isPerRun }) => runs === 1 || !isPerRun);
-  const found = gatherEvidence(caller, facts, rows);
-  // A finding of `check` that had a part in the run shows in its harm.
-  return verdict === null ? found.filter((each) => each.source !== 'check' || isStartFailure(each)) : found;
-}
 
 export function furtherEvidenceOf(
   { prepared, namedRuns }: RunWithThresholds,

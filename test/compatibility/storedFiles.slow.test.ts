@@ -74,7 +74,7 @@ test.each([
   ['78c52bbd', 'saved/counterexample-ae3d2101.yaml', 0],
   ['0.10.0', 'saved/counterexample-failover-within-5s.yaml', 1],
   ['0.11.0', 'saved/counterexample-survives-the-next-crash.yaml', 1],
-  ['0.12.0', 'saved/worst-lost-writes.yaml', 0],
+  ['0.12.0', 'saved/worst-lost-writes.yaml', 1],
 ])('a scenario of %s and its run result give the stored events', async (release, name, status) => {
   const file = join(FIXTURES, release, 'run.json');
   const { actions, events } = stored(file);

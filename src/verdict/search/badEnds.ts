@@ -1,12 +1,13 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
-import { uniqBy } from 'es-toolkit';
+import { partition, uniqBy } from 'es-toolkit';
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
+import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { type StatedOutcome, worstFirst } from '../../domain/verdict/outcomes.ts';
 import { evaluateBuiltInChecks } from '../../simulation/run/builtInChecks.ts';
 import { canReach } from '../../simulation/run/clientReach.ts';
@@ -14,6 +15,7 @@ import type { Cluster } from '../../simulation/run/cluster.ts';
 import { addedEvictionsOf } from '../../simulation/run/evictions.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { badOutcomesOf } from '../../simulation/run/runOutcome.ts';
+import { advanceTo } from '../../simulation/run/settling.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { pluralize } from '../../util/text/format.ts';
@@ -77,8 +79,23 @@ function isDueToPartition({ outcome }: BadEnd, run: RunDocument, cluster: Cluste
   });
 }
 
+/** True if the state passes by itself, and the run has only ended too early. */
+function recoversLater(simulation: Simulation): boolean {
+  const { scenario } = simulation.cluster;
+  if (!advanceTo(simulation, simulation.nowUs + 1000 * recoveryMs(scenario, 'failoverAndRepair')))
+    return false;
+  const { said, cluster } = simulation;
+  return badOutcomesOf(said, scenario.deployment).length + cutOffReplicasOf(said, cluster).length === 0;
+}
+
+/** A replica may then be cut off although it reports its link as up. */
+function mayHaveCutOffReplica({ actions, final }: RunDocument): boolean {
+  const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
+  return actions.some(isPartition) || final.some((view) => 'link' in view && isDown(view.master));
+}
+
 /**
- * For one run, whose cluster the caller lacks. Simulates again if a fault may have cut a replica off.
+ * For one run, whose cluster the caller lacks, so it may simulate again.
  * The failover test has steps of its own for these states.
  */
 export function badEndsOfResult(
@@ -87,18 +104,20 @@ export function badEndsOfResult(
   hasThresholds: boolean,
 ): BadEnd[] {
   if (tests.length > 0 && !hasThresholds) return [];
-  const { actions, final, seed, expectations } = document;
-  const ends = badEndsOf(document, prepared, hasThresholds);
-  const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
-  const mayBeCutOff =
-    actions.some(isPartition) || final.some((view) => 'link' in view && isDown(view.master));
-  const isJudged = expectations.length > 0;
-  if (!mayBeCutOff || (!isJudged && ends.length === 0)) return distinctEnds(ends);
-  const simulation = new Simulation(prepared, seed);
+  const shown = distinctEnds(badEndsOf(document, prepared, hasThresholds));
+  const [losses, states] = partition(shown, ({ outcome }) => outcome === 'data-lost');
+  const isJudged = document.expectations.length > 0;
+  const seeksCutOff =
+    isJudged &&
+    mayHaveCutOffReplica(document) &&
+    !expectedHarmsOf(document, prepared.scenario, hasThresholds).includes('never-in-sync');
+  if (states.length === 0 && !seeksCutOff) return losses;
+  const simulation = new Simulation(prepared, document.seed);
   simulation.runTo();
   const { cluster } = simulation;
-  if (!isJudged) return distinctEnds(ends.filter((end) => !isDueToPartition(end, document, cluster)));
-  if (expectedHarmsOf(document, prepared.scenario, hasThresholds).includes('never-in-sync'))
-    return distinctEnds(ends);
-  return distinctEnds([...ends, ...cutOffReplicasOf(document, cluster)]);
+  const ends = states.filter((end) => isJudged || !isDueToPartition(end, document, cluster));
+  if (seeksCutOff) ends.push(...cutOffReplicasOf(document, cluster));
+  // A threshold has not measured what comes after the end.
+  if (ends.length === 0 || (!hasThresholds && recoversLater(simulation))) return losses;
+  return distinctEnds([...losses, ...ends]);
 }

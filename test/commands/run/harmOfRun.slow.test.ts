@@ -81,6 +81,8 @@ test.each([
   [NO_MAJORITY, [{ downtime: { atLeast: '30s' } }], 'PASS'],
   [NO_MAJORITY, [{ failover: false }], 'PASS'],
   [OPEN_PARTITION, [], null],
+  // The run ends during the failover.
+  [[{ at: '57s', crash: 'r1' }], [], null],
   [OPEN_PARTITION, [{ failover: true }], 'WARN'],
 ])('%j, which expects %j, gives %s', async (timeline, expectations, verdict) => {
   const path = scenarioWith(timeline, expectations);
