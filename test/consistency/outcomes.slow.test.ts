@@ -30,7 +30,9 @@ test.each([['run'], ['run', '--runs', '2'], ['explain']])(
       timeline: [{ at: '0s', crash: 'redis-1', for: '500ms' }],
     });
     const changes = ['data=10mb', 'appendonly=no', 'save=""'].flatMap((each) => ['--change', each]);
-    expect((await runCli([command, file, ...changes, ...args])).out).toMatch(/^The data set is lost/);
+    expect((await runCli([command, file, ...changes, ...args])).out).toMatch(
+      /^(FAIL {2})?The data set is lost/,
+    );
   },
 );
 
@@ -154,8 +156,10 @@ test('a broken cluster is named after a failover too, and hides no lost data set
   const folder = soundProject({ replica: STRAY_REPLICA, servers });
   const report = async (fault) =>
     flat((await runCli(['run', folder, '--change', 'data=1mb', '--fault', fault])).out);
-  expect(await report('crash @master')).toMatch(/^The cluster is broken before any fault/);
-  expect(await report('crash @master for 500ms')).toMatch(/^The data set is lost.* broken before any fault/);
+  expect(await report('crash @master')).toMatch(/^WARN The cluster is broken before any fault/);
+  expect(await report('crash @master for 500ms')).toMatch(
+    /^FAIL The data set is lost.* broken before any fault/,
+  );
 });
 
 test('the cause of an endless load is the probe that fails, not the one that passes', async () => {

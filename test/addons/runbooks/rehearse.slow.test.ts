@@ -125,7 +125,7 @@ describe('the headline', () => {
     const inline = headline.replace('  ', ': ');
     expect(textOf(report).split('\n')[0]).toBe(headline);
     expect(rehearsalMarkdown(report)).toContain(`> ${inline}`);
-    expect(rehearsalHtml(report)).toContain(`<b>${inline}</b>`);
+    expect(rehearsalHtml(report)).toContain(`<b>${inline}`);
   });
 });
 

@@ -185,7 +185,9 @@ test('the pre-commit hook and the GitHub action pass only valid options', () => 
   const { runs } = parse(readFileSync('action.yml', 'utf8'));
   const command: string = runs.steps.at(-1).run;
   const requests = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, args]) =>
-    parseArguments(args!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
+    parseArguments(
+      args!.trim().replace('"$TARGET" "${allow[@]}"', '.').replace('"$FAIL_ON"', 'warning').split(' '),
+    ),
   );
   expect(requests).toMatchObject([
     { format: 'sarif', failOn: 'never' },

@@ -102,8 +102,8 @@ test('studyOf plans the timeline too, or says why it cannot run', () => {
   expect(smaller.timelineError).toMatch(/timeline is not run: .*redis-3/);
 });
 
-test('without a threshold, a timeline that fails a check does not fail the study', async () => {
+test('without a threshold, a timeline that fails a check is a WARN', async () => {
   const { out, status } = await report('fatal.yaml', '--vary', 'quorum=2', '--runs', '1');
-  expect(out).toMatch(/^WARN +None of/);
-  expect(status).toBe(0);
+  expect(out).toMatch(/^WARN +None of.*^Accept +--set allow=worse-variant/ms);
+  expect(status).toBe(1);
 });

@@ -28,7 +28,7 @@ test('the first line has the limit, and the chart the figure', async () => {
 test.each([
   ['downtime within 1s', 'FAIL', 1, 0],
   ['in sync within 1m', 'INCONCLUSIVE', 1, 0],
-  ['no failover', 'WARN', 0, 1],
+  ['no failover', 'WARN', 1, 1],
 ])('"%s" after the loss of a host is %s', async (threshold, verdict, status, intervals) => {
   const result = await explored('quorum=2..3', 'down host-1', '--require', threshold, '--json');
   const answer = JSON.parse(result.out);
@@ -48,7 +48,7 @@ test('a built-in check that fails inside a passing range, but at neither end, is
   const [result, warning, blank] = out.split('\n');
   expect(result).toMatch(/^WARN {2}down-after-milliseconds from 1 s to (120 s|2 min) meets/);
   expect(warning).toMatch(/^ {6}With [45] s, no failover happens/);
-  expect([blank, status]).toEqual(['', 0]);
+  expect([blank, status]).toEqual(['', 1]);
 });
 
 test('the headline says which variant fails a built-in check', async () => {

@@ -19,8 +19,10 @@ export function expectOneScreen(
   const lines = (out + err).trimEnd().split('\n');
   expect(lines.length, out + err).toBeLessThanOrEqual(30);
   // Commands and paths are never broken.
-  expect(lines.filter((line) => line.length > 100 && !/sentinelsim |^ *\S+$/.test(line))).toEqual([]);
-  if (hasChecks) expect(out).toMatch(status === 0 ? /^(?:PASS|WARN) {2}/ : /^(?:FAIL|INCONCLUSIVE) {2}/);
+  expect(lines.filter((line) => line.length > 100 && !/sentinelsim |^Accept |^ *\S+$/.test(line))).toEqual(
+    [],
+  );
+  if (hasChecks) expect(out).toMatch(status === 0 ? /^PASS {2}/ : /^(?:WARN|FAIL|INCONCLUSIVE) {2}/);
   expect(out).toMatch(/\nAssumes .*\n( {9}.*\n)*Next .*\n( {9}.*\n)*$/);
   expect(out).not.toMatch(/\b[SR]-[A-Z]+-\d|real time/);
 }

@@ -158,22 +158,22 @@ describe.each(['1', '2'])('run --runs %s', (runs) => {
   test('warns of an error of check, unless it is allowed', async () => {
     const { status, out } = await runCli(['run', project({ flags: '' }), '--runs', runs]);
     expect(out).toMatch(/^WARN .*\n.*data-loss-on-restart/);
-    expect(status).toBe(0);
+    expect(status).toBe(1);
     const cache = project({ flags: '', allow: ['data-loss-on-restart'] });
     const allowed = await runCli(['run', cache, '--runs', runs, '--json']);
     expect(JSON.parse(allowed.out)).toMatchObject({ verdict: 'PASS', knownFailures: [] });
   });
 
   test.each([[[]], [['--fault', 'crash @master']]])(
-    'warns of a topology without persistence or a timeline: %j',
+    'a finding of check that has no part in the run does not decide it: %j',
     async (faults) => {
       const layout = soundLayout();
       DEFECTS['no persistence on one server'].plant(targetsOf(layout, 0));
       const options = [...faults, '--require', 'downtime within 30s', '--runs', runs, '--json'];
       const { out } = await runCli(['run', FORMS.topology(layout), ...options]);
       expect(JSON.parse(out)).toMatchObject({
-        verdict: 'WARN',
-        knownFailures: [{ code: 'data-loss-on-restart' }],
+        verdict: 'PASS',
+        knownFailures: [],
       });
     },
   );

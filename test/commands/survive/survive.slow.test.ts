@@ -65,7 +65,7 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
 
   test('a known failure makes it a WARN in every format', async () => {
     const survivals = [await exampleSurvival()];
-    const knownFailures = [{ source: 'check', code: 'a-rule', text: 'Broken.' } as const];
+    const knownFailures = [{ source: 'check', code: 'a-rule', allow: 'a-rule', text: 'Broken.' } as const];
     const text = surviveText(survivals, { next: '', maxLines: 30, knownFailures }, createPaint(false));
     expect(text).toMatch(/^WARN {2}.*\sBroken\./s);
     expect(survivePage(survivals, knownFailures)).toMatch(/WARN: .* Broken\./);

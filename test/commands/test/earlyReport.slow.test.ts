@@ -62,7 +62,7 @@ test.each([
   ['a failed check', QUORUM, 1, 1],
   ['--verbose', [...DATA_LOSS, '--verbose'], 1, 1],
   ['--quiet', [...DATA_LOSS, '--quiet'], 1, 1],
-  ['a failed operation', OPERATION, 0, 130],
+  ['a failed operation', OPERATION, 1, 130],
   ['a required operation', [...OPERATION, '--require', 'survives restarts', '--quiet'], 1, 130],
 ])(
   'with %s, the Cause is out before the Fix, and an interruption loses only the Fix',
