@@ -183,7 +183,7 @@ test('an add-on imports no command, except that incidents extends explain', () =
 
 test('besides add-ons, only main.ts, worker.ts and the study entry point import a command', () => {
   const isAllowed = ({ from, to }) =>
-    ['src/study.ts', 'src/deprecatedStudy.ts'].includes(from)
+    from === 'src/study.ts'
       ? commandOf(to) === 'explore'
       : ['src/main.ts', 'src/worker.ts'].includes(from) && to === `src/commands/${commandOf(to)}/index.ts`;
   const entering = imports.filter(({ from, to }) => commandOf(to) && !commandOf(from) && !addonOf(from));

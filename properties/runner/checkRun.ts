@@ -7,7 +7,8 @@ import type { KnownFailure } from '../../src/domain/verdict/verdict.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { notCheckedIn } from '../../src/library/notCheckedIn.ts';
-import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
+import { readRunArguments } from '../../src/library/simulation.ts';
+import type { ClusterTarget } from '../../src/load/clusterTarget.ts';
 import type { RunResult } from '../../src/simulation/run/simulate.ts';
 import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';
@@ -133,7 +134,7 @@ export class CheckerSet {
 
 /** Runs the scenario as `simulate` does, and checks each property against the run. */
 export function checkRun(target: ClusterTarget, seed: number, properties: readonly Property[]): CheckedRun {
-  const experiment = new Experiment(loadTarget(target, 'checkRun'), seed);
+  const experiment = new Experiment(readRunArguments('checkRun', target, seed), seed);
   const simulation = experiment.simulation;
   const evaluated = evaluateExperiment(experiment, properties);
   let document: RunDocument | null = null;
@@ -158,7 +159,7 @@ export function evaluateRun(
   seed: number,
   properties: readonly Property[],
 ): EvaluatedRun {
-  return evaluateExperiment(new Experiment(loadTarget(target, 'evaluateRun'), seed), properties);
+  return evaluateExperiment(new Experiment(readRunArguments('evaluateRun', target, seed), seed), properties);
 }
 
 /** Runs an experiment that has not advanced yet to its end. */

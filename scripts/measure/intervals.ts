@@ -5,11 +5,11 @@
  */
 
 import type { YearFigure } from '../../src/experiment/runner/outcome.ts';
-import { type Answer, createLocalExecutor, explore, PRESETS, studyOf } from '../../src/study.ts';
+import { type Answer, createWorkerExecutor, explore, PRESETS, studyOf } from '../../src/study.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));
-const player = createLocalExecutor(new URL('../../dist/worker.js', import.meta.url));
+const player = createWorkerExecutor(new URL('../../dist/worker.js', import.meta.url));
 
 async function runStudy(seed: number): Promise<Answer> {
   const options = { faults, seed, runs: 200, vary: { 'down-after-milliseconds': [5000] } };

@@ -1,5 +1,6 @@
 /** What a result rests on besides the user's files. Every command takes these from here, and prints them. */
 
+import { uniqBy } from 'es-toolkit';
 import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import { type Deployment, isTopology } from '../domain/deployment/deployment.ts';
@@ -58,7 +59,7 @@ export interface Assumptions {
 }
 
 function distinct<Item>(items: readonly Item[]): Item[] {
-  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+  return uniqBy(items, (item) => JSON.stringify(item));
 }
 
 function assumedClient(client: ClientPlan, { deployment, workload }: Scenario): AssumedClient {

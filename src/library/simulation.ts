@@ -25,7 +25,14 @@ export interface SimulationResult extends RunResult {
   readonly knownFailures: readonly KnownFailure[];
 }
 
-function readArguments(caller: string, target: ClusterTarget, seed: number): PreparedRun {
+export function readRunArguments(
+  caller: string,
+  target: ClusterTarget,
+  seed: number,
+  more: readonly never[] = [],
+): PreparedRun {
+  if (more.length > 0)
+    throw new TypeError(`${caller} takes a target and a seed. Give options to prepare(target, options).`);
   expecting('a whole number', Number.isInteger)(seed, `${caller}: the seed`);
   return loadTarget(target, caller);
 }
@@ -34,8 +41,8 @@ function readArguments(caller: string, target: ClusterTarget, seed: number): Pre
  * Runs a scenario to its end. A deployment or a defined cluster gets the built-in failover test.
  * @throws InputError if the scenario exceeds a limit of docs/reference/limits.md.
  */
-export function simulate(target: ClusterTarget, seed: number): SimulationResult {
-  const prepared = readArguments('simulate', target, seed);
+export function simulate(target: ClusterTarget, seed: number, ...more: never[]): SimulationResult {
+  const prepared = readRunArguments('simulate', target, seed, more);
   const run = simulatePrepared(prepared, seed);
   // Most callers read only the document, and the evidence takes further runs.
   const knownFailures = lazy(() =>
@@ -54,8 +61,8 @@ export function simulate(target: ClusterTarget, seed: number): SimulationResult 
 
 /** Users know it as `Simulation`. */
 export class TargetSimulation extends Simulation {
-  constructor(target: ClusterTarget, seed: number) {
-    super(readArguments('Simulation', target, seed), seed);
+  constructor(target: ClusterTarget, seed: number, ...more: never[]) {
+    super(readRunArguments('Simulation', target, seed, more), seed);
   }
 
   /**

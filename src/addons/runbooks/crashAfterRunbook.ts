@@ -51,11 +51,21 @@ const simulatorOn =
     return simulation;
   };
 
+/** A drill may end with the master that it stopped. But without its Sentinels, the cluster is left unable to fail over. */
+function withStoppedSentinels(next: NextCrash, host: DockerHost, stage: Stage): NextCrash {
+  const { sentinels } = host.runtime.deployment;
+  if (next.isSpoilt || next.trial?.promoted !== null || next.unsimulatedCommands) return next;
+  if (!sentinels.some(({ name }) => next.down.includes(name))) return next;
+  const reference = judgeNextCrash(withoutRestarts(stage.openHost()), null, next.masterName)?.trial;
+  return reference?.promoted ? { ...next, isSpoilt: true, harm: 'no-master', reference } : next;
+}
+
 function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined {
   host.runtime.loadFiles();
   // The last step may have begun a failover or a resync.
   host.runtime.advance(1000 * recoveryMs(host.runtime.simulation.cluster.scenario, 'failoverAndRepair'));
-  return judgeNextCrash(withoutRestarts(host), simulatorOn(stage));
+  const next = judgeNextCrash(withoutRestarts(host), simulatorOn(stage));
+  return next && withStoppedSentinels(next, host, stage);
 }
 
 /** The last step of a Markdown runbook without which the failover is not spoilt. */

@@ -13,7 +13,7 @@ import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { ExploreRequest } from './arguments.ts';
 import type { JobExecutor } from './jobs/jobs.ts';
-import { createLocalExecutor } from './jobs/localExecutor.ts';
+import { createWorkerExecutor } from './jobs/localExecutor.ts';
 import { type CachedResults, readResults } from './jobs/readResults.ts';
 import { describeOtherBuilds, withResultCache } from './jobs/resultCache.ts';
 import { createQueueExecutor } from './queue/queueExecutor.ts';
@@ -64,7 +64,7 @@ export async function openExecutor(
   assertWritableFile(join(out, name));
   const executor =
     on === undefined
-      ? createLocalExecutor(worker, workers ?? null, workers === undefined ? inProcessMsOf(study) : 0)
+      ? createWorkerExecutor(worker, workers ?? null, workers === undefined ? inProcessMsOf(study) : 0)
       : await createQueueExecutor(on, study.build, warn, stop);
   return withResultCache(executor, join(out, name), shardResults, study.build);
 }

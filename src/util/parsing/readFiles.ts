@@ -198,10 +198,13 @@ export function readText(file: string, maxBytes: number = LIMITS.configFileBytes
   };
 }
 
-/** Quoted text, which may hold a `#`, or a comment. */
-const QUOTED_OR_COMMENT = /"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|((?<!\S)#.*)/g;
+/** A quote within a word is an apostrophe. */
+const QUOTED = /"(?:[^"\\\n]|\\.)*"|(?<!\w)'[^'\n]*'/.source;
+/** Except after a key or item of YAML, a `#` that begins a word may be part of a value, as in `requirepass #word`. */
+const COMMENT = /^[ \t]*[#;].*|(?<!\S)#(?=[ \t#]|(?<=^[ \t]*(?:- |[^\s#]+: ).*)).*/.source;
+const QUOTED_OR_COMMENT = new RegExp(`${QUOTED}|(${COMMENT})`, 'gm');
 
-/** Adds an error for the first byte outside a `#` comment that is not UTF-8. `text` is from {@link readText}. */
+/** Adds an error for the first byte outside a comment that is not UTF-8. `text` is from {@link readText}. */
 export function reportInvalidByte(file: string, text: string, problems: Problems): void {
   const opened = text.includes('\uFFFD') ? readBytes(file, Number.POSITIVE_INFINITY) : null;
   if (opened === null || 'error' in opened || isUtf16(opened.bytes)) return;

@@ -186,7 +186,11 @@ test('the pre-commit hook and the GitHub action pass only valid options', () => 
   const command: string = runs.steps.at(-1).run;
   const requests = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, args]) =>
     parseArguments(
-      args!.trim().replace('"$TARGET" "${allow[@]}"', '.').replace('"$FAIL_ON"', 'warning').split(' '),
+      args!
+        .trim()
+        .replace(/"\$TARGET" \S+/, '.')
+        .replace('"$FAIL_ON"', 'warning')
+        .split(' '),
     ),
   );
   expect(requests).toMatchObject([

@@ -99,6 +99,15 @@ test.each([
   expect([result.status, idsOf(result)]).toEqual([ids.length, ids]);
 });
 
+test.each([
+  ['sentinel-2 sentinel-3', ['survives-next-crash']],
+  ['sentinel-2', []],
+])('a runbook that leaves %s paused', async (names, ids) => {
+  const cwd = writeFiles({ 'run.sh': `docker compose pause ${names}\n` });
+  const result = parseOutput(await runCli(['rehearse', 'run.sh', 'example:recommended', '--json'], { cwd }));
+  expect([result.status, idsOf(result)]).toEqual([ids.length, ids]);
+});
+
 test('a threshold of no failover does not ask for an outage', async () => {
   const args = ['run', scenarioWith(NO_MAJORITY, []), '--require', 'no failover', '--json'];
   expect(idsOf(parseOutput(await runCli(args)))).toContain('bad-end/writes-stop');

@@ -13,9 +13,10 @@ import type { LintContext } from '../../../lint/lintContext.ts';
 import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../lint/repairs/steps.ts';
 import type { LintFinding } from '../../../lint/runRules.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
+import { normalizeText } from '../../../util/parsing/decodeText.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
-import { pathKind, textOrEmpty } from '../../../util/parsing/readFiles.ts';
+import { pathKind, readForEditing } from '../../../util/parsing/readFiles.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { encodeVerbatim } from '../../../util/text/rawBytes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
@@ -103,7 +104,9 @@ export async function offerFixes(
   print(startErrorLines(revision));
   const files = [...revision.files]
     .map(([path, text]) => {
-      const [before, after] = [base, revision].map((each) => each.read(() => textOrEmpty(path)));
+      const [before, after] = [base, revision].map((each) =>
+        each.read(() => normalizeText(readForEditing(path)?.text ?? '')),
+      );
       return {
         path,
         file: isAbsolute(main) ? path : relative('', path),

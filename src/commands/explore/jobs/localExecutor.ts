@@ -13,8 +13,8 @@ export const createStudyTaskHandler = () => runJob;
  * @param maxProcesses null for one process per core
  * @param inProcessMs how long jobs run in this process before workers start
  */
-export function createLocalExecutor(
-  worker: URL = distFile('worker.js'),
+export function createWorkerExecutor(
+  worker: URL,
   maxProcesses: number | null = null,
   inProcessMs = 0,
 ): JobExecutor {
@@ -30,4 +30,10 @@ export function createLocalExecutor(
     play: (jobs, stop) => workers.results(jobs, stop),
     close: () => mustBeAwaited('executor.close', Promise.resolve(workers.close())),
   };
+}
+
+/** Runs jobs on all cores. */
+export function createLocalExecutor(...more: never[]): JobExecutor {
+  if (more.length > 0) throw new TypeError('createLocalExecutor takes no arguments.');
+  return createWorkerExecutor(distFile('worker.js'));
 }

@@ -84,12 +84,7 @@ export function testJson(test: ExplainedTest, target: string): object {
     operations,
   } = test;
   const { seed, space } = test.plan;
-  // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
-  const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
-  const rank = ({ check }: SearchFinding) => Number(!hasPods && check.name === 'keeps-data');
-  const laws = search.findings
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((finding) => findingJson(finding, findSaved(saved, finding)));
+  const laws = search.findings.map((finding) => findingJson(finding, findSaved(saved, finding)));
   const libraries = ownLibraries.map(({ application, failedCheck = null }) => ({
     library: findLibrary(application.library.like)!.library,
     version: findLibrary(application.library.like)!.version,

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { JobExecutor } from '../../../../src/commands/explore/jobs/jobs.ts';
-import { createLocalExecutor } from '../../../../src/commands/explore/jobs/localExecutor.ts';
+import { createWorkerExecutor } from '../../../../src/commands/explore/jobs/localExecutor.ts';
 import { parseQueueAddress } from '../../../../src/commands/explore/queue/address.ts';
 import { createQueueExecutor } from '../../../../src/commands/explore/queue/queueExecutor.ts';
 import type { Study } from '../../../../src/commands/explore/shared/studyDefinition.ts';
@@ -64,7 +64,7 @@ describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redi
     expect(await masterPort()).toBe(replica.port);
     sentinelClient.disconnect();
     expect(JSON.stringify(answer)).toBe(
-      JSON.stringify(await finalAnswer(study, createLocalExecutor(WORKER))),
+      JSON.stringify(await finalAnswer(study, createWorkerExecutor(WORKER))),
     );
   });
 });
