@@ -4,8 +4,9 @@
  * many intervals contain the mean of all studies. If no fault kinds are given, all are used.
  */
 
+import { createWorkerExecutor } from '../../src/commands/explore/jobs/localExecutor.ts';
 import type { YearFigure } from '../../src/experiment/runner/outcome.ts';
-import { type Answer, createWorkerExecutor, explore, PRESETS, studyOf } from '../../src/study.ts';
+import { type Answer, explore, PRESETS, studyOf } from '../../src/study.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));
