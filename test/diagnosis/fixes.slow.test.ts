@@ -49,7 +49,7 @@ test('writes that a replica had: that replica is named, and WAIT 1 is no fix', a
 test('a master that restarts from its snapshot loses some writes, not the data set', async () => {
   const args = basic(['appendonly=no', 'data=2mb'], 'crash redis-1 for 2s');
   const screen = await screenOf('run', ...args);
-  expect(screen).toMatch(/^\d+ acknowledged writes were lost/);
+  expect(screen).toMatch(/^FAIL Data is lost: .* \d+ acknowledged writes were lost/);
   expect(screen).toMatch(/appendonly yes.*lost writes \d+ → 0/);
   expect(textsOf(await explained(...args))).toContain(
     'start redis-1 at 15 s instead of 2 s, so that a failover comes first',
@@ -239,7 +239,7 @@ test('the options of a fix can be added to a fault that names a role', async () 
 
 test('a client that hangs beyond the end of the run is not said to be down permanently', async () => {
   const screen = await screenOf('run', ...basic([], 'down host-1'), '--client', 'ioredis');
-  expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
+  expect(screen).toMatch(/^WARN Writes have not resumed when the run ends: app is still waiting/);
   expect(screen).toMatch(/Cause .*app still waits for redis-1.* Fix Let app use/);
 });
 

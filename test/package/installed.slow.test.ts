@@ -63,7 +63,7 @@ describe('installed from a git URL', () => {
 
   test('the command runs the example, and has the protocol rules', () => {
     const sentinelsim = (args) => runOnOldestNode(project, `npx --no-install sentinelsim ${args}`);
-    expect(sentinelsim('run example:redis-ha')).toContain('Failover in');
+    expect(sentinelsim('run example:redis-ha --fail-on error')).toContain('Failover in');
     expect(sentinelsim('explain --glossary S-SDOWN-2')).toContain('S-SDOWN-2');
   });
 
@@ -106,7 +106,7 @@ test('the package, an exported lab and a report with the lab have the third-part
   run(project, `npx --no-install sentinelsim lab ${example} --export lab.html`);
   run(
     project,
-    `npx --no-install sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html`,
+    `npx --no-install sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html --fail-on error`,
   );
   for (const file of ['node_modules/sentinelsim/dist/THIRD-PARTY-NOTICES.txt', 'lab.html', 'report.html']) {
     const text = readFileSync(join(project, file), 'utf8');

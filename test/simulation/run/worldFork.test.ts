@@ -61,9 +61,8 @@ test('1 master, 2 replicas, 3 sentinels: the state of a world in mid-failover is
     if (value instanceof Map || value instanceof Set) {
       return [...value].every((entry) => isPlain(entry, seen));
     }
-    // The queue and the snapshots inherit only the getter of a computed field.
-    if (value === world.state.queue) expect(Reflect.ownKeys(prototype)).toEqual(['events']);
-    else if ('rdbBytes' in value) expect(Reflect.ownKeys(prototype)).toEqual(['keys', 'expires']);
+    // The snapshots inherit only the getter of a computed field.
+    if ('rdbBytes' in value) expect(Reflect.ownKeys(prototype)).toEqual(['keys', 'expires']);
     else if (prototype !== Object.prototype && prototype !== Array.prototype) return false;
     return Object.values(value).every((each) => isPlain(each, seen));
   };
