@@ -34,10 +34,14 @@ const PAIRS: Record<string, readonly [string[], string[]]> = {
 
 /** Throws unless the command exits with 0. */
 function usageOf(args: readonly string[]): { cpuUs: number; memoryKb: number } {
-  const output = execFileSync(process.execPath, ['--import', PRINT_USAGE, cli, ...args], {
-    cwd,
-    encoding: 'utf8',
-  });
+  const output = execFileSync(
+    process.execPath,
+    ['--import', PRINT_USAGE, cli, ...args, '--fail-on', 'never'],
+    {
+      cwd,
+      encoding: 'utf8',
+    },
+  );
   const usage: NodeJS.ResourceUsage = JSON.parse(output.trimEnd().split('\n').at(-1)!);
   return { cpuUs: usage.userCPUTime + usage.systemCPUTime, memoryKb: usage.maxRSS };
 }

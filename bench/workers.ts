@@ -36,7 +36,16 @@ function startPausedStudy(runs: number, workers: number) {
   const out = mkdtempSync(join(tmpdir(), 'sentinelsim-'));
   const vary = VARY.flatMap((text) => ['--vary', text]);
   const runOptions = ['--runs', String(runs), '--shard', '1/1', '--workers', String(workers), '--out', out];
-  const args = ['dist/cli.js', 'explore', 'examples/redis-ha', ...vary, ...runOptions, '--quiet'];
+  const args = [
+    'dist/cli.js',
+    'explore',
+    'examples/redis-ha',
+    ...vary,
+    ...runOptions,
+    '--quiet',
+    '--fail-on',
+    'never',
+  ];
   // Detached into its own process group, so that its workers are paused with it.
   const child = spawn(process.execPath, args, { stdio: 'ignore', detached: true });
   const signal = (name: NodeJS.Signals) => child.exitCode === null && process.kill(-child.pid!, name);

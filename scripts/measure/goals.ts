@@ -26,7 +26,7 @@ const selected = process.argv.slice(2).map(Number);
 for (const [index, [target, ...thresholds]] of GOALS.entries()) {
   if (selected.length > 0 && !selected.includes(index + 1)) continue;
   const require = thresholds.flatMap((text) => ['--require', text]);
-  const goal = await timed(['explore', ...target.split(' '), ...require]);
+  const goal = await timed(['explore', ...target.split(' '), ...require, '--fail-on', 'error']);
   const [headline] = goal.out.split('\n');
   if (goal.status !== 0) {
     const sweep = await timed([
@@ -42,7 +42,7 @@ for (const [index, [target, ...thresholds]] of GOALS.entries()) {
   const next = /^Next +sentinelsim (.*)/m.exec(goal.out)![1]!;
   const words = [...next.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
   const tests = [];
-  for (const seed of SEEDS) tests.push(await timed([...words, '--seed', String(seed)]));
+  for (const seed of SEEDS) tests.push(await timed([...words, '--seed', String(seed), '--fail-on', 'error']));
   const testMs = tests.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / tests.length;
   const passed = tests.filter(({ status }) => status === 0).length;
   printRow(

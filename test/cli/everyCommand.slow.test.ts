@@ -47,7 +47,7 @@ function call(line, expectedStatus = 0, input = '') {
 
 test.each([
   ['survive compose.yaml --runs 1', 1, /^FAIL .*single failure/s],
-  ['explore study.yaml --runs 1', 0, /current +1 s/],
+  ['explore study.yaml --runs 1', 1, /current +1 s/],
   ['alerts rules.yml compose.yaml --runs 1', 1, /master crashes.*RedisDown/],
   ['rehearse runbook.md', 0, /^PASS /],
   ['explain --glossary failover', 0, /replica/],

@@ -53,6 +53,6 @@ test('the headline names a server that exits at each restart', async () => {
     { at: '2s', start: 'r3' },
   ];
   expect(await screenOfScenario({ timeline }, { r3 })).toMatch(
-    /^At the end, r3 is not running.* Cause .* r3 is down/,
+    /^WARN At the end, r3 is not running.* Cause .* r3 is down/,
   );
 });

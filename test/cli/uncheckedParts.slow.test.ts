@@ -26,7 +26,7 @@ test('test names slow DNS only if the failover depends on it', async () => {
 test('run says when the lost writes stand for the whole dataset', async () => {
   const changes = ['--change', 'appendonly=no', '--change', 'save=""'];
   const screen = await screenOf('run', 'example:basic', '--fault', 'crash @master for 2s', ...changes);
-  expect(screen).toMatch(/^The data set is lost/);
+  expect(screen).toMatch(/^FAIL The data set is lost/);
 });
 
 test('run suggests no command that would drop the client library', async () => {

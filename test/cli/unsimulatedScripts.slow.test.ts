@@ -18,7 +18,7 @@ test.each(['run', 'test --runs 5'])(
     const { status, out } = await runWithoutFix([...command.split(' '), '.'], { cwd });
     expect(out.replace(/\s+/g, ' ')).toMatch(/^WARN .* Not checked: a command of redis-1 is not simulated/);
     expect(out.match(/--debug/g)).toHaveLength(1);
-    expect(status).toBe(0);
+    expect(status).toBe(1);
   },
 );
 

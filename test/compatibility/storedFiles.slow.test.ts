@@ -101,7 +101,7 @@ describe('stored by d069b8ea only', () => {
     const merged = await runCli([...study, '--from', file('part-1-of-16.jsonl')]);
     expect(merged.status).toBe(2);
     expect(merged.err).toMatch(/version/);
-    expect((await json([...study, ...onlyFaultsArgs('crash')])).schema).toBe('sentinelsim/study/1');
+    expect((await json([...study, ...onlyFaultsArgs('crash')], 1)).schema).toBe('sentinelsim/study/1');
   });
 });
 

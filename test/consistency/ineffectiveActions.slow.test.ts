@@ -22,7 +22,7 @@ const reasonsOf = ({ knownFailures }) =>
   knownFailures.flatMap((each) => each.ineffectiveAction?.reason ?? []);
 
 test.each([
-  ['', 'run', '--fault', DRAIN],
+  ['WARN', 'run', '--fault', DRAIN],
   ['', 'explain', '--fault', DRAIN],
   ['', 'explain', '--fault', DRAIN, '--verbose'],
   ['WARN', 'run', '--fault', DRAIN, '--require', 'downtime within 30s', '--runs', '2'],

@@ -23,6 +23,6 @@ test.each([
   [['test', '--runs', '2', '--fault', FAULT, '--require', LIMIT]],
   [['test', '--runs', '2', '--require', `${LIMIT} when ${FAULT}`]],
 ])("%j passes only with a client on the old master's side", async (args) => {
-  expect(await answerTo(args)).toEqual([0, 'WARN', 'loss-not-measured']);
+  expect(await answerTo(args)).toEqual([1, 'WARN', 'loss-not-measured']);
   expect(await answerTo(args, { name: 'local', at: 'redis-1', write: '200ms' })).toEqual([0, 'PASS']);
 });

@@ -6,6 +6,7 @@ import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { resourceShortagesOf } from '../../domain/scenario/resourceShortages.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { type StatedOutcome, worstFirst } from '../../domain/verdict/outcomes.ts';
@@ -28,7 +29,8 @@ function lostDataOf(run: RunDocument, prepared: PreparedRun): StatedOutcome[] {
   const [kept] = evaluateBuiltInChecks(run, scenario, ['keeps-data']);
   if (kept!.violation !== null) return [{ outcome: 'data-lost', text: kept!.violation }];
   const evicted = addedEvictionsOf(prepared, run);
-  if (evicted === 0) return [];
+  // If it is not known which keys expire, the evictions rest on a guess.
+  if (evicted === 0 || resourceShortagesOf(scenario).some(({ notChecked }) => notChecked)) return [];
   return [
     { outcome: 'data-lost', text: `data is lost: the master evicts ${pluralize(evicted, 'earlier key')}` },
   ];

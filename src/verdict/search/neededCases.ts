@@ -44,7 +44,7 @@ export function* variationsNearLimits(
   earlier: readonly number[],
   outcomeOf: (index: number) => CaseOutcome,
 ): Generator<number[]> {
-  if (plan.cases[earlier.length]?.round === 0) return;
+  if (earlier.length === 0 || plan.cases[earlier.length]?.round === 0) return;
   const caseOf = (index: number) => plan.cases[index % plan.cases.length]!;
   const done = [...earlier];
   /** For each limit that is near but not exceeded: all runs, the highest figure first. */

@@ -98,7 +98,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
 
   test('reports invalid input with its position, what was found and what was expected', async () => {
     expect(await errorMessageFor('{\n  "events": [,]\n}')).toMatch(
-      /^\/bad\.json:2:14: error: the file is not JSON\n {2}expected {2}a JSON value or \]/,
+      /^\/bad\.json:2:14: error: the file is not JSON\n {2}expected {2}a JSON value/,
     );
     expect(await errorMessageFor('[1]')).toMatch(
       /^\/bad\.json:1:2: error: not a run result\n {2}found {5}1\n/,

@@ -141,10 +141,10 @@ describe('the failover test', () => {
   });
 
   test('fails if the new master refuses writes until the old one is back', () => {
-    const { verdict, steps } = runOf(
+    const { verdict, tests } = runOf(
       project({ servers: [1, 2], flags: '--appendonly yes --min-replicas-to-write 1' }),
     );
-    expect([verdict, steps.at(-1)!.detail]).toEqual(['FAIL', 'writes fail until db1 is back']);
+    expect([verdict, tests[0].steps.at(-1)!.detail]).toEqual(['FAIL', 'writes fail until db1 is back']);
   });
 });
 

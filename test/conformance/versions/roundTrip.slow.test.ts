@@ -106,8 +106,17 @@ describe.each(shareOf(STAGES, 5))('$version, $name', (stage) => {
   });
 
   test('run starts with the recorded master, and replaces it', async () => {
-    const { status, out } = await run(stage, configs, 'run', '.', '--fault', 'crash @master');
-    expect(status).toBe(0);
+    const { status, out } = await run(
+      stage,
+      configs,
+      'run',
+      '.',
+      '--fault',
+      'crash @master',
+      '--set',
+      'allow=not-checked/bind-source-addr',
+    );
+    expect(status, out).toBe(0);
     expect(out).toContain(`${stage.master} crashes`);
     expect(out).toMatch(/none was lost\. Failover in/);
     expect(out).toContain(toldVersionOf(stage));

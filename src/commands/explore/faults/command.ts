@@ -3,7 +3,13 @@
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
-import { printConfigWarnings, printCsv, printText, startProgress } from '../../../cli/printing.ts';
+import {
+  printConfigWarnings,
+  printCsv,
+  printText,
+  printToStderr,
+  startProgress,
+} from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
@@ -15,6 +21,7 @@ import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
+import { remarkTexts } from '../shared/report/remarks.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { withValue } from './faultStudy.ts';
 import { faultStudyPage } from './report/page.ts';
@@ -81,6 +88,7 @@ export function reportFaultStudy(
   { output, interrupted }: CommandHost,
 ): number {
   if (request.html !== undefined) writeReportPage(request.html, faultStudyPage(answer), request);
+  if (request.csv) for (const text of remarkTexts(answer)) printToStderr(output, text);
   if (request.json) printText(output, JSON.stringify(answer));
   else if (request.csv) printCsv(output, faultStudyCsv(answer));
   else if (request.md) printText(output, faultStudyMarkdown(answer));

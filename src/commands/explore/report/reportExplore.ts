@@ -20,6 +20,7 @@ import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
 import { faultStudyMarkdown, faultStudyText } from '../faults/report/text.ts';
 import { goalMarkdown, goalReportText } from '../goal/report.ts';
 import type { GoalAnswer } from '../shared/goalAnswer.ts';
+import { remarkTexts } from '../shared/report/remarks.ts';
 import type { Answer } from '../shared/studyResult.ts';
 import { studyCsv } from '../yearly/report/csv.ts';
 import { studyMarkdown } from '../yearly/report/markdown.ts';
@@ -100,6 +101,7 @@ async function reportAnswer(
   { labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, { labFolder, output });
+  if (request.csv) for (const text of remarkTexts(answer.timelines ?? answer)) printToStderr(output, text);
   const print = request.csv && !request.json ? printCsv : printText;
   print(
     output,
