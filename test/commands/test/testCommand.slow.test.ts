@@ -157,7 +157,7 @@ it('--about describes a property and needs no deployment', async () => {
 it('the saved runs of two deployments do not overwrite each other', async () => {
   const fileOf = async (target: string) => {
     const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).text);
-    return laws[0].counterexample.file;
+    return laws.find(({ counterexample }) => counterexample).counterexample.file;
   };
   const first = await fileOf('examples/ci');
   const text = readFileSync(first, 'utf8');

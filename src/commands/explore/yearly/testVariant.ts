@@ -7,6 +7,7 @@ import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { distFile } from '../../../util/distFile.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import { lazy } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import type { Clauses } from '../../../util/text/clauses.ts';
 import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
@@ -78,10 +79,10 @@ export async function testVariant(
     failure: failed?.counterexample ? failureClauses(failed, plan) : null,
     check: failed?.check.name,
     advice: () => diagnosisTexts(prepared, test, true),
-    async failedChecks() {
+    failedChecks: lazy(async () => {
       const whole = await testDeployment(prepared, setup, { plan });
       return failedWorstFirst(whole.summary.findings).map(({ check }) => check.name);
-    },
+    }),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }
