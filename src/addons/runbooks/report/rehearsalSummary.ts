@@ -95,16 +95,16 @@ export function headlineSentence(report: RehearsalReport): string {
 export function headlineText(report: RehearsalReport): string {
   const verdict = rehearsalVerdictOf(report);
   const failures = knownFailureTexts(verdictFields(verdict, report.knownFailures).knownFailures);
-  return [`${verdict}:`, headlineSentence(report), ...failures, ...acceptSentences(allowIdsOf(report))].join(
-    ' ',
-  );
+  return [`${verdict}:`, headlineSentence(report), ...failures].join(' ');
 }
 
-/** The rows `After` and `Cause`, for Markdown and HTML. */
-export function endSentences({ after, knownFailures }: RehearsalReport): string[] {
-  if (after === '') return [];
+/** The rows `After`, `Cause` and `Accept`, for Markdown and HTML. */
+export function endSentences(report: RehearsalReport): string[] {
+  const { after, knownFailures } = report;
+  const accept = acceptSentences(allowIdsOf(report));
+  if (after === '') return accept;
   const cause = knownFailures.find(isNextCrashFailure)?.cause;
-  return cause === undefined ? [`After: ${after}`] : [`After: ${after}`, `Cause: ${cause}`];
+  return [`After: ${after}`, ...(cause === undefined ? [] : [`Cause: ${cause}`]), ...accept];
 }
 
 /** Sentences that a reader needs to interpret the headline, most important first. */

@@ -101,10 +101,8 @@ export function survivePage(
     (each) => `${hasOneMaster ? '' : `${nameOf(each)}: `}${scoresText(each)}`,
   );
   const verdict = survivalVerdictOf(survivals, knownFailures);
-  const failures = [
-    ...knownFailureTexts(knownFailures),
-    ...acceptSentences(idsToAllow(verdict, knownFailures)),
-  ];
+  const failures = knownFailureTexts(knownFailures);
+  const notes = [...verdictNotes(survivals), ...acceptSentences(idsToAllow(verdict, knownFailures))];
   const lead = failures.splice(0, knownFailures.slice(0, 1).filter(isOperationFailure).length);
   return renderReportPage({
     about: hasOneMaster
@@ -112,7 +110,7 @@ export function survivePage(
       : survivals.map((each) => `${nameOf(each)}: ${nodeCountsText(each)}`).join(' · '),
     question: `Which failures does ${name} survive?`,
     answer: [[`${verdict}:`, ...lead, sentence, ...failures].join(' '), ...others],
-    condition: verdictNotes(survivals).join(' ') || null,
+    condition: notes.join(' ') || null,
     sections: [
       ...survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'Hosts' : nameOf(each))),
       ...(operationRows.length === 0 ? [] : [operationSection(operationRows)]),
