@@ -2,7 +2,7 @@
 
 import { DATA_LOSS_RULE } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { idOfFailedCheck, narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
+import { idOfFailedCheck, idsOf, narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
 import {
   notCheckedInRun,
   notCheckedOf,
@@ -201,8 +201,11 @@ export const EVIDENCE = {
     when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
     find({ singleFaults }) {
       const { failure, failedChecks = [], ineffectiveActions = [] } = singleFaults();
-      if (failure) return [failedTest(failure, failedChecks)];
-      return ineffectiveActionFailures(ineffectiveActions);
+      const ineffective = ineffectiveActionFailures(ineffectiveActions);
+      if (!failure) return ineffective;
+      // They must not take the headline from the failure, but would take its place once that is allowed.
+      const failed = failedTest(failure, failedChecks);
+      return [{ ...failed, allow: idsOf([failed, ...ineffective]).join(',') }];
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
   },

@@ -152,7 +152,7 @@ test('a runbook is judged by what it leaves', async () => {
     nextCrash: { survives: true },
   });
   expect(await rehearse('docker compose stop sentinel-1 sentinel-2')).toMatchObject({
-    verdict: 'PASS',
+    verdict: 'WARN',
     nextCrash: { survives: false },
   });
   const onSentinel = (node, command) => `docker compose exec ${node} redis-cli -p 26379 -a secret ${command}`;

@@ -70,7 +70,8 @@ function filledIn(name, words) {
 /** A name without arguments only mentions a command. */
 function commandsIn(line) {
   return [...line.matchAll(START)].flatMap(({ 0: start, 1: name, index }) => {
-    const isPasted = /(?:^(?:Next|Replay) +|Compare:|·|^ +) $/.test(line.slice(0, index));
+    const isSentence = /\w\.$/.test(line);
+    const isPasted = !isSentence && /(?:^(?:Next|Replay) +|Compare:|·|^ +) $/.test(line.slice(0, index));
     const words = argumentsAt(line.slice(index + start.length), isPasted);
     return words.length === 0 ? [] : [[name, ...filledIn(name, words)]];
   });

@@ -96,7 +96,7 @@ describe('installed from a git URL', () => {
     writeFileSync(join(project, 'fail.mjs'), "import { simulate } from 'sentinelsim'; simulate({}, 1);");
     const trace = run(project, 'node --enable-source-maps fail.mjs', 1);
     const [, file, line] = /at simulate\d* \(.*sentinelsim\/(src\/\S+\.ts):(\d+)/.exec(trace);
-    expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain("readArguments('simulate'");
+    expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain("readRunArguments('simulate'");
   });
 });
 

@@ -18,6 +18,7 @@ import { SERVER_DIRECTIVE_COVERAGE } from '../../../domain/deployment/config/dir
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
@@ -88,7 +89,8 @@ export function reportFaultStudy(
   { output, interrupted }: CommandHost,
 ): number {
   if (request.html !== undefined) writeReportPage(request.html, faultStudyPage(answer), request);
-  if (request.csv) for (const text of remarkTexts(answer)) printToStderr(output, text);
+  if (request.csv)
+    for (const text of remarkTexts(answer)) printToStderr(output, `warning: ${escapeLine(text)}`);
   if (request.json) printText(output, JSON.stringify(answer));
   else if (request.csv) printCsv(output, faultStudyCsv(answer));
   else if (request.md) printText(output, faultStudyMarkdown(answer));

@@ -14,6 +14,7 @@ import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { ensureLabIsBuilt } from '../../../lab/report/labFiles.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
@@ -101,7 +102,9 @@ async function reportAnswer(
   { labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, { labFolder, output });
-  if (request.csv) for (const text of remarkTexts(answer.timelines ?? answer)) printToStderr(output, text);
+  if (request.csv)
+    for (const text of remarkTexts(answer.timelines ?? answer))
+      printToStderr(output, `warning: ${escapeLine(text)}`);
   const print = request.csv && !request.json ? printCsv : printText;
   print(
     output,
@@ -120,7 +123,10 @@ async function reportAnswer(
   }
   const deciding = answer.goalSearch ?? answer.timelines;
   if (deciding) return exitStatusOf(deciding.verdict, request);
-  const hasResult = answer.recommended !== null || answer.end === 'firm';
+  const hasResult =
+    answer.recommended !== null ||
+    answer.end === 'firm' ||
+    answer.variants.some(({ testFailure }) => testFailure);
   return exitStatusOf(answer.verdict ?? (hasResult ? null : 'INCONCLUSIVE'), request);
 }
 
