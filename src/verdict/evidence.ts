@@ -224,7 +224,7 @@ export const EVIDENCE = {
     when: 'A run of `test` fails with that library.',
     // A library is not to blame for what fails with the generic client too.
     find: ({ singleFaults, ownLibraries }) =>
-      singleFaults().failure ? [] : testedLibraryFailures(ownLibraries()),
+      singleFaults().failure || singleFaults().hasAllowedFailure ? [] : testedLibraryFailures(ownLibraries()),
     skippedBy: NO_SEARCH,
   },
   podRestarts: {

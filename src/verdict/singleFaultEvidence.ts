@@ -28,6 +28,8 @@ export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
   /** With `findsAllFailures`, the names of all checks that fail and are not allowed. */
   readonly failedChecks?: readonly string[];
+  /** True if a check fails whose failure the user allows. */
+  readonly hasAllowedFailure?: boolean;
   /** The run of `failure`, and what it violates. */
   readonly failedRun?: { readonly run: ArbitraryRun; readonly violation: string };
   readonly ineffectiveActions?: readonly IneffectiveAction[];
@@ -69,6 +71,7 @@ export function trySingleFaults(
   const scriptAssumptions: string[] = [];
   const ineffectiveActions: IneffectiveAction[] = [];
   const failedChecks = new Set<string>();
+  let hasAllowedFailure = false;
   let first: Pick<TriedFaults, 'failure' | 'failedRun'> = {};
   for (const round of neededCases(
     plan,
@@ -85,7 +88,10 @@ export function trySingleFaults(
       for (const [at, verdict] of run.verdicts.entries()) {
         const name = checkNames[at]!;
         if (!verdict.violation) continue;
-        if (findsAllFailures && isAllowed(base.scenario.deployment, idOfFailedCheck(name))) continue;
+        if (findsAllFailures && isAllowed(base.scenario.deployment, idOfFailedCheck(name))) {
+          hasAllowedFailure = true;
+          continue;
+        }
         const failedRun = { run: run.run, violation: verdict.clauses?.main ?? verdict.violation };
         if (failedChecks.size === 0) first = { failure: failureOf(faultCase, verdict), failedRun };
         if (!findsAllFailures) return { ...first, untriedMasters: [], scriptAssumptions };
@@ -95,7 +101,14 @@ export function trySingleFaults(
     if (!repeats) break;
   }
   const { untriedMasters } = plan;
-  return { ...first, failedChecks: [...failedChecks], untriedMasters, scriptAssumptions, ineffectiveActions };
+  return {
+    ...first,
+    failedChecks: [...failedChecks],
+    hasAllowedFailure,
+    untriedMasters,
+    scriptAssumptions,
+    ineffectiveActions,
+  };
 }
 
 /** A replica that could not be made the master leaves its faults untried. */
