@@ -67,12 +67,17 @@ export function verdictSection(
     { verdict, result: sentences, knownFailures: uncautioned, notes, omitsFurtherFailures },
     paint,
   );
+  const rankOf = (paragraph: string, index: number) => {
+    const namesUnreadFile = all.some(({ isUnreadFile, text }) => isUnreadFile && paragraph.includes(text));
+    if (index === 0 || namesUnreadFile) return RANK.always;
+    return index === 1 ? RANK.failure : RANK.high;
+  };
   return {
     entries: [
       { lines, rank: RANK.always },
       ...rest.map((text, index) => ({
         lines: [...(index === 0 ? [''] : []), ...hangingLines('  ', text)],
-        rank: index === 0 ? RANK.always : index === 1 ? RANK.failure : RANK.high,
+        rank: rankOf(text, index),
       })),
     ],
     moreLine: moreLineFor('detail'),
