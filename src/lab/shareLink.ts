@@ -1,5 +1,6 @@
 /** Encodes a whole lab input in a URL fragment (deflate, then base64url), and decodes it again. */
 
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { stringifyWithMaps } from '../util/text/jsonWithMaps.ts';
 import type { PageInput } from './labInput.ts';
 import { parseStoredInput, storedInputOf } from './storedInput.ts';
@@ -19,15 +20,13 @@ export async function encodeShareLink(input: PageInput): Promise<string> {
     new CompressionStream('deflate-raw'),
     stringifyWithMaps(storedInputOf(input)),
   );
-  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return PREFIX + btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return PREFIX + toBase64url(bytes);
 }
 
 /** Decodes a URL fragment. Null if it does not start with `#run=`. */
 export async function decodeShareLink(hash: string): Promise<PageInput | null> {
   if (!hash.startsWith(PREFIX)) return null;
-  const binary = atob(hash.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
+  const bytes = fromBase64url(hash.slice(PREFIX.length));
   const text = new TextDecoder().decode(await pipeBytes(new DecompressionStream('deflate-raw'), bytes));
   return parseStoredInput(text);
 }

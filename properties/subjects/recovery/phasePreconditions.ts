@@ -4,6 +4,7 @@
  * recovery.
  */
 
+import { isEqual } from 'es-toolkit';
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
@@ -96,7 +97,7 @@ function hasConfiguredSettings({ cluster, group, servers, voters }: RepairedPhas
       (['downAfterMs', 'failoverTimeoutMs', 'authUser', 'authPass'] as const).every(
         (key) => master[key] === file?.[key],
       ) &&
-      JSON.stringify(master.renamedCommands ?? {}) === JSON.stringify(file?.renamedCommands)
+      isEqual(master.renamedCommands ?? {}, file?.renamedCommands)
     );
   };
   return servers.every(isServerUnchanged) && voters.every(isSentinelUnchanged);

@@ -1,5 +1,6 @@
 /** Property: a restart keeps everything that Sentinel saves (S-PERSIST-3..5). */
 
+import { isEqual } from 'es-toolkit';
 import { isNumeric } from '../../../models/network/address.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../../models/sentinel/config.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
@@ -73,7 +74,7 @@ function masterDifferences(
     Sentinels:
       peers.length === knownSentinels.length &&
       peers.every((peer) => knownSentinels.some((line) => line.runId === peer.runId && isAt(peer, line))),
-    renamedCommands: JSON.stringify(master.renamedCommands ?? {}) === JSON.stringify(saved.renamedCommands),
+    renamedCommands: isEqual(master.renamedCommands ?? {}, saved.renamedCommands),
   };
   return [
     ...MASTER_SETTINGS.filter((key) => master[key] !== saved[key]),

@@ -1,5 +1,7 @@
 /** Stores the containers that have a start script, so that a simulation can run it again at each restart. */
+
 import { posix } from 'node:path';
+import { isEqual } from 'es-toolkit';
 import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type {
@@ -130,8 +132,7 @@ function setupOf(
   );
   const volumes = mounts.map((mount) => volumeOf(name, mount, mountedEntries(files, mount, read)));
   const base = buildImage(imageFromName(image.name)).layer;
-  const isAdded = ([path, entry]: readonly [string, FileEntry]) =>
-    JSON.stringify(entry) !== JSON.stringify(base.get(path));
+  const isAdded = ([path, entry]: readonly [string, FileEntry]) => !isEqual(entry, base.get(path));
   // Docker copies an inline file into the container. `firstStart` has a script's edits of it, except in a volume.
   const inline = files.mounts.filter(({ content }) => content !== null).map(({ target }) => target);
   const readUnedited = entryReader({ ...files, written: new Map() }, script);

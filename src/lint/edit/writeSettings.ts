@@ -1,5 +1,6 @@
 /** One writer for each place where a setting lives. */
 
+import { isEqual } from 'es-toolkit';
 import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
 import { placeKeyOf, settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
 import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -75,7 +76,7 @@ function valueFor(request: SettingWrite, place: TextPlace): string | null {
         ? readVariable(editor, origin.instance.service, variable)
         : from && writtenValueOf(editor.read(from), source);
       if (from === null || !written) continue;
-      if (JSON.stringify(from) === JSON.stringify(place)) return written;
+      if (isEqual(from, place)) return written;
       if (unquoted(written) === unquoted(value!))
         return /^[\w.@%+=:/-]+$/.test(value!) || place.file.endsWith('.conf') ? value : null;
       if (isCompose(from) && isCompose(place) && /^\$[{\w]/.test(unquoted(written))) return unquoted(written);

@@ -1,5 +1,6 @@
 /** Simulates one run and evaluates the checks on it, for `test`, `propertiesOf` and the lab. */
 
+import { isEqual } from 'es-toolkit';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -172,7 +173,7 @@ function isContinuedBy({ run, document }: JudgedRun, longer: ArbitraryRun): bool
   const { timeline, durationUs, resyncWait } = run.prepared.scenario;
   // The wait for resyncs has a state of its own, which depends on the end.
   if (resyncWait !== undefined || document.durationMs < durationUs / 1000) return false;
-  return JSON.stringify(timeline) === JSON.stringify(longer.prepared.scenario.timeline);
+  return isEqual(timeline, longer.prepared.scenario.timeline);
 }
 
 /**

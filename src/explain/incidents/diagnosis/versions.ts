@@ -1,15 +1,16 @@
 /** What the version of a node rules out, and what it calls its settings. */
+import { compare, validate } from 'compare-versions';
 import type { Fact, Facts } from './fact.ts';
 import { factsIf } from './sentinelFacts.ts';
 
 export function versionFacts(subject: Omit<Fact, 'kind' | 'text'>, version: string | undefined): Fact[] {
-  const [major = Number.NaN, minor = 0] = version?.split('.').map(Number) ?? [];
+  if (version === undefined || !validate(version)) return [];
   const text = `has version ${version}`;
   return factsIf(subject, [
-    [major >= 7, 'since-redis-7', text],
-    [major < 6, 'before-redis-6', text],
-    [major < 5, 'before-redis-5', text],
-    [major < 3 || (major === 3 && minor < 2), 'before-redis-3.2', text],
+    [compare(version, '7', '>='), 'since-redis-7', text],
+    [compare(version, '6', '<'), 'before-redis-6', text],
+    [compare(version, '5', '<'), 'before-redis-5', text],
+    [compare(version, '3.2', '<'), 'before-redis-3.2', text],
   ]);
 }
 
