@@ -1,6 +1,7 @@
 import { addError, addWarning, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
-import { likelyPasswordsIn, MASK, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { likelyPasswordsIn, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';

@@ -1,7 +1,8 @@
 /** In a malformed command or config line, nothing tells which word is the password. */
 
-import { isName, MASK, maskPasswords, withoutEchoedArguments } from '../../util/text/knownPasswords.ts';
+import { isName, maskPasswords, withoutEchoedArguments } from '../../util/text/knownPasswords.ts';
 import { AUTH_PASS, DIRECTIVE, VARIABLE } from '../../util/text/passwordSyntax.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 import { supportsName } from '../deployment/versions/versionSupport.ts';
 import { isPlainSetting } from './publicWords.ts';
 

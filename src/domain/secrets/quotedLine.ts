@@ -1,5 +1,6 @@
-import { isName, knownPasswords, MASK, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
+import { isName, knownPasswords, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
 import { SECRET_NAME } from '../../util/text/passwordSyntax.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 import { isPlainSetting, lowerWordsOf } from './publicWords.ts';
 import { laterWordsOf } from './splitPasswords.ts';
 

@@ -1,6 +1,7 @@
 /** Applies the filter of saved runs to the text of the user's files: a value shows only if a saved run would hold it. */
-import { MASK } from '../../util/text/knownPasswords.ts';
+
 import { looksRandom, wordsOf } from '../../util/text/randomTokens.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
 import type { Redact } from './redactCommands.ts';

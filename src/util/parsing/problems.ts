@@ -1,7 +1,8 @@
 /** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 
 import { withoutFullStop } from '../text/format.ts';
-import { MASK, maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
+import { maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
+import { MASK } from '../text/shownWords.ts';
 import { type Diagnostic, type DiagnosticCode, InputError, type Position } from './diagnostic.ts';
 import { findLookalike } from './lookalikes.ts';
 

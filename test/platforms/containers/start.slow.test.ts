@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
+
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { runScripts as runScriptsInLab } from '../../../src/lab/shims/runScripts.ts';
@@ -8,7 +9,8 @@ import type { Image } from '../../../src/platforms/containers/images/image.ts';
 import { buildImage } from '../../../src/platforms/containers/images/imageLayer.ts';
 import { loadShell } from '../../../src/platforms/containers/live/loadShell.ts';
 import { startContainers } from '../../../src/platforms/containers/start.ts';
-import { MASK, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { MASK } from '../../../src/util/text/shownWords.ts';
 import { type Files, writeFiles } from '../../support/inputFiles.ts';
 import { STANDALONE_PLACEMENT } from './standalonePlacement.ts';
 

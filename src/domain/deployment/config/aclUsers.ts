@@ -7,7 +7,7 @@ import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
-import { MASK } from '../../../util/text/knownPasswords.ts';
+import { MASK } from '../../../util/text/shownWords.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import { supportsName } from '../versions/versionSupport.ts';

@@ -5,7 +5,8 @@ import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../../models/redis/config/directiveTableUnmodelled.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { intendedWord } from '../../../util/parsing/typoSuggestion.ts';
-import { MASK, maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
+import { maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
+import { MASK } from '../../../util/text/shownWords.ts';
 import type { ConfLine } from './confFile.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 

@@ -1,7 +1,7 @@
 /** Helm's errors quote values and lines of templates, so only the parts that we recognise are repeated. */
 
 import { maskPasswordWords } from '../../../domain/secrets/quotedLine.ts';
-import { MASK } from '../../../util/text/knownPasswords.ts';
+import { MASK } from '../../../util/text/shownWords.ts';
 
 const MAX_LENGTH = 300;
 /** Those of the errors of Helm, Go's templates and its YAML parser. */

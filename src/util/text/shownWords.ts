@@ -1,0 +1,36 @@
+/**
+ * Any text of the user may hold a secret, and no search finds them all. So an output shows a word of it only if we
+ * know the word.
+ */
+
+import { editDistance } from '../parsing/typoSuggestion.ts';
+
+/** Stands where a password belongs, as in Sentinel's own log. */
+export const MASK = '******';
+
+/** Stands for any other text that is not shown. */
+export const OMITTED = '…';
+
+const MAX_EDITS = 2;
+
+const NUMBER_WITH_UNIT =
+  /^-?\d{1,9}(?:[.,]\d{1,3})? ?(?:%|[kmgt]i?b?|b|bytes|[kmg]bit|[mu]?s|secs?|(?:milli)?seconds?|mins?|minutes?|h|hours?|d|days?)$/i;
+
+function isNear(word: string, keyword: string): boolean {
+  if (Math.abs(word.length - keyword.length) > MAX_EDITS) return false;
+  return editDistance(word.toLowerCase(), keyword.toLowerCase()) <= MAX_EDITS;
+}
+
+/** Whether a value that could not be parsed is a number with a unit, or within two edits of an allowed keyword. */
+export function isShownValue(value: string, keywords: readonly string[] = []): boolean {
+  return NUMBER_WITH_UNIT.test(value) || keywords.some((keyword) => isNear(value, keyword));
+}
+
+export function shownValue(value: string, keywords: readonly string[] = []): string {
+  return isShownValue(value, keywords) ? value : OMITTED;
+}
+
+/** Joins words, of which several omitted ones in a row become one. */
+export function joinShown(words: readonly string[]): string {
+  return words.filter((word, index) => word !== OMITTED || words[index - 1] !== OMITTED).join(' ');
+}
