@@ -1,7 +1,7 @@
 /** How an application reaches the cluster, as far as the files state it. It holds passwords, so it is never stored. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { percentDecoded } from '../../util/text/passwordSyntax.ts';
+import { percentDecoded } from '../../util/text/percentDecoded.ts';
 
 /** The id with which `allow` accepts an application that cannot write. */
 export const APPLICATION_RULE = 'client-not-following';

@@ -2,7 +2,7 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
-import { percentDecoded } from '../../util/text/passwordSyntax.ts';
+import { percentDecoded } from '../../util/text/percentDecoded.ts';
 import type { ServerVersion } from '../deployment/versions/serverVersion.ts';
 import { serverHas } from '../deployment/versions/versions.ts';
 import type { FeatureName } from '../deployment/versions/versionTable.ts';
@@ -128,13 +128,20 @@ const NEWER_OPTIONS: Readonly<Record<string, FeatureName>> = {
 };
 
 /** Valid redis-cli options that the simulator does not support. */
-const UNSIMULATED_OPTIONS: ReadonlySet<string> = new Set([
+export const UNSIMULATED_OPTIONS: ReadonlySet<string> = new Set([
   ...['-s', '-X', '--askpass', '-6', '--name', '--keystats', '--keystats-samples', '--cursor', '--top'],
   ...['--quoted-input', '--quoted-json', '--latency-history'],
   ...['--latency-dist', '--lru-test', '--replica', '--slave', '--functions-rdb', '--pipe', '--pipe-timeout'],
   ...['--memkeys', '--memkeys-samples', '--hotkeys', '--quoted-pattern', '--intrinsic-latency', '--eval'],
   ...['--ldb', '--ldb-sync-mode', '--cluster', '--cluster-replicas', '--cluster-yes'],
 ]);
+
+/** How many values follow an option. Null if it is unknown, or if it is not simulated and its values are not known. */
+export function cliOptionArity(name: string): 0 | 1 | null {
+  if (Object.hasOwn(VALUE_OPTIONS, name) || name === '-s' || name === '--eval') return 1;
+  if (Object.hasOwn(FLAG_OPTIONS, name)) return 0;
+  return null;
+}
 
 /** Matches `redis://user:password@host:port/database`; every part is optional. */
 const URI = /^(?:redis|valkey)(s?):\/\/(?:(?:([^:@/]*):)?([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/;

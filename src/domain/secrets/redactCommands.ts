@@ -3,7 +3,7 @@
  */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
-import { percentDecoded } from '../../util/text/passwordSyntax.ts';
+import { percentDecoded } from '../../util/text/percentDecoded.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
 

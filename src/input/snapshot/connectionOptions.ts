@@ -3,7 +3,7 @@
 import type { HostPort } from '../../../models/network/address.ts';
 import { formatEndpoint, parseEndpoint } from '../../domain/liveState/liveState.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { percentDecoded } from '../../util/text/passwordSyntax.ts';
+import { percentDecoded } from '../../util/text/percentDecoded.ts';
 
 const SENTINEL_PORT = 26_379;
 

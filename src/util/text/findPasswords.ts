@@ -10,11 +10,11 @@ import {
   NEAR_GAP,
   NEXT,
   OTHER_PROGRAM,
-  percentDecoded,
   URL_USER,
   VARIABLE,
   WORD,
 } from './passwordSyntax.ts';
+import { percentDecoded } from './percentDecoded.ts';
 
 const CLI = String.raw`(?:\b(?:redis|valkey)-(?:cli|benchmark)|\$\{?\w{0,40}cli\}?)\b${ARGUMENTS}`;
 const QUOTED = String.raw`"(?:\\.|[^"\\\n]){0,1000}"|'[^'\n]{0,1000}'`;

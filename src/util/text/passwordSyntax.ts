@@ -37,15 +37,6 @@ const KEYWORD =
 /** Whether a text has any of the words that announce a password. Much faster than a search. */
 export const mayHavePassword = (text: string) => KEYWORD.test(text);
 
-/** A text with a stray `%` is returned unchanged. */
-export function percentDecoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
 /** Looser than `findPasswords`, because it is asked only about a text that is known to be a password. */
 const AFTER_LEAD = new RegExp(
   `(?<=(?:${[
