@@ -9,9 +9,10 @@ import {
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
 import { parseFirstSeed } from '../../cli/options/integerOptions.ts';
+import { type WithSecretsOption, withSecretsOption } from '../../cli/options/withSecretsOption.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
-export interface RehearseRequest extends FailOnOption, LoadOptions, VerboseOption {
+export interface RehearseRequest extends FailOnOption, LoadOptions, VerboseOption, WithSecretsOption {
   readonly command: 'rehearse';
   /** The runbook (Markdown) or shell script to rehearse. */
   readonly target: string;
@@ -37,7 +38,8 @@ Examples:
   sentinelsim rehearse docs/redis.md compose.yaml    use another deployment
   sentinelsim rehearse test-failover.sh              run a script
   sentinelsim rehearse failover.sh . -- redis-1      pass arguments to a script
-  sentinelsim rehearse RUNBOOK.md --md               print the document with the results added
+  sentinelsim rehearse RUNBOOK.md --md --with-secrets
+                                                     print the document with the results added
 
 Exit status: 0 PASS; 1 WARN or FAIL; 2 invalid input, or nothing could be judged.`;
 
@@ -52,8 +54,9 @@ export function registerRehearse(
     .argument('[deployment]', 'a Compose file, manifests or a folder (default: found near the document)')
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--json', 'print the result as JSON')
-    .option('--md', 'print the document as Markdown, with the results added')
+    .option('--md', 'print the result as Markdown')
     .option('--html <file>', 'also write an HTML report')
+    .addOption(withSecretsOption('--md and --html'))
     .option('--quiet', 'print only the verdict and the failed steps')
     .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')

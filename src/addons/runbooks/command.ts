@@ -7,6 +7,7 @@ import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { RehearseRequest } from './arguments.ts';
 import type { RehearsalReport } from './rehearse.ts';
@@ -53,9 +54,11 @@ export function reportRehearsal(
   { output }: CommandHost,
 ): number {
   const { json, md, quiet, verbose } = request;
-  if (request.html !== undefined) writeReportPage(request.html, rehearsalHtml(rehearsal), request);
+  if (request.withSecrets && !md && request.html === undefined)
+    reportIgnoredFlags(['--with-secrets'], 'without --md or --html');
+  if (request.html !== undefined) writeReportPage(request.html, rehearsalHtml(rehearsal, request), request);
   if (json) printText(output, rehearsalJson(rehearsal));
-  else if (md) printText(output, rehearsalMarkdown(rehearsal));
+  else if (md) printText(output, rehearsalMarkdown(rehearsal, request));
   else {
     // A step can fail because of the configuration, and only `check` names that cause.
     const command = rehearsal.startsAsWritten && rehearsalVerdictOf(rehearsal) !== 'FAIL' ? 'shell' : 'check';

@@ -55,8 +55,8 @@ function leftoverOf(
   const cause =
     earlier.findLast((run) => caused(run).some(([node]) => isNamed(node))) ??
     earlier.findLast((run) => caused(run).length > 0);
-  const { n, title } = (cause ?? earlier.at(-1)!).step;
-  const step = `step ${n}${title === '' ? '' : ` (${title})`}`;
+  const { n, line } = (cause ?? earlier.at(-1)!).step;
+  const step = `step ${n} (line ${line})`;
   const state =
     cause === undefined
       ? `the state that earlier sections left, up to ${step}`

@@ -138,12 +138,6 @@ function combined(first: Judgement | undefined, second: Judgement): Judgement {
   return { ...first, findings: [...first.findings, ...second.findings] };
 }
 
-const lastMessageOf = ({ lineResults }: StepRun): string => {
-  const { stdout = '', stderr = '' } =
-    lineResults.findLast((each) => /\w/.test(each.stdout + each.stderr)) ?? {};
-  return (stderr.trim() || stdout.trim()).split('\n')[0]!.slice(0, 100);
-};
-
 export const lacksArguments = ({ kind, text }: Runbook, scriptArgs: readonly string[]): boolean =>
   kind === 'script' && scriptArgs.length === 0 && readsArguments(text);
 
@@ -196,7 +190,7 @@ async function playScript(
     const isExplained = ending!.verdict === 'skip' && !ending!.isNoCommand;
     const reason = isExplained
       ? ending!.what
-      : `line ${statement.line} ends the script in the simulation ("${lastMessageOf(last)}")`;
+      : `line ${statement.line} ends the script in the simulation, with status ${last.exitCode}`;
     return playScript(runbook, stage, new Map([...omitted, [statement.line, reason]]));
   }
   const reasonFor = (step: RunbookStep): string => {

@@ -14,7 +14,6 @@ import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
-import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { COMMAND_EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
 import { isNextCrashFailure } from '../../verdict/followUpFailures.ts';
 import { answerChecklist, type CheckedStatement, findFalseClaims } from './checklist/answerChecklist.ts';
@@ -26,12 +25,19 @@ import { lostDataOf } from './lostData.ts';
 import { isMakefile, parseMakefileRunbook } from './parser/parseMakefile.ts';
 import { parseMarkdownRunbook } from './parser/parseMarkdown.ts';
 import { parseScriptRunbook } from './parser/parseScript.ts';
-import type { Runbook, RunbookStep } from './parser/runbook.ts';
+import type { CommandLine, Runbook, RunbookStep } from './parser/runbook.ts';
 import { lacksArguments } from './playRunbook.ts';
 import { type Rehearsal, rehearseOn, type StepResult } from './rehearseOn.ts';
+import { shownCommandsOf } from './shown/shownCommands.ts';
 
 /** How many further Compose projects of a document are simulated. */
 const OTHER_PROJECTS_MAX = 4;
+
+export interface Heading {
+  readonly line: number;
+  /** The number that it starts with, such as `3.2`. */
+  readonly number: string | null;
+}
 
 export interface StepReport extends StepResult {
   /** Step number, starting at 1. */
@@ -39,17 +45,19 @@ export interface StepReport extends StepResult {
   /** Path of the runbook, as the user gave it. */
   readonly document: string;
   readonly line: number;
-  readonly title: string;
+  /** The heading above the step. Only Markdown has them. */
+  readonly heading: Heading | null;
   /** True if the step is skipped because it holds nothing to follow, such as sample output. */
   readonly isNoCommand: boolean;
-  /** The step's command lines. */
-  readonly commands: readonly string[];
+  /** The parsed form of the step's commands. */
+  readonly commands: readonly CommandLine[];
 }
 
 /** The result of a rehearsal. It is plain data, because it is sent from a worker thread. */
 export interface RehearsalReport {
   readonly file: string;
-  readonly text: string;
+  /** The user's text, which only `--with-secrets` prints. */
+  readonly source: Pick<Runbook, 'text' | 'steps'>;
   readonly deployment: string;
   /** The path and the further Compose files that the deployment was loaded from. */
   readonly path: string;
@@ -80,7 +88,6 @@ export interface RehearsalReport {
 
 function readRunbook(file: string): Runbook {
   const text = requireText(file, 'a Markdown file or a shell script', LIMITS.runbookBytes);
-  rememberPasswordsIn(text);
   if (isMakefile(file)) return parseMakefileRunbook(file, text);
   return /\.(?:ba|z|k)?sh$/.test(file) || text.startsWith('#!')
     ? parseScriptRunbook(file, text)
@@ -92,10 +99,9 @@ function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
   return [...new Set(ports.flatMap(({ published }) => (published === null ? [] : [String(published)])))];
 }
 
-function commandLinesOf({ lines }: RunbookStep): string[] {
-  return lines
-    .map(({ text, written = text }) => written.trim())
-    .filter((text) => text !== '' && !text.startsWith('#'));
+function headingOf({ section, title }: RunbookStep): Heading | null {
+  if (!section) return null;
+  return { line: section, number: /^(?:step )?(\d{1,2}(?:\.\d{1,2})*)[.):]?\s/i.exec(title)?.[1] ?? null };
 }
 
 /**
@@ -197,17 +203,18 @@ export async function rehearse(
     evidence.unshift(...unlessAllowed(deployment, [COMMAND_EVIDENCE.lostData.warn(loss)]));
   return {
     file,
-    text: runbook.text,
+    source: { text: runbook.text, steps: runbook.steps },
     deployment: deployment?.name ?? relative('', resolve(choice.path)),
     path: choice.path,
     files: choice.options.file ?? [],
     hasSentinels: deployment?.sentinels.length !== 0 || rehearsal.startProblem !== null,
     lacksArguments: lacksArguments(runbook, scriptArgs),
     steps: runbook.steps.map((step) => {
-      const { n, line, title } = step;
+      const { n, line } = step;
       const result = results.get(step)!;
       const isNoCommand = step.skipReason !== null && !step.hasPlaceholder;
-      return { n, document: file, line, title, commands: commandLinesOf(step), isNoCommand, ...result };
+      const commands: CommandLine[] = shownCommandsOf(runbook, step);
+      return { n, document: file, line, heading: headingOf(step), commands, isNoCommand, ...result };
     }),
     ...(await checkStatements(runbook, rehearsal, seed)),
     simulatedMs: play?.simulatedMs ?? 0,

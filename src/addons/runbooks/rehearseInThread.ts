@@ -10,8 +10,6 @@ import type { InputError } from '../../util/parsing/diagnostic.ts';
 import { passOnIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { fileStart, toInputError } from '../../util/parsing/problems.ts';
 import { currentFileOverrides } from '../../util/parsing/readFiles.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { rememberTokenPrefixes } from '../../util/text/randomTokens.ts';
 import type { RehearsalReport } from './rehearse.ts';
 
 export interface RehearsalRequest {
@@ -24,12 +22,9 @@ export interface RehearsalRequest {
   readonly scriptArgs: readonly string[];
 }
 
-/** The passwords and tokens are those that the thread has read, which the main thread must mask. */
 export type RehearsalMessage = {
-  readonly passwords: readonly string[];
   /** About the flags that have no effect. */
   readonly warnings: readonly string[];
-  readonly tokenPrefixes: readonly string[];
 } & ({ readonly rehearsed: RehearsalReport } | SentError);
 
 /** Limit on CPU time. Wall-clock time can be longer on a busy machine. */
@@ -79,8 +74,6 @@ export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalRe
     };
     thread.once('message', (message: RehearsalMessage) => {
       finish();
-      rememberPasswords(message.passwords);
-      rememberTokenPrefixes(message.tokenPrefixes);
       passOnIgnoredFlags(message.warnings);
       if ('rehearsed' in message) resolve(message.rehearsed);
       else reject(receivedError(message));

@@ -4,8 +4,6 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { sentError } from '../../experiment/pool/sentError.ts';
 import { onIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { setFileOverrides } from '../../util/parsing/readFiles.ts';
-import { knownPasswords } from '../../util/text/knownPasswords.ts';
-import { knownTokenPrefixes } from '../../util/text/randomTokens.ts';
 import { rehearse } from './rehearse.ts';
 import type { RehearsalMessage, RehearsalRequest } from './rehearseInThread.ts';
 
@@ -20,10 +18,5 @@ const outcome = await rehearse(file, deployment, loadOptions, seed, scriptArgs).
   (rehearsed) => ({ rehearsed }),
   sentError,
 );
-const message: RehearsalMessage = {
-  ...outcome,
-  warnings,
-  passwords: knownPasswords(),
-  tokenPrefixes: knownTokenPrefixes(),
-};
+const message: RehearsalMessage = { ...outcome, warnings };
 parentPort!.postMessage(message);

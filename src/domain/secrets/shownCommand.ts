@@ -3,7 +3,6 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { type CommandSpec, fitsArity, keysOf, specOf } from '../../../models/redis/syntax/commandSpecs.ts';
 import type { CommandNames } from '../../../models/renaming.ts';
-import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import { joinShown, MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { cliOptionArity, UNSIMULATED_OPTIONS } from '../redis-cli/cliOptions.ts';
 import { COMMAND_SYNTAX, isRedisWord } from './commandSyntax.ts';
@@ -147,5 +146,5 @@ export function shownCliArgs(args: Words, names: CommandNames = new Map()): stri
 
 /** Joins shown words, with quotes where redis-cli needs them. */
 export function shownLine(shown: Words): string {
-  return joinShown(shown.map((word) => (/^[^\s"']+$/.test(word) ? word : quoteRedisString(word))));
+  return joinShown(shown.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))));
 }

@@ -6,6 +6,7 @@ import { findTopic, type TopicAnswer } from './topics.ts';
 
 export interface CheckedStatement extends TopicAnswer {
   readonly line: number;
+  /** The subject of its topic, and not the user's words. The name is a key of the JSON output. */
   readonly text: string;
 }
 
@@ -17,11 +18,12 @@ const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
 
 export function answerChecklist({ checklist }: Runbook, evidence: ChecklistEvidence): CheckedStatement[] {
   return checklist.map(({ text, line }) => {
-    const answer = findTopic(text)?.answer(evidence, text) ?? {
+    const topic = findTopic(text);
+    const answer = topic?.answer(evidence, text) ?? {
       holds: null,
       what: 'cannot be checked by simulation',
     };
-    return { line, text, ...answer };
+    return { line, text: topic?.subject ?? 'another subject', ...answer };
   });
 }
 
@@ -45,6 +47,6 @@ export function findFalseClaims({ prose, steps }: Runbook, evidence: ChecklistEv
       return [];
     checkedTopics.add(topic);
     const answer = topic.answer(evidence, text);
-    return answer.holds === false ? [{ line, text: text.replace(/^[-*]\s+/, ''), ...answer }] : [];
+    return answer.holds === false ? [{ line, text: topic.subject, ...answer }] : [];
   });
 }

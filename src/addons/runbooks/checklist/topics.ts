@@ -16,6 +16,8 @@ export interface TopicAnswer {
 }
 
 interface Topic {
+  /** Stands for the statement in a report. */
+  readonly subject: string;
   readonly pattern: RegExp;
   /** Set if the topic is also checked in prose, not only in checklist items. */
   readonly isClaim?: true;
@@ -38,6 +40,7 @@ function parseLimitMs(text: string): number | null {
 
 const TOPICS: readonly Topic[] = [
   {
+    subject: 'synchronous replication',
     pattern:
       /\bsynchronous(?:ly)? replicat|\breplication is synchronous|\bbefore (?:the )?ACK\b|\bsynchrone Replikation/i,
     isClaim: true,
@@ -52,6 +55,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'no downtime',
     pattern: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
     isClaim: true,
     answer(evidence) {
@@ -66,6 +70,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'no data loss',
     pattern: /\bdata (?:integrity|loss|intact)|\bno (?:data|writes?) (?:is |are )?lost|Datenverlust/i,
     isClaim: true,
     answer(evidence) {
@@ -81,6 +86,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'failover',
     pattern: /\bfail-?over\b|\btakes? over\b|Ausfalltest|Umschalt/i,
     isClaim: true,
     answer(evidence, text) {
@@ -97,6 +103,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'running containers',
     pattern:
       /\bcontainers?\b.*\b(?:healthy|run|running|up|started)\b|\ball (?:nodes|services)\b.*\b(?:up|running|healthy)\b|Container laufen/i,
     answer({ start, unhealthy }) {
@@ -111,6 +118,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'replicas in sync',
     pattern:
       /\breplication (?:lag|delay)|\breplicas? (?:are |is )?(?:in sync|connected|synced|healthy)|\blag\b/i,
     answer({ start }) {
@@ -123,6 +131,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'running Sentinels',
     pattern:
       /\bsentinels?\b.*\b(?:detect|monitor|agree|see|know|watch|connected)|Sentinels? (?:kennen|sehen)/i,
     answer({ deployment, start }) {
@@ -135,6 +144,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'published ports',
     pattern:
       /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
     answer: ({ published }) =>
@@ -146,6 +156,7 @@ const TOPICS: readonly Topic[] = [
       ),
   },
   {
+    subject: 'passwords',
     pattern: /\bpasswords?\b|\bauthenticat|\bPasswort|contraseña/i,
     answer({ deployment, text }) {
       const unprotected = deployment.redis.find(
@@ -161,6 +172,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'persistence',
     pattern: /\bbackups?\b|\bpersisten|\bRDB\b|\bAOF\b|Sicherung/i,
     answer({ deployment }, text) {
       const masters = deployment.redis.filter(({ config }) => config.replicaof === null);
@@ -175,6 +187,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
+    subject: 'quorum',
     pattern: /\bquorum\b/i,
     answer({ deployment }, text) {
       const quorum = deployment.sentinels[0]?.config.masters[0]?.quorum ?? 0;

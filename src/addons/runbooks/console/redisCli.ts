@@ -12,9 +12,7 @@ import {
   redisCli,
 } from '../../../domain/redis-cli/redisCli.ts';
 import { DEFAULT_CLI_TIMEOUT_US } from '../../../domain/scenario/actionSyntax.ts';
-import { secretsOf } from '../../../domain/secrets/withoutSecrets.ts';
 import type { Simulation } from '../../../simulation/run/simulation.ts';
-import { rememberPasswords } from '../../../util/text/knownPasswords.ts';
 
 /** In the background, a call that takes longer is left to itself. */
 const DETACH_AFTER_US = 100_000;
@@ -75,8 +73,6 @@ function send(
 ): CliOutcome {
   const input = lines.map(({ text }) => text).join('\n');
   const invocation = { words: [...cliOptionsToArgs(options), ...words], input, patienceUs };
-  // A script may have computed a password, which no file then shows.
-  rememberPasswords(secretsOf({ do: 'redis-cli', ...invocation }));
   const call = simulation.do({ do: 'redis-cli', target: [at], ...invocation })?.call;
   if (call === undefined) throw new RangeError('the run has ended');
   const untilUs = onWaiting === undefined ? Infinity : simulation.nowUs + DETACH_AFTER_US;

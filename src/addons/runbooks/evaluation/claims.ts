@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { formatList } from '../../../util/text/format.ts';
 import { isVolume } from '../console/dockerStorage.ts';
 import { isShellCommand } from '../parser/commandDetection.ts';
+import { mismatchText, shownFieldValue } from '../shown/shownOutput.ts';
 import type { LineResult, StepRun } from '../stepRun.ts';
 import {
   countsReplicas,
@@ -202,6 +203,11 @@ function checkRole({ text, lineResults }: ClaimInput): ClaimVerdict {
       );
 }
 
+function unexpectedFieldText(name: string, value: string): string {
+  const shown: string | null = shownFieldValue(name, value);
+  return shown === null ? 'a field of the output has another value' : `the output shows ${name}:${shown}`;
+}
+
 /** Checks claims about fields, such as `role:slave`, `num-slaves = 2` or `role:master or role:slave`. */
 function checkFields({ text, lineResults }: ClaimInput): ClaimVerdict {
   let verdict: ClaimVerdict = null;
@@ -215,7 +221,7 @@ function checkFields({ text, lineResults }: ClaimInput): ClaimVerdict {
     const matchesActual = (each: { name: string; value: string }) =>
       each.name === name && each.value === actual.toLowerCase();
     if (actual.toLowerCase() !== value && !(hasAlternatives && claimed.some(matchesActual)))
-      return violated(`the output shows ${name}:${actual}`);
+      return violated(unexpectedFieldText(name, actual));
     verdict = HOLDS;
   }
   return verdict;
@@ -258,12 +264,7 @@ function checkQuotedOutput({ text, lineResults, run }: ClaimInput): ClaimVerdict
     .findLast(({ stdout }) => stdout.trim() !== '')
     ?.stdout.trim()
     .split('\n')[0];
-  return violated(
-    actual === undefined
-      ? `the output does not contain ${missing[0]}`
-      : `the output is ${actual}, not ${missing[0]}`,
-    'output',
-  );
+  return violated(mismatchText(actual ?? '', missing.slice(0, 1)), 'output');
 }
 
 /**

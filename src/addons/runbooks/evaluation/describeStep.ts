@@ -1,14 +1,13 @@
 /**
  * Summarises in one sentence how a step changed the cluster or, if nothing changed, what the step printed.
  */
+
 import { formatList, formatRoughTime } from '../../../util/text/format.ts';
-import { maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
+import { shownFieldValue, shownOutput } from '../shown/shownOutput.ts';
 import type { StepRun } from '../stepRun.ts';
 import type { ClusterContext } from './clusterContext.ts';
 import { isDisruption } from './clusterContext.ts';
 import { findField, findReportedMasters } from './parseOutput.ts';
-
-const MAX_OUTPUT_LENGTH = 90;
 
 /** Describes each failover, with its delay after the last disruptive command. */
 function describeFailovers({ before, afterPause, lineResults, switchedMs }: StepRun): string[] {
@@ -57,17 +56,15 @@ function describeOutput(run: StepRun, { nodeAt }: ClusterContext): string[] {
     return [`Sentinel reports ${last.node ?? 'an unknown node'} (${last.address}:${last.port}) as master`];
   const fields = ['role', 'connected_slaves', 'master_link_status'].flatMap((name) => {
     const value = findField(name, run.lineResults);
-    return value === undefined ? [] : [`${name}:${value}`];
+    return value === undefined ? [] : [`${name}:${shownFieldValue(name, value)}`];
   });
   if (fields.length > 0) return [`output: ${fields.join(', ')}`];
   const lines = run.lineResults
-    .flatMap(({ stdout }) => maskKnownPasswords(stdout).split('\n'))
+    .flatMap(({ stdout }) => stdout.split('\n'))
     .filter((line) => line.trim() !== '');
   const [first] = lines.length > 3 ? [] : lines.slice(-1);
-  if (first === undefined) return [];
-  return [
-    `output: ${first.trim().length > MAX_OUTPUT_LENGTH ? `${first.trim().slice(0, MAX_OUTPUT_LENGTH)}…` : first.trim()}`,
-  ];
+  const shown: string | null = first === undefined ? null : shownOutput(first);
+  return shown === null ? [] : [`output: ${shown}`];
 }
 
 export function describeStep(run: StepRun, context: ClusterContext): string {

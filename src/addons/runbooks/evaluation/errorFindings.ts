@@ -1,9 +1,12 @@
 /** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
 
+import { ERROR_CODE } from '../../../domain/secrets/shownError.ts';
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
 import type { CommandRecord } from '../host/dockerHost.ts';
 import { INTERRUPTED_EXIT_CODE } from '../host/shell/hostCommand.ts';
 import type { Runbook } from '../parser/runbook.ts';
+import { shownFailure } from '../shown/shownFailure.ts';
+import { shownOutput } from '../shown/shownOutput.ts';
 import type { LineResult, StepRun } from '../stepRun.ts';
 import { EXPECTS_ERROR } from './claimPatterns.ts';
 
@@ -29,9 +32,6 @@ export interface StepFinding {
   /** Description of the problem, as shown in the report. */
   readonly what: string;
 }
-
-const REDIS_ERROR =
-  /^(?:ERR|NOAUTH|WRONGPASS|READONLY|NOREPLICAS|MASTERDOWN|LOADING|NOQUORUM|NOGOODSLAVE|NOGOODPRIMARY|INPROG|MISCONF|NOPERM|DENIED|WRONGTYPE|OOM|EXECABORT|NOPROTO|NOMASTERLINK|UNBLOCKED|BUSY|BUSYGROUP|UNKILLABLE) /;
 
 /** Plain-language explanations of error messages. */
 const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
@@ -63,13 +63,10 @@ const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [/executable file not found/, 'the image does not contain this program'],
 ];
 
-function explainError(message: string): string {
+function explainError(record: CommandRecord, message: string): string {
   const explanation = EXPLANATIONS.find(([pattern]) => pattern.test(message))?.[1];
-  const short = message
-    .replace(/^Error response from daemon: /, '')
-    .replace(/\s+/g, ' ')
-    .slice(0, 160);
-  return explanation === undefined ? short : `${explanation} (${short})`;
+  const shown: string = shownFailure(record, message).replace(/\s+/g, ' ').slice(0, 160);
+  return explanation === undefined ? shown : `${explanation} (${shown})`;
 }
 
 function cliErrorOf({ command, errors, result }: CommandRecord): string | undefined {
@@ -128,7 +125,7 @@ function basisOf(record: CommandRecord, message: string): FindingBasis {
   const isKnown =
     hangs(record) ||
     record.command === 'loop' ||
-    REDIS_ERROR.test(message) ||
+    ERROR_CODE.test(message) ||
     DOCKER_ERROR.test(message) ||
     EXPLANATIONS.some(([pattern]) => pattern.test(message));
   return isKnown ? 'state' : 'output';
@@ -194,7 +191,7 @@ function findFailedCommands(
         line: lineResult.line,
         basis,
         record,
-        what: explainError(message) + lookalikeNote(lineResult),
+        what: explainError(record, message) + lookalikeNote(lineResult),
       },
     ];
   });
@@ -207,14 +204,8 @@ function findEmptyGrep({ text, line, stdout, records }: LineResult): StepFinding
   );
   const hasAnswer = records.some(({ result }) => result.stdout.trim() !== '');
   if (pattern === null || stdout.trim() !== '' || !hasAnswer) return [];
-  return [
-    {
-      kind: 'promise',
-      line,
-      basis: 'output',
-      what: `no line of the output matches ${pattern[1] ?? pattern[2] ?? pattern[3]}`,
-    },
-  ];
+  const shown: string = shownOutput(pattern[1] ?? pattern[2] ?? pattern[3]!) ?? 'the pattern of grep';
+  return [{ kind: 'promise', line, basis: 'output', what: `no line of the output matches ${shown}` }];
 }
 
 /** Matches a failure message that a script prints itself. */
@@ -224,10 +215,8 @@ const FAILURE_MESSAGE =
 function findPrintedFailure({ line, stdout, records }: LineResult): StepFinding[] {
   const replyLines = new Set(records.flatMap(({ result }) => result.stdout.split('\n')));
   const scriptLines = stdout.split('\n').filter((text) => !replyLines.has(text));
-  const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
-  return failureLine === undefined
-    ? []
-    : [{ kind: 'error', line, basis: 'output', what: `the step prints "${failureLine.trim()}"` }];
+  if (!FAILURE_MESSAGE.test(scriptLines.join('\n'))) return [];
+  return [{ kind: 'error', line, basis: 'output', what: 'the step prints a failure message' }];
 }
 
 /** Reports a script or recipe that ends with an error after it has looked at the cluster. */

@@ -1,6 +1,8 @@
 /** Compares the replies of a step with those that its comments, sentences and sample output expect. */
+
 import type { CommandRecord } from '../host/dockerHost.ts';
 import { expectedRepliesIn, isPrintedReply, replyValueOf } from '../parser/expectedReply.ts';
+import { mismatchText } from '../shown/shownOutput.ts';
 import type { LineResult, StepRun } from '../stepRun.ts';
 import type { StepFinding } from './errorFindings.ts';
 import { commentsOf, type StepComment } from './stepComments.ts';
@@ -35,13 +37,8 @@ function matches(expected: string, line: string): boolean {
   return value !== '' && !isPrintedReply(line) && words(line).includes(words(value));
 }
 
-function mismatch(line: number, actual: string, expected: string): StepFinding {
-  return {
-    kind: 'promise',
-    line,
-    basis: 'output',
-    what: `the output is ${actual.trim() || 'empty'}, not ${expected}`,
-  };
+function mismatch(line: number, actual: string, expected: readonly string[]): StepFinding {
+  return { kind: 'promise', line, basis: 'output', what: mismatchText(actual, expected) };
 }
 
 /** The sample's replies must occur in order. It may leave some out. */
@@ -62,7 +59,7 @@ function compareSample({ step, lineResults }: StepRun): StepFinding[] {
       replies.findIndex(
         (reply, at) => at >= Math.max(next, index) && at <= last && matches(expected, reply),
       ) + 1;
-    if (next === 0) return [mismatch(step.line, replies[last]!, expected)];
+    if (next === 0) return [mismatch(step.line, replies[last]!, [expected])];
   }
   return [];
 }
@@ -97,8 +94,6 @@ export class ExpectedReplies {
     )
       return [];
     const shown = repliesOf(scope.filter((each) => repliesOf([each]).length > 0).slice(-1));
-    return [
-      mismatch(line, shown.slice(0, 2).join(' ') + (shown.length > 2 ? ' …' : ''), expected.join(' or ')),
-    ];
+    return [mismatch(line, shown.join(' '), expected)];
   }
 }

@@ -1,6 +1,7 @@
 /** Evaluates whether a step does what its runbook says, by running all checks on the step's results. */
 
 import type { RunbookSentence } from '../parser/runbook.ts';
+import { shownFieldValue } from '../shown/shownOutput.ts';
 import type { StepRun } from '../stepRun.ts';
 import { checkPrintedClaim, checkSentence } from './claims.ts';
 import type { ClusterContext } from './clusterContext.ts';
@@ -34,7 +35,13 @@ function checkPrintedMessages(run: StepRun, context: ClusterContext): StepFindin
       const verdict = checkPrintedClaim(text, scope, run, context);
       return verdict === null || verdict.holds
         ? []
-        : [{ kind: 'promise', line, what: `the step prints "${text.trim()}", but ${verdict.what}` }];
+        : [
+            {
+              kind: 'promise',
+              line,
+              what: `the step prints a message about a failover, but ${verdict.what}`,
+            },
+          ];
     });
   });
 }
@@ -49,6 +56,13 @@ const STABLE_FIELDS = [
   'quorum',
 ];
 
+function fieldMismatchText(name: string, actual: string, expected: string): string {
+  const [shownActual, shownExpected] = [actual, expected].map((value) => shownFieldValue(name, value));
+  if (shownActual === null) return 'a setting is not what the document expects';
+  if (shownActual === shownExpected) return `${name} is not what the document expects`;
+  return `${name} is ${shownActual}, not ${shownExpected}`;
+}
+
 function checkSampleFields({ step, lineResults }: StepRun): StepFinding[] {
   const sample = { stdout: step.sampleOutput.join('\n') };
   const configNames = lineResults
@@ -58,7 +72,7 @@ function checkSampleFields({ step, lineResults }: StepRun): StepFinding[] {
   return [...STABLE_FIELDS, ...configNames].flatMap((name) => {
     const [expected, actual] = [findField(name, [sample]), findField(name, lineResults)];
     if (expected === undefined || actual === undefined || expected === actual) return [];
-    return [{ kind: 'promise', line: step.line, what: `${name} is ${actual}, not ${expected}` }];
+    return [{ kind: 'promise', line: step.line, what: fieldMismatchText(name, actual, expected) }];
   });
 }
 
@@ -69,7 +83,7 @@ const COMMENTED_FIELD = /^\s*#\s*([\w-]+):(\w+)\s*(?:#.*)?$/;
 function checkCommentedFields({ step, lineResults }: StepRun): StepFinding[] {
   const textAt = (line: number) => step.lines.findLast((each) => each.line === line)?.text.trim() ?? '';
   const fields = step.lines.flatMap(({ text, line }) => {
-    const [, name = '', value] = COMMENTED_FIELD.exec(text) ?? [];
+    const [, name = '', value = ''] = COMMENTED_FIELD.exec(text) ?? [];
     let next = line;
     while (textAt(next).startsWith('#')) next++;
     const command = lineResults.findLast((each) => each.line < line);
@@ -85,7 +99,7 @@ function checkCommentedFields({ step, lineResults }: StepRun): StepFinding[] {
     );
     return actual === undefined || isListed
       ? []
-      : [{ kind: 'promise', line, what: `${name} is ${actual}, not ${value}` }];
+      : [{ kind: 'promise', line, what: fieldMismatchText(name, actual, value) }];
   });
 }
 

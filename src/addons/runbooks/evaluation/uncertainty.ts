@@ -2,6 +2,7 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
+import { shownProgram } from '../../../platforms/containers/shownProgram.ts';
 import type { GapReach, SimulationGap } from '../host/gaps.ts';
 import type { Runbook, RunbookStep } from '../parser/runbook.ts';
 import {
@@ -42,8 +43,9 @@ const VOIDED_BY: Readonly<Partial<Record<GapReach, readonly FindingBasis[]>>> = 
   setup: ['output', 'state', 'name'],
 };
 
+/** Captures the word before the first colon, which may be a program, and the kind of problem. */
 const SHELL_PROBLEM =
-  /^(?:bash: )?(.*(?:command not found|(?:invalid|unrecognized) option|No such file or directory|syntax error|not (?:yet )?(?:supported|implemented)|too many (?:iterations|commands)|(?:limit|maximum .*) exceeded|executionLimits).*)$/m;
+  /^(?:bash: )?(?:([^\s:]+):)?.*?(command not found|(?:invalid|unrecognized) option|No such file or directory|syntax error|not (?:yet )?(?:supported|implemented)|too many (?:iterations|commands)|(?<=(?:limit|maximum .*) )exceeded|executionLimits)/m;
 
 const CHANGES_NODES =
   /\b(?:docker|podman|kubectl|systemctl|-cli)\b.*\b(?:stop|kill|(?:un)?pause|start|failover|shutdown|(?:dis)?connect|replicaof|slaveof|debug|config set)\b/i;
@@ -53,8 +55,11 @@ const CHANGES_INSTALLED_FILE =
   /(?:\b(?:rm|mv|tee|truncate|sed -i)\b[^|;&\n]*\s|>\s*)["']?(\/(?:etc|var\/lib)\/(?:redis|valkey)[^\s"';|&]*)/;
 
 export function shellProblemIn(stderr: string): string | undefined {
-  const message = SHELL_PROBLEM.exec(stderr)?.[1];
-  return message === undefined ? undefined : `the simulated shell reports "${message.slice(0, 120)}"`;
+  const [, word = '', problem] = SHELL_PROBLEM.exec(stderr) ?? [];
+  if (problem === undefined) return undefined;
+  if (/^ex/.test(problem)) return 'the step exceeds what the simulated shell can do';
+  const program: string | null = shownProgram(word);
+  return `the simulated shell reports "${program === null ? problem : `${program}: ${problem}`}"`;
 }
 
 interface OpenGap extends Pick<SimulationGap, 'reason' | 'reach'> {

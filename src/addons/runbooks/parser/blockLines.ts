@@ -9,11 +9,11 @@ import type { CommandLine } from './runbook.ts';
 const PLACEHOLDER =
   /<(?!<)\p{L}[\p{L}\w .:/|-]*[\p{L}\w]>|\$\{\w+ [\w ]+\}|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_]\w+|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|[[{](?<!\$\{)(?:service|container|node|host|pod|master|sentinel|port|password)(?:[ _-]\w+)*[\]}]|(?<=\s)\/path\/to\//u;
 
-export function findPlaceholder(text: string): string | null {
+export function hasPlaceholder(text: string): boolean {
   const bare = text
     .replace(/<<-?\s*['"]?\w+['"]?/g, '')
     .replace(/--format[= ]('[^']*'|"[^"]*")|-f ('[^']*'|"[^"]*")|(?:^|\s)#.*$/gm, '');
-  return PLACEHOLDER.exec(bare)?.[0] ?? null;
+  return PLACEHOLDER.test(bare);
 }
 
 export const HEREDOC = /(?<!<)<<-?\s*(['"]?)(\w+)\1/;
@@ -70,9 +70,8 @@ export function withoutPlaceholders(lines: readonly CommandLine[]): CommandLine[
   if (lines.some(({ text }) => COMPOUND.test(text))) return null;
   return logicalLinesOf(lines, isShellCommand).flatMap((group) => {
     const text = group.map((each) => each.text).join('\n');
-    const placeholder = findPlaceholder(text);
-    if (placeholder === null) return group;
-    const reason = `the block contains the placeholder ${placeholder}`;
+    if (!hasPlaceholder(text)) return group;
+    const reason = `line ${group[0]!.line} has a placeholder`;
     const reach = /\b(?:docker|kubectl|-cli)\b/.test(text) ? 'placeholder' : 'output';
     return [
       { line: group[0]!.line, text: scriptCommand([NOT_FOLLOWED_COMMAND, reason, reach]), written: text },

@@ -3,8 +3,8 @@
  */
 
 import {
-  findPlaceholder,
   HEREDOC,
+  hasPlaceholder,
   splitOffOutput,
   withoutPlaceholders,
   withRestarts,
@@ -265,11 +265,11 @@ export function parseCodeBlock(
     prompt === undefined
       ? splitOffOutput(folded.lines, (each) => isKnown(each) || each.startsWith('TYPED='))
       : { lines: folded.lines, sampleOutput: [] };
-  const placeholder = findPlaceholder(split.lines.map((each) => each.text).join('\n'));
-  const lines = placeholder === null ? split.lines : withoutPlaceholders(split.lines);
+  const isTemplate: boolean = hasPlaceholder(split.lines.map((each) => each.text).join('\n'));
+  const lines = isTemplate ? withoutPlaceholders(split.lines) : split.lines;
   if (lines === null)
     return {
-      ...skip(`the block contains the placeholder ${placeholder}`),
+      ...skip('the block has a placeholder'),
       lines: split.lines,
       hasPlaceholder: true,
     };

@@ -1,8 +1,11 @@
 /** Formats a rehearsal report as a standalone HTML page, failures first. */
 
+import type { WithSecretsOption } from '../../../cli/options/withSecretsOption.ts';
+import { SECRETS_NOTICE } from '../../../domain/secrets/secretsNotice.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
 import { renderReportPage, renderSection } from '../../../util/html/reportPage.ts';
 import { type HtmlRow, renderTable } from '../../../util/html/table.ts';
+import { capitalize } from '../../../util/text/format.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {
@@ -11,26 +14,30 @@ import {
   failedSteps,
   headlineNotes,
   headlineText,
-  plainStatement,
+  placeOfStep,
   stepResultText,
+  writtenStatement,
 } from './rehearsalSummary.ts';
 
 const VERDICTS = { ok: 'met', wrong: 'missed', skip: 'open' } as const;
 
-function stepRow(step: StepReport): HtmlRow {
-  const { n, line, verdict, title, commands } = step;
-  return {
-    head: html`<b>Step ${n}${title === '' ? '' : `: ${title}`}</b><small>line ${line}</small>${commands.map((command) => html`<pre>${command}</pre>`)}`,
-    cells: [{ content: stepResultText(step), verdict: VERDICTS[verdict] }],
-  };
+function stepHead(step: StepReport): Markup {
+  const commands: Markup[] = step.commands.map(({ line, text }) => html`<pre>${line}: ${text}</pre>`);
+  return html`<b>Step ${step.n}</b><small>${placeOfStep(step)}</small>${commands}`;
 }
 
-function statementRow(item: CheckedStatement): HtmlRow {
-  const { line, holds, what } = item;
-  return {
-    head: html`${plainStatement(item)}<small>line ${line}</small>`,
-    cells: [{ content: what, verdict: holds === null ? 'open' : holds ? 'met' : 'missed' }],
-  };
+function writtenStepHead({ source }: RehearsalReport, { n, line }: StepReport): Markup {
+  const { title, lines } = source.steps.find((step) => step.n === n)!;
+  const commands: Markup[] = lines
+    .map(({ text, written = text }) => written.trim())
+    .filter((text) => text !== '' && !text.startsWith('#'))
+    .map((text) => html`<pre>${text}</pre>`);
+  return html`<b>Step ${n}${title === '' ? '' : `: ${title}`}</b><small>line ${line}</small>${commands}`;
+}
+
+function statementVerdictOf({ holds }: CheckedStatement): 'open' | 'met' | 'missed' {
+  if (holds === null) return 'open';
+  return holds ? 'met' : 'missed';
 }
 
 function tableSection(title: string, subject: string, rows: readonly HtmlRow[]): Markup | null {
@@ -45,12 +52,20 @@ function tableSection(title: string, subject: string, rows: readonly HtmlRow[]):
   return renderSection({ title }, table);
 }
 
-export function rehearsalHtml(report: RehearsalReport): string {
+export function rehearsalHtml(report: RehearsalReport, { withSecrets }: WithSecretsOption = {}): string {
   const { file, deployment, steps, checklist, claims } = report;
   const failed = failedSteps(report);
   const others = steps.filter(({ verdict }) => verdict !== 'wrong');
+  const stepRow = (step: StepReport): HtmlRow => ({
+    head: withSecrets ? writtenStepHead(report, step) : stepHead(step),
+    cells: [{ content: stepResultText(step), verdict: VERDICTS[step.verdict] }],
+  });
+  const statementRow = (item: CheckedStatement): HtmlRow => ({
+    head: html`${withSecrets ? writtenStatement(report, item) : capitalize(item.text)}<small>line ${item.line}</small>`,
+    cells: [{ content: item.what, verdict: statementVerdictOf(item) }],
+  });
   return renderReportPage({
-    about: `${file} on ${deployment}`,
+    about: `${withSecrets ? `${SECRETS_NOTICE} ` : ''}${file} on ${deployment}`,
     question: 'Does the document do what it says?',
     answer: [headlineText(report), ...headlineNotes(report), ...endSentences(report)],
     condition: assumptionsSentence(report),

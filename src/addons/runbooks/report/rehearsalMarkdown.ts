@@ -1,19 +1,20 @@
-/**
- * Formats a rehearsal report as the annotated runbook: checkboxes filled in and a result under each executed
- * step.
- */
+/** Formats a rehearsal report as Markdown: the results by step, or with `--with-secrets` the annotated runbook. */
 
-import { escapeMarkdown } from '../../../util/text/escapes.ts';
-import type { RehearsalReport } from '../rehearse.ts';
+import { basename } from 'node:path';
+import type { WithSecretsOption } from '../../../cli/options/withSecretsOption.ts';
+import { SECRETS_NOTICE } from '../../../domain/secrets/secretsNotice.ts';
+import { escapeLine, escapeMarkdown } from '../../../util/text/escapes.ts';
+import type { RehearsalReport, StepReport } from '../rehearse.ts';
 import {
   assumptionsSentence,
   endSentences,
   failedSteps,
   headlineNotes,
   headlineText,
-  plainStatement,
+  placeOfStep,
   stepResultText,
   symbolOf,
+  VERDICT_SYMBOLS,
 } from './rehearsalSummary.ts';
 
 /**
@@ -27,8 +28,9 @@ function findClosingFence(lines: readonly string[], from: number): number | null
   return end < 0 ? null : end + 1;
 }
 
-export function rehearsalMarkdown(report: RehearsalReport): string {
-  const lines = report.text.split('\n');
+/** The runbook with its checkboxes filled in, and a result under each executed step. */
+function annotatedLines(report: RehearsalReport): string[] {
+  const lines = report.source.text.split('\n');
   const notes = new Map<number, string>();
   for (const step of report.steps) {
     const fenceLine = findClosingFence(lines, step.line);
@@ -40,7 +42,7 @@ export function rehearsalMarkdown(report: RehearsalReport): string {
     );
   }
   const itemsByLine = new Map(report.checklist.map((item) => [item.line, item]));
-  const annotated = lines.map((line, index) => {
+  return lines.map((line, index) => {
     const answer = itemsByLine.get(index + 1);
     const ticked =
       answer === undefined
@@ -48,11 +50,39 @@ export function rehearsalMarkdown(report: RehearsalReport): string {
         : `${line.replace(/\[[ xX]\]/, answer.holds === true ? '[x]' : '[ ]')} (${symbolOf(answer.holds)} ${escapeMarkdown(answer.what)})`;
     return `${ticked}${notes.get(index + 1) ?? ''}`;
   });
+}
+
+function stepLines(step: StepReport): string[] {
+  const commands: string[] = step.commands.map(({ line, text }) => `    ${line}: ${escapeLine(text)}`);
+  return [
+    `## Step ${step.n}: ${placeOfStep(step)}`,
+    '',
+    ...(commands.length === 0 ? [] : [...commands, '']),
+    `${VERDICT_SYMBOLS[step.verdict]} ${escapeMarkdown(stepResultText(step))}`,
+    '',
+  ];
+}
+
+function resultLines({ file, steps, checklist }: RehearsalReport): string[] {
+  const items: string[] = checklist.map(
+    ({ line, text, holds, what }) =>
+      `- [${holds ? 'x' : ' '}] Line ${line}, ${text} (${symbolOf(holds)} ${escapeMarkdown(what)})`,
+  );
+  return [
+    `# ${escapeMarkdown(basename(file))}`,
+    '',
+    ...steps.flatMap(stepLines),
+    ...(items.length === 0 ? [] : ['## Checklist', '', ...items]),
+  ];
+}
+
+export function rehearsalMarkdown(report: RehearsalReport, { withSecrets }: WithSecretsOption = {}): string {
   const failures = [
     ...failedSteps(report).map((step) => `Step ${step.n}: ${stepResultText(step)}`),
-    ...report.claims.map((claim) => `False claim: "${plainStatement(claim)}" (${claim.what})`),
+    ...report.claims.map((claim) => `False claim, line ${claim.line}: ${claim.text} (${claim.what})`),
   ];
   const summary = [
+    ...(withSecrets ? [SECRETS_NOTICE, ''] : []),
     escapeMarkdown([headlineText(report), ...headlineNotes(report), ...endSentences(report)].join(' ')),
     ...(failures.length === 0
       ? []
@@ -60,5 +90,6 @@ export function rehearsalMarkdown(report: RehearsalReport): string {
     '',
     escapeMarkdown(assumptionsSentence(report)),
   ];
-  return [...summary.map((line) => `> ${line}`.trimEnd()), '', ...annotated].join('\n');
+  const body: string[] = withSecrets ? annotatedLines(report) : resultLines(report);
+  return [...summary.map((line) => `> ${line}`.trimEnd()), '', ...body].join('\n');
 }

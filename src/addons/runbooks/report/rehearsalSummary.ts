@@ -20,7 +20,7 @@ import { COMMAND_EVIDENCE } from '../../../verdict/evidence.ts';
 import { isNextCrashFailure } from '../../../verdict/followUpFailures.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
 import { FINDING_KINDS } from '../evaluation/errorFindings.ts';
-import type { RehearsalReport, StepReport } from '../rehearse.ts';
+import type { Heading, RehearsalReport, StepReport } from '../rehearse.ts';
 
 const severityRankOf = ({ findings }: StepReport): number =>
   Math.min(...findings.map(({ kind }) => FINDING_KINDS.indexOf(kind)), FINDING_KINDS.length);
@@ -130,14 +130,20 @@ export function assumptionsSentence(report: RehearsalReport): string {
   return `All commands ran in a simulation. Assumes: ${items.join(' · ')}.`;
 }
 
-/** Returns a checklist item or claim without its Markdown emphasis. */
-export function plainStatement({ text }: CheckedStatement): string {
-  return text.replace(/\*\*|`/g, '');
+function sectionText({ line, number }: Heading): string {
+  return number === null ? `the section at line ${line}` : `section ${number} at line ${line}`;
 }
 
-/** Returns the trimmed text of a runbook line. */
-export function runbookLineOf({ text }: RehearsalReport, line: number): string {
-  return (text.split('\n')[line - 1] ?? '').trim();
+export function placeOfStep({ line, heading }: StepReport): string {
+  return heading === null ? `line ${line}` : `line ${line}, in ${sectionText(heading)}`;
+}
+
+/** The checklist item or claim as the user wrote it, for `--with-secrets`. */
+export function writtenStatement({ source }: RehearsalReport, { line }: CheckedStatement): string {
+  return source.text
+    .split('\n')
+    [line - 1]!.replace(/^\s*(?:[-*+]|\d+[.)])\s+(?:\[[ xX]\]\s+)?|\*\*|`/g, '')
+    .trim();
 }
 
 /** Returns a step's findings without duplicate messages. */

@@ -21,10 +21,9 @@ import {
   failedSteps,
   headlineNotes,
   headlineSentence,
-  plainStatement,
+  placeOfStep,
   rehearsalAssumptions,
   rehearsalVerdictOf,
-  runbookLineOf,
   symbolOf,
   VERDICT_SYMBOLS,
 } from './rehearsalSummary.ts';
@@ -73,21 +72,21 @@ function failureTitleLines(title: string, maxLines: number, paint: Paint): strin
   return [`${paint.red(VERDICT_SYMBOLS.wrong)}${paint.bold(first.slice(1))}`, ...more.map(paint.bold)];
 }
 
-function failedStepLines(
-  report: RehearsalReport,
-  step: StepReport,
-  limits: TextLimits,
-  paint: Paint,
-): string[] {
-  const { n, title } = step;
+/** The line, with the parsed commands that start on it. */
+function placeText({ commands }: StepReport, line: number): string {
+  const command: string | undefined = commands.find((each) => each.line === line)?.text;
+  return command === undefined ? `line ${line}` : `line ${line}: ${command}`;
+}
+
+function failedStepLines(step: StepReport, limits: TextLimits, paint: Paint): string[] {
   const findings = step.findings.length > 0 ? distinctFindings(step) : [step];
   const hidden = findings.length - limits.findings;
   return [
-    ...failureTitleLines(`Step ${n}${title === '' ? '' : `: ${title}`}`, limits.quoteLines, paint),
+    ...failureTitleLines(`Step ${step.n}: ${placeOfStep(step)}`, limits.quoteLines, paint),
     ...findings
       .slice(0, limits.findings)
       .flatMap(({ line, what }) => [
-        ...indentedLines(`line ${line}: ${runbookLineOf(report, line)}`, limits.quoteLines).map(paint.dim),
+        ...indentedLines(placeText(step, line), limits.quoteLines).map(paint.dim),
         ...indentedLines(`Result: ${what}`, limits.resultLines).map(paint.red),
       ]),
     ...(hidden > 0 ? indentedLines(`and ${pluralize(hidden, 'more problem')} in this step`, 1) : []),
@@ -102,7 +101,7 @@ function failedStatementLines(
   paint: Paint,
 ): string[] {
   return [
-    ...failureTitleLines(`${kind}, line ${item.line}: ${plainStatement(item)}`, 2 * limits.quoteLines, paint),
+    ...failureTitleLines(`${kind}, line ${item.line}: ${item.text}`, limits.quoteLines, paint),
     ...indentedLines(item.what, limits.resultLines).map(paint.red),
     '',
   ];
@@ -111,7 +110,7 @@ function failedStatementLines(
 /** One block of lines per failure, grouped by kind: steps, checklist items, claims. */
 function failureBlocks(report: RehearsalReport, limits: TextLimits, paint: Paint): string[][][] {
   return [
-    failedSteps(report).map((step) => failedStepLines(report, step, limits, paint)),
+    failedSteps(report).map((step) => failedStepLines(step, limits, paint)),
     failedChecklistItems(report).map((item) => failedStatementLines('Checklist', item, limits, paint)),
     report.claims.map((claim) => failedStatementLines('False claim', claim, limits, paint)),
   ];
@@ -164,25 +163,19 @@ function briefLines(report: RehearsalReport, room: number, paint: Paint): string
   return [...blocks.flat(), ...skips, ...unlistedLines(report, ranked.length - count)];
 }
 
-/** Formats one step. Its heading is included only if it differs from `previousTitle`. */
-function stepLines(
-  { n, line, verdict, what, title }: StepReport,
-  previousTitle: string,
-  paint: Paint,
-): string[] {
+/** Formats one step: its result, and below it the parsed commands. */
+function stepLines({ n, line, verdict, what, commands }: StepReport, paint: Paint): string[] {
   const prefix = `${VERDICT_SYMBOLS[verdict]} ${String(n).padStart(3)}  line ${line}`;
-  const heading = title === previousTitle || title === '' ? '' : `${title}: `;
-  const text = `${heading}${verdict === 'skip' ? `skipped (${what})` : what}`;
-  const lines = withLabelColumn(
-    prefix,
-    wrapAnywhere(text, PAGE_WIDTH - STEP_PREFIX_WIDTH),
-    STEP_PREFIX_WIDTH,
-  );
-  return verdict === 'skip' ? lines.map(paint.dim) : lines;
+  const width: number = PAGE_WIDTH - STEP_PREFIX_WIDTH;
+  const result: string[] = wrapAnywhere(verdict === 'skip' ? `skipped (${what})` : what, width);
+  const lines: string[] = withLabelColumn(prefix, result, STEP_PREFIX_WIDTH);
+  const calls: string[] = commands.flatMap(({ text }) => clippedLines(`$ ${text}`, width, 2));
+  const below: string[] = calls.map((text) => paint.dim(' '.repeat(STEP_PREFIX_WIDTH) + text));
+  return [...(verdict === 'skip' ? lines.map(paint.dim) : lines), ...below];
 }
 
 function checklistLines(item: CheckedStatement): string[] {
-  const lines = wrapAnywhere(`${plainStatement(item)} (${item.what})`, PAGE_WIDTH - INDENT);
+  const lines = wrapAnywhere(`line ${item.line}, ${item.text}: ${item.what}`, PAGE_WIDTH - INDENT);
   return withLabelColumn(symbolOf(item.holds), lines, INDENT);
 }
 
@@ -194,7 +187,7 @@ function verboseLines(report: RehearsalReport, paint: Paint): string[] {
     ...failureBlocks(report, COMPLETE, paint).flat(2),
     ...section(
       'All steps',
-      steps.flatMap((step, index) => stepLines(step, steps[index - 1]?.title ?? '', paint)),
+      steps.flatMap((step) => stepLines(step, paint)),
     ),
     ...section('Checklist', checklist.flatMap(checklistLines)),
     ...wrapAnywhere(
@@ -222,7 +215,7 @@ export function rehearsalText(
     ...acceptRow(allowIdsOf(report)),
   ];
   if (detail === 'quiet') {
-    const failures = failedSteps(report).flatMap((step) => failedStepLines(report, step, COMPLETE, paint));
+    const failures = failedSteps(report).flatMap((step) => failedStepLines(step, COMPLETE, paint));
     return [...head, ...failures, ...note].join('\n').trimEnd();
   }
   const { assumptions } = report;

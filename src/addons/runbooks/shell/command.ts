@@ -21,11 +21,11 @@ import { writeFile } from '../../../util/files/writeFiles.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
-import { maskPasswords } from '../../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
 import { openHost } from '../host/openHost.ts';
+import { shownScript } from '../shown/shownCommands.ts';
 import type { ShellRequest } from './arguments.ts';
 import { BUILTIN_COMMANDS } from './builtinCommands.ts';
 import { completionsOf } from './completion.ts';
@@ -135,6 +135,12 @@ async function runInteractive(
   output.out.write('\n');
 }
 
+/** Piped lines come from a file, and their transcript may be shared. */
+function echoOf(line: string): string {
+  const [name = ''] = line.trim().split(/\s/);
+  return name === '' || Object.hasOwn(BUILTIN_COMMANDS, name) ? line : shownScript(line);
+}
+
 /** Runs lines from a pipe, echoing each one after the prompt. */
 async function runPiped(
   session: PromptSession,
@@ -143,7 +149,7 @@ async function runPiped(
   output: Output,
 ): Promise<void> {
   for await (const line of lines) {
-    await printChunk(output, `${session.prompt}${maskPasswords(line)}\n`);
+    await printChunk(output, `${session.prompt}${echoOf(line)}\n`);
     await printChunk(output, await session.enter(line));
     if (session.hasExited || drill?.isResolved(session) === true) return;
   }

@@ -7,7 +7,6 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { EventFeed } from '../../../cli/eventFeed.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { formatTime } from '../../../util/text/format.ts';
-import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
 import { hintFor } from './unknownNameHints.ts';
@@ -79,7 +78,6 @@ export class PromptSession {
   /** Runs a line and returns its output, followed by the cluster events that occurred meanwhile. */
   async enter(text: string): Promise<string> {
     if (text.trim() === '') return this.#newEventsText();
-    rememberPasswordsIn(text);
     const fromUs = this.nowUs;
     const output = await this.#run(text);
     // A `back` command that rewound time is not added to the history.

@@ -157,8 +157,8 @@ export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): 
 
 /** Runs redis-cli on the Docker host. */
 export function cliFromHost(host: DockerHost, name: string, call: CommandCall): CommandResult {
-  if (call.args.some((arg) => /^(?:-v|--version|--help)$/.test(arg)))
-    return host.notSimulated(`${name} ${call.args[0]}`);
+  const option: string | undefined = call.args.find((arg) => /^(?:-v|--version|--help)$/.test(arg));
+  if (option !== undefined) return host.notSimulated(`${name} ${option}`);
   const route = routeFromHost(host, call.args);
   if ('node' in route) return host.cli(route.node, name, { ...call, args: route.args }, call.isStdoutTty);
   if ('gap' in route) return host.notFollowed(route.gap, 'data');

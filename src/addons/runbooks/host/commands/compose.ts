@@ -1,6 +1,7 @@
 /** Simulates `docker compose` and `docker-compose` on the services of the deployment. */
 
 import { posix } from 'node:path';
+import { shownSubcommand } from '../../shown/shownCall.ts';
 import { healthOf, type RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -117,7 +118,7 @@ const up: ComposeSubcommand = ({ args }, host) => {
       return errorResult(
         `Docker requires each container to have a unique name, but ${name} has a container_name`,
       );
-    const reason = `only ${existing.length} of the ${count} containers of ${name} are simulated`;
+    const reason = `only ${existing.length} of the ${Number(count)} containers of ${name} are simulated`;
     host.notFollowed(reason, existing[0]!.nodes.length === 0 ? 'detail' : 'partial');
   }
   const requested = new Set(options.rest);
@@ -325,7 +326,7 @@ export async function compose(call: CommandCall, host: DockerHost): Promise<Comm
   const [name = 'version', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined) {
-    host.notSimulated(`docker compose ${name}`);
+    host.notSimulated(shownSubcommand('docker', 'compose', name));
     return successResult(name === 'version' ? 'Docker Compose version v2.29.7\n' : '');
   }
   const target = await composeTargetOf(options, call, host);

@@ -97,7 +97,8 @@ const kill =
   ({ args: [signal = '', target] }) => {
     const { runtime } = host;
     if (container?.nodes.length === 0) return host.notFollowed(host.unknownContentsOf(container), 'data');
-    if (target !== '1' && target !== 'servers') return host.notSimulated(`the process ${target}`, 'state');
+    if (target !== '1' && target !== 'servers')
+      return host.notSimulated('other processes of a container', 'state');
     const running = nodes.filter((node) => runtime.isUp(node));
     const action = actionOfSignal(signal, running, runtime.deployment.kubernetes !== undefined);
     // The kernel shields PID 1 from a SIGKILL or SIGSTOP that comes from its own container.

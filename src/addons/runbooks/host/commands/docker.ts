@@ -8,6 +8,7 @@ import {
   entryOf,
   FileError,
 } from '../../../../platforms/containers/containerFiles.ts';
+import { shownSubcommand } from '../../shown/shownCall.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -56,8 +57,8 @@ const exec: DockerSubcommand = async (call, host) => {
   if (name === undefined || command.length === 0)
     return errorResult('"docker exec" requires at least 2 arguments.');
   if (hasOption(options, 'T')) return errorResult("unknown shorthand flag: 'T' in -T", 125);
-  const other = options.all.find(([option]) => !EXEC_OPTION.test(option))?.[0];
-  if (other !== undefined) return host.notSimulated(`the option ${other} of docker exec`, 'state');
+  if (options.all.some(([option]) => !EXEC_OPTION.test(option)))
+    return host.notSimulated('an option of docker exec', 'state');
   const tty = hasOption(options, 't', 'tty');
   const isInteractive = hasOption(options, 'i', 'interactive');
   if (tty && isInteractive && !isStdinTty) return errorResult('the input device is not a TTY');
@@ -92,7 +93,8 @@ const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
     const format = hasOption(options, 'q') ? '{{.ID}}' : optionOf(options, 'format');
     return successResult(renderTemplateRows(format ?? 'table {{.ID}}\t{{.Name}}\t{{.Driver}}', rows));
   }
-  if (sub !== 'connect' && sub !== 'disconnect') return host.notSimulated(`docker network ${sub}`);
+  if (sub !== 'connect' && sub !== 'disconnect')
+    return host.notSimulated(shownSubcommand('docker', 'network', sub));
   if (!host.networkNames().includes(name)) return missingNetwork(host, name);
   const container = findContainer(host, containerName);
   if (container === undefined) return missingContainer(host, containerName);
@@ -153,7 +155,7 @@ export function sendSignal(
   else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) runtime.unpause(container);
   else if (/^(?:KILL|9)$/.test(signal)) runtime.kill(containers);
   // Redis ignores SIGHUP.
-  else if (!/^(?:HUP|1)$/.test(signal)) host.notSimulated(`the signal ${signal}`, 'state');
+  else if (!/^(?:HUP|1)$/.test(signal)) host.notSimulated('this signal', 'state');
 }
 
 const kill: DockerSubcommand = ({ args }, host) => {
@@ -255,7 +257,10 @@ export async function docker(call: CommandCall, host: DockerHost): Promise<Comma
   const [name = hasOption(options, 'v', 'version') ? 'version' : '', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined)
-    return host.notSimulated(`docker ${name}`, HARMLESS_SUBCOMMAND.test(name) ? 'output' : 'setup');
+    return host.notSimulated(
+      shownSubcommand('docker', name),
+      HARMLESS_SUBCOMMAND.test(name) ? 'output' : 'setup',
+    );
   if (host.runtime.project === null && name !== 'version')
     return host.notFollowed(
       'the deployment is not one Compose project',

@@ -1,7 +1,10 @@
 /** Simulates `docker run`: one-off commands, and servers that the host was told of in advance. */
+
 import { posix } from 'node:path';
 import { imageFromName } from '../../../../platforms/containers/images/knownImages.ts';
+import { OMITTED } from '../../../../util/text/shownWords.ts';
 import type { HostMounts } from '../../console/dockerStorage.ts';
+import { shownCall } from '../../shown/shownCall.ts';
 import { bareDefinitionOf } from '../containers/createContainers.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -84,7 +87,9 @@ export const run: DockerSubcommand = async (call, host) => {
     network.startsWith('container:')
   ) {
     if (isServer) host.serverRuns.push({ key, options, cwd, files: host.editedFiles.texts() });
-    const reason = `sentinelsim does not simulate docker run ${image}`;
+    // After an unknown option, the word that is taken for the image may be its value.
+    const isImage: boolean = shownCall(['docker', 'run', ...args]).includes(image);
+    const reason = `sentinelsim does not simulate docker run ${isImage ? image : OMITTED}`;
     noteForeignContainer(options, host, reason);
     const isFault = /pumba|netshoot|chaos/.test(image);
     host.notFollowed(reason, isServer ? 'state' : isFault ? 'fault' : 'data');

@@ -1,5 +1,7 @@
 /** Simulates servers that run directly on the host: `systemctl`, `service` and `redis-server FILE`. */
+
 import { posix } from 'node:path';
+import { shownCall } from '../../shown/shownCall.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/hostCommand.ts';
 
@@ -23,7 +25,8 @@ function nodeOfUnit(host: DockerHost, unit: string, isStart: boolean): string | 
 export function systemctl(host: DockerHost, action: string, unit: string): CommandResult {
   const { runtime } = host;
   if (!/redis|valkey|sentinel/.test(unit)) {
-    if (!/^(?:daemon-reload|enable|disable)$/.test(action)) host.notSimulated(`systemctl ${action} ${unit}`);
+    if (!/^(?:daemon-reload|enable|disable)$/.test(action))
+      host.notSimulated(shownCall(['systemctl', action, unit].filter(Boolean)).join(' '));
     return successResult();
   }
   if (runtime.hasContainers)

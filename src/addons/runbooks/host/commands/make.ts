@@ -126,8 +126,7 @@ export async function make(call: CommandCall, host: DockerHost): Promise<Command
       const environment = {
         shell: async (command: string) => (await call.run(`{ ${command}\n} | cat`, undefined, cwd)).stdout,
         read: (path: string) => read(posix.resolve(cwd, path)),
-        onUnknownFunction: (each: string) =>
-          host.notFollowed(`make's function ${each} is not simulated`, 'detail', true),
+        onUnknownFunction: () => host.notFollowed('a function of make is not simulated', 'detail', true),
       };
       const defaults = {
         ...call.env,

@@ -12,7 +12,7 @@ export interface MakeEnvironment {
   /** Null if the file does not exist. */
   read(path: string): Promise<string | null>;
   /** Called for a function that is not simulated. It expands to nothing. */
-  onUnknownFunction(name: string): void;
+  onUnknownFunction(): void;
 }
 
 const MAX_DEPTH = 20;
@@ -121,7 +121,7 @@ export class Makefile {
       );
     if (name === 'wildcard') return (await this.#environment.read(first.trim())) === null ? '' : first;
     if (Object.hasOwn(TEXT_FUNCTIONS, name)) return TEXT_FUNCTIONS[name]!(args);
-    this.#environment.onUnknownFunction(name);
+    this.#environment.onUnknownFunction();
     return '';
   }
 

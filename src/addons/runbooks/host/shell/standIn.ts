@@ -1,3 +1,4 @@
+import { shownProgram } from '../../../../platforms/containers/shownProgram.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { reachOfProgram } from '../gaps.ts';
 import type { ShellCommand } from './hostCommand.ts';
@@ -9,6 +10,9 @@ const SOURCE_DOWNLOAD =
 export function standIn(host: DockerHost, program: string): ShellCommand {
   return host.withGapUse(({ args }) => {
     host.hasDownloadedSources ||= SOURCE_DOWNLOAD.test([program, ...args].join(' '));
-    return host.notSimulated(program, reachOfProgram(program));
+    return host.notSimulated(
+      shownProgram(program) ?? 'a program that the step calls',
+      reachOfProgram(program),
+    );
   });
 }

@@ -1,7 +1,9 @@
 /** `kubectl delete pod`, `rollout`, `drain` and `uncordon`, as timeline actions, and `kubectl wait`. */
+
 import type { Workload } from '../../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
+import { shownSubcommand } from '../../../shown/shownCall.ts';
 import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import {
   KubectlError,
@@ -66,7 +68,8 @@ function rolloutStatus(request: KubectlRequest, workload: Workload): string {
 
 export const rollout: KubectlSubcommand = (request) => {
   const [action = '', ...operands] = request.operands;
-  if (action !== 'restart' && action !== 'status') throw new Unsimulated(`kubectl rollout ${action}`);
+  if (action !== 'restart' && action !== 'status')
+    throw new Unsimulated(shownSubcommand('kubectl', 'rollout', action));
   const { runtime } = request.host;
   const workloads = selectWorkloads(request, parseReference(`rollout ${action}`, operands));
   const members = (workload: Workload) =>
@@ -113,7 +116,7 @@ export const wait: KubectlSubcommand = (request) => {
   const [, isReady, value = 'true'] =
     /^(?:condition=(ready|containersready)(?:=(\w+))?|delete)$/.exec(condition.toLowerCase()) ?? [];
   if (isReady === undefined && condition !== 'delete')
-    throw new Unsimulated(`kubectl wait --for=${condition}`);
+    throw new Unsimulated('this condition of kubectl wait');
   let pods: readonly LivePod[] = [];
   try {
     pods = targetPods(request, 'wait');

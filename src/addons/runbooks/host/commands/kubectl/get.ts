@@ -165,7 +165,7 @@ function formatRows(request: KubectlRequest, rows: readonly ResourceRow[], isOne
       return formatTable(request, rows.map(cellsOf));
     }
     default:
-      throw new Unsimulated(`kubectl get -o ${format}`);
+      throw new Unsimulated('this output format of kubectl get');
   }
 }
 

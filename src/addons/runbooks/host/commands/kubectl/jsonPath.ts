@@ -3,11 +3,11 @@ import { Unsimulated } from './request.ts';
 
 const STEP = /\.((?:\\.|[\w/-])+)|\[(\*|-?\d+|\?\(@(.+?)\s*==\s*["'](.*?)["']\))\]/y;
 
-const unknown = (path: string) => new Unsimulated(`the field ${path} in kubectl's output`);
+const unknown = (): Unsimulated => new Unsimulated("this field of kubectl's output");
 
 /** A field that the simulated object lacks may exist in a real one, so the call is skipped. */
-function fieldOf(value: unknown, name: string, path: string): unknown {
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) throw unknown(path);
+function fieldOf(value: unknown, name: string): unknown {
+  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) throw unknown();
   return (value as Record<string, unknown>)[name];
 }
 
@@ -17,12 +17,12 @@ export function evaluatePath(path: string, root: unknown): unknown[] {
   for (let at = 0; at < text.length; ) {
     STEP.lastIndex = at;
     const match = STEP.exec(text);
-    if (match === null) throw unknown(path);
+    if (match === null) throw unknown();
     const [whole, name, index, filter, wanted] = match;
     at += whole.length;
     values = values.flatMap((value) => {
-      if (name !== undefined) return [fieldOf(value, name.replaceAll('\\', ''), path)];
-      if (!Array.isArray(value)) throw unknown(path);
+      if (name !== undefined) return [fieldOf(value, name.replaceAll('\\', ''))];
+      if (!Array.isArray(value)) throw unknown();
       if (filter !== undefined)
         return value.filter((item) => String(evaluatePath(filter, item)[0]) === wanted);
       return index === '*' ? value : value.slice(Number(index)).slice(0, 1);

@@ -1,4 +1,5 @@
 /** Simulates `kubectl` on the pods of a deployment. What it cannot answer truthfully is skipped, with the reason. */
+import { shownSubcommand } from '../../../shown/shownCall.ts';
 import type { DockerHost } from '../../dockerHost.ts';
 import {
   type CommandCall,
@@ -38,7 +39,8 @@ export async function kubectl(call: CommandCall, host: DockerHost): Promise<Comm
   const { kubernetes } = host.runtime.deployment;
   const subcommand = SUBCOMMANDS.get(name);
   try {
-    if (kubernetes === undefined || subcommand === undefined) throw new Unsimulated(`kubectl ${name}`);
+    if (kubernetes === undefined || subcommand === undefined)
+      throw new Unsimulated(shownSubcommand('kubectl', name));
     // Outside `logs`, -f names a file.
     if (name !== 'logs' && optionOf(options, 'f', 'filename') !== undefined)
       throw new Unsimulated(`kubectl ${name} -f`);

@@ -35,7 +35,7 @@ export function parseReference(verb: string, operands: readonly string[]): Refer
   const [first = '', ...rest] = operands;
   const [word = ''] = first.split('/');
   const kind = (Object.keys(KINDS) as ResourceKind[]).find((each) => KINDS[each].test(word.toLowerCase()));
-  if (kind === undefined) throw new Unsimulated(`kubectl ${verb} ${word}`.trim());
+  if (kind === undefined) throw new Unsimulated(`kubectl ${verb} for this kind of object`);
   return {
     kind,
     names: first.includes('/') ? operands.map((each) => each.slice(each.indexOf('/') + 1)) : rest,
@@ -106,7 +106,7 @@ export function selectPods(request: KubectlRequest, names: readonly string[]): L
   if (selector === undefined) return livePods(request);
   const matches = ({ labels = {} }: Pod) => matchesLabels(selector, labels);
   if (!LIKE_REDIS.test(selector) && !request.kubernetes.workloads.some(({ pods }) => pods.some(matches))) {
-    throw new Unsimulated(`pods with the labels ${selector}`);
+    throw new Unsimulated('pods with these labels');
   }
   return livePods(request).filter(({ pod }) => matches(pod));
 }
