@@ -24,7 +24,6 @@ import { LAB } from './commands/lab/index.ts';
 import { RUN } from './commands/run/index.ts';
 import { SURVIVE } from './commands/survive/index.ts';
 import { TEST } from './commands/test/index.ts';
-import { onStoredScripts } from './domain/secrets/scriptNotice.ts';
 import { distFile } from './util/distFile.ts';
 import { allowInterruptions } from './util/interruptibly.ts';
 import { isInputError } from './util/parsing/diagnostic.ts';
@@ -65,7 +64,6 @@ export const parseArguments = (args: readonly string[]): CommandRequest | TextRe
 async function dispatch(args: readonly string[], host: ProcessHost): Promise<number> {
   const plain = plainOutput(host);
   onIgnoredFlags(createWarnOnce(plain));
-  onStoredScripts(createWarnOnce(plain));
   rememberTypedArgs(args);
   const parsed = parseArguments(args);
   if ('text' in parsed) {

@@ -16,7 +16,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
-import { secretsOf } from '../../src/domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../../src/domain/secrets/secretFields.ts';
 import { nowUs } from './clock.ts';
 import {
   filterSupportedLines,

@@ -1,5 +1,6 @@
 import { isClusterUrl } from '../input/snapshot/connectionOptions.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
+import { readText } from '../util/parsing/readFiles.ts';
 import { isStream } from '../util/parsing/streamPaths.ts';
 import type { Command, CommandRequest } from './command.ts';
 import { URL_OPTION_NAMES } from './options/urlOptions.ts';
@@ -32,6 +33,13 @@ function withExamplePaths(request: CommandRequest): CommandRequest {
   return { ...request, ...Object.fromEntries(inputs.map(([key, value]) => [key, resolved(value)])) };
 }
 
+/** Whether it is a scenario that was saved from standard input, which its replay reads again. */
+function refersToInput(target: string): boolean {
+  const opened = /\.ya?ml$/.test(target) ? readText(target) : null;
+  if (opened === null || 'error' in opened) return false;
+  return /^deployment:(?:\n .*)*? ["']?-["']?$/m.test(opened.text);
+}
+
 /** Makes every target readable as a file: a built-in example, a pipe, or the URL of a running cluster. */
 export async function resolveTargets(
   command: Command,
@@ -41,6 +49,7 @@ export async function resolveTargets(
   const request = withExamplePaths(parsed);
   const { target = '', targets = [target], file = [] } = request;
   const streams = (command.deploymentPaths?.(request) ?? [...targets, ...file]).filter(isStream);
+  if (targets.some(refersToInput)) streams.push('-');
   if (streams.length > 0) (await import('./streamTargets.ts')).readStreamTargets(command, request, streams);
   if (targets.some(isClusterUrl))
     return (await import('./takeSnapshot.ts')).withSnapshots(command, request, output);

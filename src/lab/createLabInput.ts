@@ -2,7 +2,6 @@
 
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { assertFitsInLab } from '../domain/scenario/scenarioLimits.ts';
-import { withoutSecrets } from '../domain/secrets/withoutSecrets.ts';
 import { pluralize } from '../util/text/format.ts';
 import type { SimulatedInput } from './labInput.ts';
 import { PARAMETERS } from './parameters.ts';
@@ -27,9 +26,8 @@ function toSentence(text: string): string {
 }
 
 /** A counterexample opens at its violation, which holds only for its own seed. */
-export function createLabInput(original: PreparedRun, requestedSeed?: number): SimulatedInput {
-  assertFitsInLab(original);
-  const prepared = withoutSecrets(original);
+export function createLabInput(prepared: PreparedRun, requestedSeed?: number): SimulatedInput {
+  assertFitsInLab(prepared);
   const { name, about, deployment, seed: ownSeed = 1, violationAtUs } = prepared.scenario;
   const seed = requestedSeed ?? ownSeed;
   const [master, ...otherMasters] = deployment.redis.filter(({ config }) => config.replicaof === null);

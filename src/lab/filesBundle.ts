@@ -1,35 +1,55 @@
 /** Reads dropped files and exports scenarios. The page loads this on demand, in `files.js`. */
 
+import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
-import { counterexampleText } from '../input/scenarioWriter/counterexampleFile.ts';
+import { counterexampleText, scenarioTextWithSecrets } from '../input/scenarioWriter/counterexampleFile.ts';
+import {
+  type CounterexampleOrigin,
+  savedRunCommand,
+  savedSourcesOf,
+} from '../input/scenarioWriter/savedSource.ts';
 import { prepare } from '../load/prepare.ts';
 import { sentinelsimCommand } from '../util/text/shellCommand.ts';
 import { createLabInput } from './createLabInput.ts';
+import { embedScenario, runResultJson } from './embeddedScenario.ts';
 import type { LabInput } from './labInput.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 import { mount } from './shims/fs.ts';
 import { missingScriptOf } from './shims/lazyBundle.ts';
 
-/** Matches the placeholders that `withoutSecrets` puts in place of passwords. */
-const SECRET_PLACEHOLDER = /\bsecret[-_]\d+\b/;
+interface ScenarioExport {
+  readonly withSecrets?: boolean;
+  /** Whether the reader has changed a node, which a file that refers to the deployment cannot say. */
+  readonly hasEditedNodes?: boolean;
+}
 
-/**
- * Formats the run as a self-contained scenario file: nodes with their configuration lines, faults and
- * clients.
- */
-export function scenarioText({ scenario, isDeployment }: PreparedRun, seed: number): string {
+const LOST_EDITS =
+  'Your edits of the nodes are missing, because this file refers to the deployment for its scripts.';
+
+/** Formats the run as a scenario file: nodes with their configuration lines, faults and clients. */
+export function scenarioText(
+  { scenario, isDeployment }: PreparedRun,
+  seed: number,
+  { withSecrets, hasEditedNodes }: ScenarioExport = {},
+): string {
   const { name, about } = scenario;
   const saved = isDeployment ? { ...scenario, failoverTest: true as const } : scenario;
-  const command = sentinelsimCommand('run', [`${name}.yaml`, '--seed', String(seed)]);
-  const text = (head: readonly string[]) =>
-    counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head, seed });
-  const plain = text([command]);
-  return SECRET_PLACEHOLDER.test(plain)
-    ? text([
-        command,
-        'Passwords are replaced by placeholders such as secret-1. One in a script can be missed.',
-      ])
-    : plain;
+  const file = `${name}.yaml`;
+  const metadata = { name, about, expect: [], seed };
+  if (withSecrets)
+    return scenarioTextWithSecrets(saved, {
+      ...metadata,
+      head: [sentinelsimCommand('run', [file, '--seed', String(seed)])],
+    });
+  const origin: CounterexampleOrigin = { kind: 'arbitrary' };
+  const losesEdits = hasEditedNodes && savedSourcesOf(saved, origin).length > 0;
+  const head = [savedRunCommand(file, seed, saved, origin), ...(losesEdits ? [LOST_EDITS] : [])];
+  return counterexampleText(saved, origin, '.', { ...metadata, head });
+}
+
+/** The run result, as `sentinelsim run --json` prints it. */
+export function runResultText(run: RunDocument, prepared: PreparedRun, withSecrets: boolean): string {
+  return runResultJson(run, embedScenario(prepared, withSecrets));
 }
 
 /** Chooses the path to load: the only file, else the common top folder, else the root. */

@@ -4,7 +4,6 @@
 
 import { isPodEvent } from '../../models/events.ts';
 import { stringifyWithMaps } from '../util/text/jsonWithMaps.ts';
-import { maskJson } from '../util/text/knownPasswords.ts';
 import type { InputListEntry, InputListKind, PageInput } from './labInput.ts';
 import { isLesson } from './labInput.ts';
 import { storedInputOf } from './storedInput.ts';
@@ -42,18 +41,14 @@ export function scriptsNeededBy(inputs: readonly PageInput[]): string[] {
 }
 
 /** Returns a script that passes one input to the page. */
-export function inputScript(original: PageInput): string {
-  const input = storedInputOf(original);
-  // The scenario has stand-ins already, and a mask would change the settings that came from a Secret.
-  const masked = maskJson(stringifyWithMaps({ ...input, prepared: undefined }));
-  const json =
-    'layout' in input ? masked : `${masked.slice(0, -1)},"prepared":${stringifyWithMaps(input.prepared)}}`;
+export function inputScript(input: PageInput): string {
+  const json = stringifyWithMaps(storedInputOf(input));
   return `sentinelsimLab.exhibit(${JSON.stringify(json)});\n`;
 }
 
 /** Returns a script that passes the list of lessons or runs to the page. */
 export function inputListScript(entries: readonly InputListEntry[], kind: InputListKind): string {
-  return `sentinelsimLab.list(${maskJson(JSON.stringify(entries))}, ${JSON.stringify(kind)});\n`;
+  return `sentinelsimLab.list(${JSON.stringify(entries)}, ${JSON.stringify(kind)});\n`;
 }
 
 /** Script texts by path. Each takes precedence over the built lab's file of that name. */

@@ -69,6 +69,8 @@ interface LabInputBase {
 
 /** A scenario that the page simulates. */
 export interface SimulatedInput extends LabInputBase {
+  /** Set in a page or link that was made with `--with-secrets`, which then says so. */
+  readonly withSecrets?: true;
   readonly prepared: PreparedRun;
 }
 

@@ -7,7 +7,6 @@ import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
-import { withoutSecrets } from '../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../util/parsing/examples.ts';
 import {
   addError,
@@ -201,7 +200,7 @@ export function loadLesson(
 ): SimulatedInput | LayoutInput {
   const lesson = parseLesson(requireText(file, 'a readable text file'), file, warnings);
   const { head, title, ask, answer } = lesson;
-  const prepared = withoutSecrets(prepare(targetFrom(dirname(file), childText(head, 'scenario')!)));
+  const prepared = prepare(targetFrom(dirname(file), childText(head, 'scenario')!));
   const goal = child(head, 'goal');
   const [chapter, order] = [childText(head, 'chapter'), childText(head, 'order')];
   const place = { ...(chapter && { chapter }), ...(order && { order: Number(order) }) };

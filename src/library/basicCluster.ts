@@ -17,7 +17,6 @@ import {
 import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
-import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
 import { copyState } from '../engine/copyState.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { memoizeText } from '../util/memoize.ts';
@@ -61,7 +60,6 @@ function draftOf(folder: string): DeploymentDraft {
 const readFiles = memoizeText((server): { readonly path: string; readonly deployment: Deployment } => {
   const path = resolveExample(`example:${NAME}`);
   const draft = draftWithServer(draftOf(path), [{ name: SERVER, value: server }]);
-  rememberDeployment(NAME, draft);
   addVersionNotes(draft);
   const deployment: Deployment = {
     name: NAME,

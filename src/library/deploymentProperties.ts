@@ -12,6 +12,7 @@ import { projectThresholdsOf } from '../experiment/requirements/requirements.ts'
 import { untestedLibrariesOf } from '../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
 import { failoversIn } from '../experiment/runner/singleFaults.ts';
+import { originOfRun } from '../input/scenarioWriter/savedSource.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
@@ -20,7 +21,7 @@ import type { Clauses } from '../util/text/clauses.ts';
 import { EVIDENCE, gatherEvidence } from '../verdict/evidence.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
 import { adviceOn, howToExercise } from '../verdict/search/checkAdvice.ts';
-import { expectationsOf, originOfTarget } from '../verdict/search/saveCounterexamples.ts';
+import { expectationsOf } from '../verdict/search/saveCounterexamples.ts';
 import { type Check, titleOf } from '../verdict/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../verdict/search/sharedRuns.ts';
 import type { SyncProperty } from './fastCheckTypes.ts';
@@ -89,7 +90,7 @@ function violationError({ run, check, verdict }: RunVerdict): Error {
 }
 
 const originOf = (target: PreparedRun) =>
-  isAsLoaded(target) ? originOfTarget(target) : clusterOriginOf(target);
+  isAsLoaded(target) ? originOfRun(target) : clusterOriginOf(target);
 
 /** A property cannot know how many runs will follow, so each of its runs fails if any run of `test` does. */
 function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {

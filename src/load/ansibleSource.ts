@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { secretsOf } from '../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../domain/secrets/secretFields.ts';
 import { findProject, type Project } from '../input/ansible/project.ts';
 import { refuse } from '../input/ansible/projectFiles.ts';
 import { readAnsible } from '../input/ansible/readAnsible.ts';

@@ -15,7 +15,7 @@ import {
   hasDerivedDuration,
 } from '../domain/scenario/timeSpans.ts';
 import { maskWords, possiblePasswordsIn } from '../domain/secrets/malformedText.ts';
-import { secretsOf } from '../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../domain/secrets/secretFields.ts';
 import { clientBesideMaster, failoverTestScenario } from '../simulation/run/failoverTest.ts';
 import { type Diagnostic, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../util/parsing/problems.ts';

@@ -2,28 +2,14 @@
 import { SERVER } from '../domain/deployment/changes/serverChange.ts';
 import { type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
 import { createReadCache } from '../util/readCache.ts';
-import {
-  type KnownSecrets,
-  knownSecrets,
-  rememberSecrets,
-  withIsolatedSecrets,
-} from '../util/text/knownPasswords.ts';
 
 type Loader<Result> = (path: string, options: LoadOptions) => Result;
 
 /** `load` gets no fault, and no change but that of the server's version, which decides how files are read. */
 export function cachedLoad<Result>(load: Loader<Result>): Loader<Result> {
-  const cache = createReadCache<{ readonly result: Result; readonly secrets: KnownSecrets }>();
+  const cache = createReadCache<Result>();
   return (path, { change = [], fault: _, ...others }) => {
     const options = { ...onlyLoadOptions(others), change: change.filter(({ name }) => name === SERVER) };
-    // A load masks the secrets that are already known, and finds further ones.
-    return withIsolatedSecrets(() => {
-      const { result, secrets } = cache([path, options, knownSecrets()], () => ({
-        result: load(path, options),
-        secrets: knownSecrets(),
-      }));
-      rememberSecrets(secrets);
-      return result;
-    });
+    return cache([path, options], () => load(path, options));
   };
 }

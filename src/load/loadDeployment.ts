@@ -1,6 +1,9 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { omittedArgs, storedOptions } from '../domain/secrets/storedOptions.ts';
 import { applicationLoginsOf } from '../lint/applicationWirings.ts';
+import { examplesFolder } from '../util/examplesFolder.ts';
+import { isWithin } from '../util/paths.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
@@ -9,7 +12,7 @@ import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { directivePositionsOf, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../domain/deployment/hostGroups.ts';
-import { type LoadOptions, loadOptionsToArgs } from '../domain/deployment/loadOptions.ts';
+import { type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
 import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
 import { withNodesDown } from '../domain/deployment/validation/blockedStarts.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
@@ -20,9 +23,6 @@ import { type LiveSnapshot, LOGIN_ADVICE, LOGIN_ITEM, refusedLogin } from '../do
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../domain/scenario/workloadSettings.ts';
-import { rememberOptionValues } from '../domain/secrets/optionValues.ts';
-import { withValuesToMask } from '../domain/secrets/ownSecrets.ts';
-import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
 import { copyState } from '../engine/copyState.ts';
 import type { ComposeDeployment } from '../input/compose/readNodes.ts';
 import { scriptedContainersOf } from '../input/compose/scriptedContainers.ts';
@@ -40,7 +40,6 @@ import {
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { isRefutable, rejectUnknownRoles } from '../lint/unknownRoles.ts';
-import { rememberLaterPasswords } from '../platforms/runtime/laterPasswords.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
 import type { Problems } from '../util/parsing/problems.ts';
 import {
@@ -52,7 +51,6 @@ import {
 } from '../util/parsing/problems.ts';
 import { child } from '../util/parsing/yamlTree.ts';
 import { capitalizeAdvice } from '../util/text/format.ts';
-import { rememberPasswordsIn, withIsolatedSecrets } from '../util/text/knownPasswords.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { cachedLoad } from './loadCache.ts';
@@ -79,8 +77,6 @@ export function readDeploymentSource(
   const { set: settings = [] } = options;
   const set = settings.filter((each) => !isAllowSetting(each));
   const source = readTarget(path, { ...options, set }, collectsAllErrors);
-  rememberDeployment(source.name, source.draft);
-  rememberOptionValues(set);
   reportUnknownStarts(source);
   reportOutsideSetup(path, source);
   reportPossibleAddress(source);
@@ -137,18 +133,12 @@ export interface LocatedDeployment {
   readonly options: LoadOptions;
 }
 
-/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
-export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
-  return withIsolatedSecrets(() => readLocatedDeployment(path, options));
-}
-
 /** The deployment as its files have it, with the path and the options that a search has chosen. */
 const readUnchanged = cachedLoad((path, options): LocatedDeployment => {
   const source = readDeploymentSource(path, options);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
   const profile = source.compose?.chosenProfiles;
   const deployment = deploymentFrom(source, options);
-  rememberLaterPasswords(deployment);
   return {
     deployment,
     path: foundPath,
@@ -156,12 +146,26 @@ const readUnchanged = cachedLoad((path, options): LocatedDeployment => {
   };
 });
 
-function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeployment {
-  for (const argument of loadOptionsToArgs(options)) rememberPasswordsIn(argument);
+/** Marks the scripts of a built-in example, unless an option has brought text of the user into the deployment. */
+function withShippedScripts(deployment: Deployment): Deployment {
+  const { containerSetup, source } = deployment;
+  const { path, reading } = source!;
+  if (containerSetup === undefined || omittedArgs(storedOptions(reading, deployment)).length > 0)
+    return deployment;
+  const isShipped = [path, ...(reading.file ?? [])].every((each) => isWithin(each, examplesFolder()));
+  return isShipped ? { ...deployment, containerSetup: { ...containerSetup, isShipped } } : deployment;
+}
+
+/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
+export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
   // A program may modify what it gets.
   const found = copyState(readUnchanged(path, options));
+  const source = {
+    path: found.path,
+    reading: onlyLoadOptions({ ...options, ...found.options, change: [], fault: [] }),
+  };
   return {
-    deployment: withValuesToMask(withAllowComments(applyChanges(found.deployment, options))),
+    deployment: withShippedScripts(withAllowComments(applyChanges({ ...found.deployment, source }, options))),
     path: found.path,
     options: { ...options, ...found.options },
   };

@@ -3,15 +3,17 @@
  * has its position in the file.
  */
 
-import { basename, dirname } from 'node:path';
+import { basename } from 'node:path';
 import { withKubernetesTiming } from '../domain/deployment/changes/kubernetesTiming.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../domain/scenario/defaults.ts';
+import { withNodesOf } from '../domain/scenario/mergeVersions.ts';
 import { readDurationUs, readNetwork } from '../domain/scenario/networkConditions.ts';
 import type { NextVersion } from '../domain/scenario/nextVersion.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { readClientNames, readClients } from '../domain/scenario/readClients.ts';
 import { readExpectations } from '../domain/scenario/readExpectations.ts';
 import { rolloutObstacleOf } from '../domain/scenario/rolloutObstacle.ts';
@@ -24,15 +26,14 @@ import { readTimeline } from '../domain/scenario/timelineSyntax.ts';
 import { asDerived, defaultDurationUs, type RunLength, runLengthOf } from '../domain/scenario/timeSpans.ts';
 import { warnOfRatesIn } from '../domain/scenario/unitWarnings.ts';
 import { overriddenWorkload, readWorkload } from '../domain/scenario/workloadSettings.ts';
-import { scenarioWithValuesToMask } from '../domain/secrets/ownSecrets.ts';
 import { passwordReferences } from '../domain/secrets/passwordReferences.ts';
-import { replaceSecrets, secretsOf } from '../domain/secrets/withoutSecrets.ts';
+import { replaceSecrets } from '../domain/secrets/secretFields.ts';
 import { areHelmValues } from '../input/helm/valuesFiles.ts';
 import { findManifests } from '../input/kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from '../input/topology/defaultCredentials.ts';
 import { normalizeText } from '../util/parsing/decodeText.ts';
 import { InputError, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
-import { resolveExample, targetFrom } from '../util/parsing/examples.ts';
+import { resolveExample } from '../util/parsing/examples.ts';
 import { addError, hasErrors, type Problems, throwIfErrors, toInputError } from '../util/parsing/problems.ts';
 import { pathKind, requireText } from '../util/parsing/readFiles.ts';
 import { validateYaml } from '../util/parsing/validateYaml.ts';
@@ -47,11 +48,11 @@ import {
   type YamlNode,
 } from '../util/parsing/yamlTree.ts';
 import { parseDurationRange } from '../util/text/durations.ts';
-import { rememberPasswords, withIsolatedSecrets } from '../util/text/knownPasswords.ts';
 import { cachedLoad } from './loadCache.ts';
-import { type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
+import { type LocatedDeployment, locateDeployment } from './loadDeployment.ts';
 import { isDeployment } from './readTarget.ts';
 import { readTopology } from './readTopology.ts';
+import { loadReferencedDeployment, withTopologyAsSource } from './referencedDeployment.ts';
 import { readRendered } from './renderedTargets.ts';
 import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
 
@@ -59,50 +60,12 @@ function stem(file: string): string {
   return basename(file).replace(/\.[^.]*$/, '') || 'scenario';
 }
 
-/** Reads the load options under `deployment:`. File paths are resolved relative to `from`. */
-export function readLoadOptions(node: YamlNode, from: string): LoadOptions {
-  const texts = (key: string) =>
-    entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
-  return {
-    file: itemsOf(child(node, 'file')).map((item) => targetFrom(from, String(toPlain(item)), item.at)),
-    profile: itemsOf(child(node, 'profile')).map((item) => String(toPlain(item))),
-    isStored: true,
-    set: texts('set').map(([key, value]) => ({ key, value })),
-    hosts: new Map(texts('hosts')),
-    change: texts('change').map(([name, value]) => ({ name, value })),
-  };
-}
-
-/**
- * Loads the deployment that a scenario refers to. On failure, adds its errors to `problems` and returns null.
- */
-function loadReferencedDeployment(node: YamlNode, file: string, problems: Problems): Deployment | null {
-  const from = dirname(file);
-  const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
-  const full = targetFrom(from, path, (child(node, 'path') ?? node).at);
-  if (pathKind(full) === 'missing') {
-    addError(
-      problems,
-      child(node, 'path')?.at ?? node.at,
-      `cannot read the deployment: No such file or directory`,
-      {
-        found: path,
-        expected:
-          'the path of a Compose file or folder, relative to this file, or an example such as example:basic',
-      },
-    );
-    return null;
-  }
-  try {
-    return loadDeployment(full, { ...readLoadOptions(node, from), sentinelsOptional: true });
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    problems.push(...error.diagnostics);
-    return null;
-  }
-}
-
-function readDeployment(root: YamlNode, name: string, problems: Problems): Deployment | null {
+function readDeployment(
+  root: YamlNode,
+  name: string,
+  given: LoadOptions,
+  problems: Problems,
+): Deployment | null {
   const deployment = child(root, 'deployment');
   const topology = child(root, 'topology');
   if (deployment !== undefined && topology !== undefined) {
@@ -111,26 +74,47 @@ function readDeployment(root: YamlNode, name: string, problems: Problems): Deplo
     });
     return null;
   }
-  if (topology !== undefined) return readTopology(topology, name, problems);
-  if (deployment !== undefined) return loadReferencedDeployment(deployment, root.at.file, problems);
+  if (topology !== undefined)
+    return withTopologyAsSource(readTopology(topology, name, problems), root.at.file);
+  if (deployment !== undefined) return loadReferencedDeployment(deployment, given, problems);
   addError(problems, root.at, 'the scenario has no deployment and no topology', {
     expected: 'deployment: <path>, or topology: with redis and sentinels',
   });
   return null;
 }
 
-function readNextVersion(root: YamlNode, old: Deployment, problems: Problems): Pick<Scenario, 'next'> {
-  const node = child(root, 'nextTopology');
-  const deployment = node && readTopology(node, old.name, problems);
-  if (!deployment) return {};
+function readNextDeployment(
+  root: YamlNode,
+  name: string,
+  given: LoadOptions,
+  problems: Problems,
+): Deployment | null {
+  const [topology, deployment] = [child(root, 'nextTopology'), child(root, 'nextDeployment')];
+  if (topology !== undefined) return readTopology(topology, name, problems);
+  return deployment === undefined ? null : loadReferencedDeployment(deployment, given, problems);
+}
+
+/** Both versions get the nodes that only the other one has. */
+function readVersions(
+  root: YamlNode,
+  current: Deployment,
+  given: LoadOptions,
+  problems: Problems,
+): Pick<Scenario, 'deployment' | 'next'> {
+  const next = readNextDeployment(root, current.name, given, problems);
+  if (next === null) return { deployment: current };
+  const key = child(root, 'nextTopology') ? 'nextTopology' : 'nextDeployment';
+  const [old, deployment] =
+    key === 'nextTopology' ? [current, next] : [withNodesOf(current, next), withNodesOf(next, current)];
   const obstacle = rolloutObstacleOf(old, deployment);
   if (obstacle !== null)
-    addError(problems, node.at, `nextTopology cannot be deployed, because ${obstacle.text}`, {
+    addError(problems, child(root, key)!.at, `${key} cannot be deployed, because ${obstacle.text}`, {
       expected:
         'the same nodes, ports and networks as in the deployment; replacements says which nodes are added or removed',
     });
   const replacements = child(root, 'replacements');
   return {
+    deployment: old,
     next: {
       deployment,
       replacements: replacements ? (toPlain(replacements) as NextVersion['replacements']) : {},
@@ -191,7 +175,13 @@ function withChanges(
   return withHostNamesFreeFor(setsHosts ? clients : [], applyChanges(deployment, options));
 }
 
-function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
+function readSections(
+  root: YamlNode,
+  name: string,
+  versions: Pick<Scenario, 'deployment' | 'next'>,
+  problems: Problems,
+): Scenario {
+  const { deployment } = versions;
   const clients = readClientNames(child(root, 'clients'), { deployment, problems });
   const names: ScenarioNames = { deployment, clients, problems };
   const isInline = child(root, 'topology') !== undefined;
@@ -200,8 +190,7 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
   const written: Scenario = {
     name,
     about: childText(root, 'about') ?? '',
-    deployment,
-    ...readNextVersion(root, deployment, problems),
+    ...versions,
     ...(childText(root, 'failoverTest') === 'true' ? { failoverTest: true as const } : {}),
     network: readNetwork(child(root, 'network'), names),
     dataset: readDataset(root),
@@ -243,12 +232,9 @@ function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
   throw toInputError(problems);
 }
 
-/** Replaces references such as `password-of-redis-1`, and tells the escapers the scenario's passwords. */
+/** Replaces references such as `password-of-redis-1`. */
 function withResolvedPasswords(scenario: Scenario): Scenario {
   const { deployment, clients, timeline } = scenario;
-  const secrets = secretsOf({ clients, timeline }, deployment);
-  if (secrets.length === 0) return scenario;
-  rememberPasswords(secrets);
   return {
     ...scenario,
     ...replaceSecrets({ clients, timeline }, passwordReferences(deployment), deployment),
@@ -270,11 +256,12 @@ function readScenario(
   file: string,
   problems: Problems,
   options: LoadOptions = {},
+  given = options,
 ): Scenario {
   const root = mappingOf(document, problems);
   const name = childText(root, 'name') ?? stem(file);
   const valid = validSections(root, problems);
-  const loaded = valid === null ? null : readDeployment(valid, name, problems);
+  const loaded = valid === null ? null : readDeployment(valid, name, given, problems);
   const written = loaded && withKubernetesTiming(loaded, child(valid!, 'kubernetes'), problems);
   // Without a deployment every target would be unknown, so report only the errors found so far.
   if (written === null) throw toInputError(problems);
@@ -283,7 +270,8 @@ function readScenario(
     ? written
     : withChanges(withOwnWorkload(written, valid!, problems), valid!, options);
   const known = problems.length;
-  const scenario = withResolvedPasswords(readSections(valid!, name, deployment, problems));
+  const versions = readVersions(valid!, deployment, given, problems);
+  const scenario = withResolvedPasswords(readSections(valid!, name, versions, problems));
   throwIfErrors(problems);
   reportExceededLimit(scenario, valid!, problems);
   throwIfErrors(problems);
@@ -291,17 +279,15 @@ function readScenario(
   warnOfRatesIn(root, notes);
   return notes.length === 0
     ? scenario
-    : { ...scenario, deployment: { ...deployment, notes: [...notes, ...deployment.notes] } };
+    : { ...scenario, deployment: { ...versions.deployment, notes: [...notes, ...deployment.notes] } };
 }
 
 /** Parses a scenario from text. `file` is its path, used in messages and to resolve relative paths. */
 export function parseScenario(text: string, file: string): Scenario {
-  return withIsolatedSecrets(() => {
-    const problems: Problems = [];
-    const root = readYaml(normalizeText(text), file, problems);
-    throwIfErrors(problems);
-    return scenarioWithValuesToMask(readScenario(root!, file, problems));
-  });
+  const problems: Problems = [];
+  const root = readYaml(normalizeText(text), file, problems);
+  throwIfErrors(problems);
+  return readScenario(root!, file, problems);
 }
 
 /**
@@ -311,6 +297,14 @@ export function parseScenario(text: string, file: string): Scenario {
 export function loadScenario(path: string): Scenario {
   const file = resolveExample(path);
   return parseScenario(requireText(file), file);
+}
+
+/** Loads a scenario that a command has just saved. `given` has the options whose values that file leaves out. */
+export function prepareSavedRun(file: string, given: LoadOptions = {}): PreparedRun {
+  const problems: Problems = [];
+  const root = readYaml(requireText(file), file, problems);
+  throwIfErrors(problems);
+  return { scenario: readScenario(root!, file, problems, {}, given), isDeployment: false, path: file };
 }
 
 /**

@@ -1,13 +1,12 @@
 /** Turns a path into a scenario that is ready to simulate. */
 
-import { type LoadOptions, loadOptionsToArgs, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
+import { isEqual } from 'es-toolkit';
+import { type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
-import { scenarioWithValuesToMask } from '../domain/secrets/ownSecrets.ts';
-import { readAllowSettings } from '../lint/readAllowed.ts';
+import { isAllowSetting, readAllowSettings } from '../lint/readAllowed.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { resolveExample } from '../util/parsing/examples.ts';
-import { rememberPasswordsIn, withIsolatedSecrets } from '../util/text/knownPasswords.ts';
 import { withFaultOptions } from './faultOptions.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { loadScenarioOrDeployment } from './loadScenario.ts';
@@ -15,13 +14,20 @@ import { loadScenarioOrDeployment } from './loadScenario.ts';
 /** A scenario defines its own deployment, so the options that select files do not reach it. */
 function withLoadOptions(scenario: Scenario, path: string, options: LoadOptions): Scenario {
   const { deployment } = scenario;
-  const warnings = reportIgnoredOptions(options, 'a scenario', path);
+  const { source } = deployment;
+  const { set: own = [] } = source?.reading ?? {};
+  // A saved scenario takes the values that it has left out.
+  const set = (options.set ?? []).filter((each) => !own.some((other) => isEqual(each, other)));
+  const warnings = reportIgnoredOptions({ ...options, set }, 'a scenario', path);
   const allow = [...(deployment.allow ?? []), ...readAllowSettings(options.set ?? []).map(({ id }) => id)];
   return {
     ...scenario,
     deployment: {
       ...deployment,
       ...(allow.length > 0 && { allow }),
+      ...(source && {
+        source: { ...source, reading: { ...source.reading, set: [...own, ...set.filter(isAllowSetting)] } },
+      }),
       notes: [...warnings, ...deployment.notes],
     },
   };
@@ -33,12 +39,7 @@ function withLoadOptions(scenario: Scenario, path: string, options: LoadOptions)
  * @throws InputError if the input is invalid.
  */
 export function prepare(target: string, options: LoadOptions = {}): PreparedRun {
-  return withIsolatedSecrets(() => {
-    const reading = onlyLoadOptions(options);
-    for (const argument of loadOptionsToArgs(reading)) rememberPasswordsIn(argument);
-    const prepared = load(resolveExample(target), reading);
-    return asLoaded({ ...prepared, scenario: scenarioWithValuesToMask(prepared.scenario) });
-  });
+  return asLoaded(load(resolveExample(target), onlyLoadOptions(options)));
 }
 
 function load(path: string, options: LoadOptions): PreparedRun {

@@ -22,7 +22,6 @@ import { checkFixedAddresses } from '../domain/deployment/validation/fixedAddres
 import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
 import { readFrontends } from '../domain/haproxy/readFrontends.ts';
 import { splitAddress, splitCfgLines } from '../domain/haproxy/sections.ts';
-import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';
 import { findNode } from '../input/haproxy/readProxies.ts';
 import { type ContainerSettings, readContainers } from '../input/topology/topologyContainers.ts';
 import { readTopologyScripts } from '../input/topology/topologyScripts.ts';
@@ -94,7 +93,6 @@ function legacyTlsOf([first]: readonly RedisDraft[]): TlsSettings | undefined {
 /** Reads the nodes and their placement. An explicitly empty `sentinels` declares a deployment without Sentinels. */
 export function readTopologyDraft(
   node: YamlNode,
-  name: string,
   problems: Problems,
   needsSentinels = child(node, 'sentinels') === undefined,
 ): { readonly draft: DeploymentDraft; readonly boxes: Deployment['boxes'] } {
@@ -125,7 +123,6 @@ export function readTopologyDraft(
     problems,
   };
   const { boxes, ...siteFields } = readPlacement(node, names, unchecked);
-  rememberDeployment(name, unchecked);
   reportUncertainStarts(unchecked, child(node, 'containers') !== undefined);
   const draft = checkStructure({ ...unchecked, ...siteFields }, sentinelsRead, needsSentinels);
   return { draft, boxes };
@@ -173,7 +170,7 @@ function readTopologyProxies(
 
 /** Reads and validates the topology. */
 export function readTopology(node: YamlNode, name: string, problems: Problems): Deployment {
-  const { draft, boxes } = readTopologyDraft(node, name, problems);
+  const { draft, boxes } = readTopologyDraft(node, problems);
   const { sentinels, aliases, addresses, wiring } = draft;
   if (!hasErrors(problems)) {
     checkFixedAddresses(draft);

@@ -1,5 +1,6 @@
 /** Finds the deployment of a scenario file without loading the rest, for `check`. */
-import { basename, dirname } from 'node:path';
+
+import { dirname } from 'node:path';
 import type { Change } from '../domain/deployment/changes/changes.ts';
 import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
@@ -14,11 +15,13 @@ import { targetFrom } from '../util/parsing/examples.ts';
 import { type Problems, throwIfErrors } from '../util/parsing/problems.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { validateYaml } from '../util/parsing/validateYaml.ts';
-import { child, childText, readYaml, type YamlNode } from '../util/parsing/yamlTree.ts';
+import { child, childText, entriesOf, readYaml, toPlain, type YamlNode } from '../util/parsing/yamlTree.ts';
+import { OMITTED } from '../util/text/shownWords.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
-import { readDataset, readLoadOptions } from './loadScenario.ts';
+import { readDataset } from './loadScenario.ts';
 import { isDeployment } from './readTarget.ts';
 import { readTopologyDraft } from './readTopology.ts';
+import { readLoadOptions } from './referencedDeployment.ts';
 
 type ScenarioSource = { readonly options: LoadOptions; readonly root: YamlNode } & (
   | { readonly draft: DeploymentDraft; readonly boxes: Deployment['boxes'] }
@@ -62,13 +65,20 @@ function workloadChangesOf(root: YamlNode): Change[] {
 export function readScenarioSource(path: string, options: LoadOptions): ScenarioSource | null {
   const root = readScenarioRoot(path);
   if (root === null) return null;
-  reportIgnoredOptions(options, 'a scenario', path);
+  const asked = entriesOf(child(child(root, 'deployment'), 'set')).flatMap(([key, { value }]) =>
+    toPlain(value) === OMITTED ? key : [],
+  );
+  reportIgnoredOptions(
+    { ...options, set: (options.set ?? []).filter(({ key }) => !asked.includes(key)) },
+    'a scenario',
+    path,
+  );
   const { set = [] } = options;
   const change = [...workloadChangesOf(root), ...(options.change ?? [])];
   const topology = child(root, 'topology');
   if (topology === undefined) {
     const node = child(root, 'deployment')!;
-    const own = readLoadOptions(node, dirname(path));
+    const own = readLoadOptions(node, dirname(path), options);
     return {
       root,
       path: targetFrom(
@@ -84,7 +94,7 @@ export function readScenarioSource(path: string, options: LoadOptions): Scenario
     };
   }
   const problems: Problems = [];
-  const { draft, boxes } = readTopologyDraft(topology, basename(path), problems, true);
+  const { draft, boxes } = readTopologyDraft(topology, problems, true);
   const scripts = readTopologyScripts(topology, problems);
   throwIfErrors(problems.filter(({ rule }) => rule === undefined));
   const allowed = [...(draft.allowed ?? []), ...readAllowSettings(set)];

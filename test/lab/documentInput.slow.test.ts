@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { embeddedScenarioJson, runResultJson } from '../../src/lab/embeddedScenario.ts';
+import { embedScenario, runResultJson } from '../../src/lab/embeddedScenario.ts';
 import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
 import { initialTimeOf, recordedRunView } from '../../src/lab/runView.ts';
 import { decodeShareLink, encodeShareLink } from '../../src/lab/shareLink.ts';
@@ -17,17 +17,17 @@ function writeRunFile(text: string): string {
 
 test('a run result embeds its scenario without passwords, and reruns to identical bytes', () => {
   const prepared = prepare('examples/redis-ha');
-  const text = runResultJson(simulate(prepared, 3).document, embeddedScenarioJson(prepared));
+  const text = runResultJson(simulate(prepared, 3).document, embedScenario(prepared));
   expect(text).not.toContain(prepared.scenario.deployment.redis[0].config.requirepass);
   const input = loadDocumentInput(writeRunFile(text), null);
   expect(input.seed).toBe(3);
   const embedded = input.prepared!;
-  expect(runResultJson(simulate(embedded, 3).document, embeddedScenarioJson(embedded))).toBe(text);
+  expect(runResultJson(simulate(embedded, 3).document, embedScenario(embedded))).toBe(text);
 });
 
 test('a run result from another version is shown as recorded, not simulated again', () => {
   const prepared = prepare('examples/redis-ha');
-  const text = runResultJson(simulate(prepared, 1).document, embeddedScenarioJson(prepared));
+  const text = runResultJson(simulate(prepared, 1).document, embedScenario(prepared));
   const old = text.replace(/"source":"sentinelsim [^"]+"/, '"source":"sentinelsim 0.0.1"');
   expect(loadDocumentInput(writeRunFile(old), null).prepared).toBeNull();
 });

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { createLabInput } from '../../src/lab/createLabInput.ts';
-import { embeddedScenarioJson, runResultJson } from '../../src/lab/embeddedScenario.ts';
+import { embedScenario, runResultJson } from '../../src/lab/embeddedScenario.ts';
 import { inputScriptsOf } from '../../src/lab/inputScripts.ts';
 import { embedLab, runLink } from '../../src/lab/report/embeddedLab.ts';
 import { exportLab } from '../../src/lab/report/exportLab.ts';
@@ -143,9 +143,7 @@ timeline:
     const page = await open();
     const downloaded = await download(page, 'Download run result');
     const prepared = prepare('examples/redis-ha');
-    expect(downloaded).toBe(
-      `${runResultJson(simulate(prepared, 1).document, embeddedScenarioJson(prepared))}\n`,
-    );
+    expect(downloaded).toBe(`${runResultJson(simulate(prepared, 1).document, embedScenario(prepared))}\n`);
   });
 
   test('buttons, scrubbing and keys move through the narration in both directions', async () => {

@@ -5,11 +5,8 @@ import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { withoutSecrets } from '../../src/domain/secrets/withoutSecrets.ts';
-import {
-  type CounterexampleOrigin,
-  counterexampleText,
-  slug,
-} from '../../src/input/scenarioWriter/counterexampleFile.ts';
+import { counterexampleText, slug } from '../../src/input/scenarioWriter/counterexampleFile.ts';
+import type { CounterexampleOrigin } from '../../src/input/scenarioWriter/savedSource.ts';
 import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { shortClusterOf } from '../support/shortRuns.ts';

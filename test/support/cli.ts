@@ -4,7 +4,6 @@ import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { rememberTypedArgs } from '../../src/cli/typedOptions.ts';
-import { onStoredScripts } from '../../src/domain/secrets/scriptNotice.ts';
 import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
@@ -33,7 +32,6 @@ export function withHost<Status>(
     } finally {
       process.chdir(originalFolder);
       onIgnoredFlags(null);
-      onStoredScripts(null);
       rememberTypedArgs([]);
       forgetPasswords();
     }

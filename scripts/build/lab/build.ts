@@ -42,6 +42,7 @@ export const nodeShims: Plugin = {
     onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
     onResolve({ filter: /\/examplesFolder\.ts$/ }, () => shim('examplesFolder'));
     onResolve({ filter: /\/renderedTargets\.ts$/ }, () => shim('renderedTargets'));
+    onResolve({ filter: /\/committedFiles\.ts$/ }, () => shim('committedFiles'));
     onResolve({ filter: /\/readCache\.ts$/ }, () => shim('readCache'));
     onResolve({ filter: /\/loadShell\.ts$/ }, () => shim('loadShell'));
     onResolve({ filter: /\/heapGuard\.ts$/ }, () => shim('heapGuard'));

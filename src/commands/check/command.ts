@@ -202,7 +202,7 @@ export async function checkCommand(
     print(result, request, output);
     if (request.save !== undefined) {
       const { saveFindingScenarios } = await import('./saveFindingScenarios.ts');
-      for (const command of saveFindingScenarios(result.found.findings, request.save))
+      for (const command of saveFindingScenarios(result.found.findings, result.context, request.save))
         printToStderr(output, command);
     }
     const isFixed =

@@ -21,6 +21,7 @@ import {
   parseTimeLimitMs,
 } from '../../cli/options/integerOptions.ts';
 import { addQuestionOptions } from '../../cli/options/questionOptions.ts';
+import { type WithSecretsOption, withSecretsOption } from '../../cli/options/withSecretsOption.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
@@ -29,7 +30,12 @@ import type { Shard } from './yearly/shards.ts';
 
 export const DEFAULT_OUT = 'found';
 
-export interface ExploreRequest extends FailOnOption, LoadOptions, ClientOption, VerboseOption {
+export interface ExploreRequest
+  extends FailOnOption,
+    LoadOptions,
+    ClientOption,
+    VerboseOption,
+    WithSecretsOption {
   readonly command: 'explore';
   /** Deployments, or one study file. */
   readonly targets: readonly string[];
@@ -158,6 +164,7 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--workers <n>', 'number of processes (default: one per core)', parseWorkers)
     .option('--on <address>', 'run on the workers of this queue, such as redis://host', parseQueueOption)
+    .addOption(withSecretsOption('the jobs of --on and the runs of --html'))
     .addOption(
       new Option('--shard <part>', 'run one part of the study, such as 2/8; --from merges the parts')
         .argParser(parseShard)

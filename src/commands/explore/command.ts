@@ -20,6 +20,7 @@ import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
@@ -35,6 +36,7 @@ import { exploreFaults } from './faults/command.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { findGoalSettings, goalTargetOf } from './goal/command.ts';
 import { yearRequestOf } from './goal/goalYear.ts';
+import { assertRunsWithoutFiles } from './jobs/storedJobs.ts';
 import { type ExploreResult, reportExplore } from './report/reportExplore.ts';
 import { shardCommand } from './shard/command.ts';
 import { CLIENT, parseDimension } from './shared/dimensions.ts';
@@ -160,6 +162,9 @@ async function runStudy(
   output: Output,
   stop: AbortSignal,
 ): Promise<Answer> {
+  const { on, withSecrets } = request;
+  if (on !== undefined && withSecrets) printToStderr(output, `Each job on the queue: ${SECRETS_NOTICE}`);
+  else if (on !== undefined) assertRunsWithoutFiles(study.variants.map(({ scenario }) => scenario));
   const executor = await openExecutor(study, request, 'results.jsonl', worker, createWarnOnce(output), stop);
   const progress = startProgress(output, maxRunsOf(study), study.timeMs, 'up to ');
   const table = startProgressTable(output, progress);
@@ -167,6 +172,7 @@ async function runStudy(
   try {
     for await (const answer of explore(study, {
       player: executor,
+      withSecrets,
       workers: request.workers,
       stop,
       progress: progress.update,

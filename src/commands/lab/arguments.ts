@@ -6,10 +6,11 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addDeploymentOptions, withTarget } from '../../cli/options/deploymentOptions.ts';
 import { integerParser, MAX_PORT, MAX_SEED } from '../../cli/options/integerOptions.ts';
 import { addFaultOption } from '../../cli/options/questionOptions.ts';
+import { type WithSecretsOption, withSecretsOption } from '../../cli/options/withSecretsOption.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { parseTimeMs } from '../../lab/parseTime.ts';
 
-export interface LabRequest extends LoadOptions {
+export interface LabRequest extends LoadOptions, WithSecretsOption {
   readonly command: 'lab';
   /**
    * The path of a scenario, a deployment, a run result or a lesson (a Markdown file with a question about a
@@ -36,7 +37,7 @@ Examples:
 
 sentinelsim run --help lists the built-in targets, the settings and the faults.
 Without --export, the lab is served on 127.0.0.1 until you press Ctrl-C.
-Passwords are replaced by placeholders.`;
+An exported page has no passwords and none of your scripts, unless you add --with-secrets.`;
 
 function parseAtOption(text: string): number {
   const ms = parseTimeMs(text);
@@ -73,6 +74,7 @@ export function registerLab(program: Command, accept: (request: LabRequest) => v
         .argParser(parseExportOption)
         .conflicts('port'),
     )
+    .addOption(withSecretsOption('the exported page'))
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<LabRequest, 'command' | 'target'>) => {
       const hasTarget = target !== undefined || options.file !== undefined;

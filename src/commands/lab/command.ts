@@ -1,5 +1,6 @@
 /** `sentinelsim lab`: loads the target, then serves or exports the lab page for it. */
 
+import { differenceWith, isEqual } from 'es-toolkit';
 import type { CommandHost } from '../../cli/command.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import {
@@ -10,8 +11,8 @@ import {
   printToStderr,
 } from '../../cli/printing.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
-import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { lessonFilesIn, loadCourse } from '../../lab/course.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { PageInput } from '../../lab/labInput.ts';
@@ -20,6 +21,7 @@ import { exportLab } from '../../lab/report/exportLab.ts';
 import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
 import { serveLab } from '../../lab/report/serveLab.ts';
 import { isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
+import { inputWithSecrets, sharedInput } from '../../lab/sharedInput.ts';
 import { hasDeploymentFiles } from '../../load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
 import { prepare } from '../../load/prepare.ts';
@@ -54,6 +56,15 @@ function courseIn(folder: string, output: Output): string[] {
   return [];
 }
 
+const isRecorded = (input: PageInput): boolean => 'told' in input;
+
+function exportNote(inputs: readonly PageInput[], shared: readonly PageInput[], request: LabRequest): string {
+  if (request.withSecrets) return SECRETS_NOTICE;
+  const note = 'The page works offline. You can send it or put it on a web server.';
+  if (shared.filter(isRecorded).length === inputs.filter(isRecorded).length) return note;
+  return `${note}\nIt has none of your scripts, so it shows a run that needs them as a recording. --with-secrets embeds them.`;
+}
+
 /** Runs the command and returns the exit status. */
 export async function labCommand(
   request: LabRequest,
@@ -78,40 +89,42 @@ export async function labCommand(
     return 0;
   }
   await ensureLabIsBuilt(labFolder, output, interrupted);
-  exportLab(file, inputs, labFolder, request.target === undefined);
+  const shared = inputs.map((input) => (request.withSecrets ? inputWithSecrets(input) : sharedInput(input)));
+  exportLab(file, shared, labFolder, request.target === undefined);
   const content =
     request.target === '-'
       ? 'the piped manifests'
       : lessons.length > 0
         ? pluralize(lessons.length, 'lesson')
         : (request.target ?? 'the example deployment and the lessons');
-  printText(
-    output,
-    `Wrote ${file} with ${content}.\nThe page works offline. You can send it or put it on a web server.`,
-  );
+  printText(output, `Wrote ${file} with ${content}.\n${exportNote(inputs, shared, request)}`);
   return 0;
 }
 
 /** Loads Markdown as a lesson and JSON as a run result. Any other target is loaded as `run` loads it. */
 function loadInput(target: string, request: LabRequest, output: Output): PageInput {
   if (isRunDocument(target)) {
-    reportIgnoredOptions(request, 'a run result', target);
-    return loadDocumentInput(target, request.seed ?? null, ({ prepared, seed }) => {
-      announceLongWork(output, [prepared.scenario], 1);
-      return simulate(prepared, seed).document.events;
+    const input = loadDocumentInput(target, request.seed ?? null, {
+      given: request,
+      replay: ({ prepared, seed }) => {
+        announceLongWork(output, [prepared.scenario], 1);
+        return simulate(prepared, seed).document.events;
+      },
     });
+    const { set = [], change = [] } = input.prepared?.scenario.deployment.source?.reading ?? {};
+    const unused = {
+      set: differenceWith(request.set ?? [], set, isEqual),
+      change: differenceWith(request.change ?? [], change, isEqual),
+    };
+    reportIgnoredOptions({ ...request, ...unused }, 'a run result', target);
+    return input;
   }
   const load = (path: string) => {
     const prepared = prepare(path, request);
     printConfigWarnings(output, scenarioNotesOf(prepared.scenario), path, true, request);
     return prepared;
   };
-  if (!/\.md$/i.test(target)) {
-    const prepared = load(target);
-    const input = createLabInput(prepared, request.seed);
-    checkMasking(prepared, input.seed);
-    return input;
-  }
+  if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed);
   const warnings: Problems = [];
   const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate, warnings);
   printDiagnostics(output, warnings);

@@ -14,11 +14,17 @@ import {
 import { FAULT_HELP, settingsHelp, TARGETS_HELP, THRESHOLD_HELP } from '../../cli/options/helpTopics.ts';
 import { integerParser, MAX_SEED, parseRunCount } from '../../cli/options/integerOptions.ts';
 import { addQuestionOptions, type RequireOption } from '../../cli/options/questionOptions.ts';
+import { type WithSecretsOption, withSecretsOption } from '../../cli/options/withSecretsOption.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
 /** The parsed arguments of `run`. As in all requests, options without a default are absent unless given. */
-export interface RunRequest extends LoadOptions, FailOnOption, ClientOption, RequireOption {
+export interface RunRequest
+  extends LoadOptions,
+    FailOnOption,
+    ClientOption,
+    RequireOption,
+    WithSecretsOption {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
@@ -74,6 +80,7 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
     .option('--runs <n>', 'number of runs, with consecutive seeds', parseRunCount, 1)
     .option('--json', 'print the result as JSON')
     .option('--out <file>', 'also write the run results to this file, one JSON line per run')
+    .addOption(withSecretsOption('the run result'))
     .option('--quiet', 'print only failed checks')
     .option('--lab', 'then open the reported runs in the browser')
     .addOption(

@@ -41,6 +41,7 @@ import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { idsToAllow } from '../../domain/verdict/acceptance.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
@@ -54,8 +55,7 @@ import {
   withSharedThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
-import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
-import { embeddedScenarioJson } from '../../lab/embeddedScenario.ts';
+import { embedScenario } from '../../lab/embeddedScenario.ts';
 import { withFurtherChanges } from '../../load/furtherChanges.ts';
 import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
@@ -67,7 +67,6 @@ import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts'
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
-import { maskJson } from '../../util/text/knownPasswords.ts';
 import { EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
 import { afterRunsOf } from '../../verdict/followUpFailures.ts';
 import type { VerdictContext } from '../../verdict/runVerdict.ts';
@@ -178,8 +177,9 @@ async function runOnce(
     ...(breakdown && { breakdown }),
     ...(isStored && afterRunOf(prepared, request.seed)),
   };
-  if (isStored) checkMasking(prepared, result.document.seed);
-  const text = isStored ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields) : '';
+  const text = isStored
+    ? judgedRunJson(result, evidence, embedScenario(prepared, request.withSecrets), fields)
+    : '';
   file?.write(`${text}\n`);
   file?.commit();
   const checks = runChecksOf(document, tests);
@@ -335,14 +335,15 @@ async function runMany(
     namedRuns,
     hasThresholds: request.require !== undefined,
     wantsJson: request.json || file !== null,
+    withSecrets: request.withSecrets,
     context,
   };
-  if (data.wantsJson) checkMasking(prepared, request.seed);
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: SeedSummary[] = [];
   const startedAt = performance.now();
   let simulatedMs = 0;
-  if (request.json) await printChunk(output, '{"schema":"sentinelsim/runs/1","runs":[');
+  const head = { notice: request.withSecrets && SECRETS_NOTICE, schema: 'sentinelsim/runs/1' };
+  if (request.json) await printChunk(output, `${JSON.stringify(head).slice(0, -1)},"runs":[`);
   for await (const run of runSeeds(work, request, worker, output, interrupted)) {
     file?.write(`${run.text}\n`);
     if (request.json && runs.length > 0) await printChunk(output, ',');
@@ -368,7 +369,7 @@ async function runMany(
     ...cornerFields(prepared.scenario.deployment, context),
     ...afterRun,
   };
-  if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
+  if (request.json) await printChunk(output, `],${JSON.stringify(fields).slice(1)}\n`);
   else
     printSummary(
       request,

@@ -1,5 +1,4 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { LabInput } from '../../lab/labInput.ts';
 
@@ -7,7 +6,6 @@ import type { LabInput } from '../../lab/labInput.ts';
 export function seedInputs(prepared: PreparedRun, descriptions: ReadonlyMap<number, string>): LabInput[] {
   return [...descriptions].map(([seed, description]) => {
     const input = createLabInput(prepared, seed);
-    checkMasking(prepared, seed);
     return description === '' ? input : { ...input, title: `Seed ${seed}: ${description}` };
   });
 }

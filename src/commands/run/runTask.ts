@@ -2,7 +2,7 @@ import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
-import { embeddedScenarioJson, runResultJson } from '../../lab/embeddedScenario.ts';
+import { type EmbeddedScenario, embedScenario, runResultJson } from '../../lab/embeddedScenario.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { gatherEvidence, PER_RUN_ROWS } from '../../verdict/evidence.ts';
@@ -12,7 +12,7 @@ import { type SeedSummary, summarizeRun } from './report/runsSummary.ts';
 export function judgedRunJson(
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
   context: VerdictContext,
-  scenarioJson: string,
+  embedded: EmbeddedScenario,
   furtherFields: object = {},
 ): string {
   const verdict = overallVerdictOf(runChecksOf(document, tests), context);
@@ -22,7 +22,7 @@ export function judgedRunJson(
     ...verdictFields(verdict, context.knownFailures ?? []),
     ...furtherFields,
   };
-  return runResultJson(judged, scenarioJson);
+  return runResultJson(judged, embedded);
 }
 
 interface RunTaskOptions {
@@ -30,6 +30,7 @@ interface RunTaskOptions {
   readonly namedRuns?: readonly PreparedRun[];
   /** Whether to serialize each run result as JSON. */
   readonly wantsJson: boolean;
+  readonly withSecrets?: boolean | undefined;
   readonly hasThresholds?: boolean;
   readonly context: VerdictContext;
 }
@@ -47,10 +48,11 @@ export function createRunTask({
   prepared,
   namedRuns = [],
   wantsJson,
+  withSecrets,
   hasThresholds = false,
   context,
 }: RunTaskOptions): (seed: number) => RunTaskResult {
-  const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
+  const embedded = wantsJson ? embedScenario(prepared, withSecrets) : null;
   return (seed) => {
     const { document, tests, simulatedMs } =
       wantsJson || namedRuns.length > 0
@@ -61,9 +63,7 @@ export function createRunTask({
       { prepared, run: { document, tests }, hasThresholds },
       PER_RUN_ROWS,
     );
-    const text = wantsJson
-      ? judgedRunJson({ document, tests }, withFailures(context, failures), scenarioJson)
-      : null;
+    const text = embedded && judgedRunJson({ document, tests }, withFailures(context, failures), embedded);
     return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, failures };
   };
 }

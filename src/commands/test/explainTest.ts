@@ -9,11 +9,11 @@ import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isStartFailure } from '../../domain/verdict/verdict.ts';
 import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
+import { originOfRun } from '../../input/scenarioWriter/savedSource.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { failedOperationsOf, isOperationFailure } from '../../verdict/operationFailures.ts';
 import {
-  originOfTarget,
   type SavedCounterexample,
   type SavedSplitVote,
   saveCounterexamples,
@@ -62,7 +62,7 @@ async function diagnoseOperations(
     about: `${text} after ${operationCaseText(worst, base.scenario.deployment)}`,
     expect: [`{ check: ${check} }`],
   };
-  const replay = folder === null ? null : saveRun(run, originOfTarget(base), folder, texts);
+  const replay = folder === null ? null : saveRun(run, originOfRun(base), folder, texts);
   const { adviseOnOperations, causeOfOperations } = await import(
     '../../diagnosis/repair/adviseOnOperations.ts'
   );

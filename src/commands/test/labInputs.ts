@@ -1,9 +1,8 @@
 /** The runs that `test --lab` opens. */
 
-import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { LabInput } from '../../lab/labInput.ts';
-import { prepare } from '../../load/prepare.ts';
+import { prepareSavedRun } from '../../load/loadScenario.ts';
 import { withoutFullStop } from '../../util/text/format.ts';
 import { findRelevantCauses } from '../../verdict/search/counterexampleCauses.ts';
 import { generateRun } from '../../verdict/search/generateRuns.ts';
@@ -20,8 +19,9 @@ function counterexampleInput({ finding, counterexample, file }: SavedCounterexam
   const { name, statement, requirement } = finding.check;
   const subject = requirement === null ? withoutFullStop(statement) : name;
   const kind = finding.verdict === 'falsified' ? 'failing run' : 'worst run';
-  checkMasking(counterexample.prepared, counterexample.seed);
-  const base = createLabInput(file === null ? counterexample.prepared : prepare(file), counterexample.seed);
+  const { prepared, seed } = counterexample;
+  const given = prepared.scenario.deployment.source?.reading;
+  const base = createLabInput(file === null ? prepared : prepareSavedRun(file, given), seed);
   const input = { ...base, title: `${subject}: ${kind}` };
   return cause === undefined ? input : { ...input, at: cause.at - LEAD_IN_MS };
 }
@@ -37,7 +37,6 @@ function seedInputs(findings: readonly SearchFinding[], plan: SearchPlan): LabIn
   );
   return [...propertyByRun].map(([run, property]) => {
     const { prepared, seed } = generateRun(plan, run);
-    checkMasking(prepared, seed);
     return { ...createLabInput(prepared, seed), title: `${property.name}, seed ${plan.seed + run}` };
   });
 }

@@ -7,6 +7,7 @@ import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import type { LoadOptions } from './loadOptions.ts';
 import type { ContainerSetup } from './platforms/containerSetup.ts';
 import type { Kubernetes } from './platforms/kubernetes.ts';
 import type { ProxyFrontend } from './platforms/proxy.ts';
@@ -223,6 +224,21 @@ export interface RunConditions extends DataWorkload {
   readonly library?: { readonly like: string; readonly options: Readonly<Record<string, unknown>> };
 }
 
+export interface DeploymentSource {
+  readonly path: string;
+  /** With all changes that have been applied. */
+  readonly reading: LoadOptions;
+  /** The git commit that has the files, if they are not those of the working tree. */
+  readonly commit?: string;
+}
+
+export interface OmittedScripts {
+  /** The files that define the containers. */
+  readonly files: readonly string[];
+  /** The nodes that run without their script until they start again. Null if no run does without the scripts. */
+  readonly nodes: readonly string[] | null;
+}
+
 export interface Deployment {
   /** Its settings were drawn at random. No verdict depends on this. */
   readonly isRandom?: true;
@@ -285,11 +301,10 @@ export interface Deployment {
   readonly require?: readonly { readonly text: string; readonly at: Position }[];
   /** The names of the `--change` options that have altered the config of a node, so that reports cite them. Never stored. */
   readonly changedSettings?: readonly string[];
-  /** The secrets in its texts that only the readers can tell, such as one that came from `.env`. Never stored. */
-  readonly valuesToMask?: {
-    readonly passwords: readonly string[];
-    readonly tokenPrefixes: readonly string[];
-  };
+  /** What loads it again. A copy that a program has changed still has that of its original. */
+  readonly source?: DeploymentSource;
+  /** Set in a stored deployment, in place of `containerSetup` and `kubernetes`. */
+  readonly omittedScripts?: OmittedScripts;
   /** Warnings and notes from loading, such as unmodelled directives and skipped services. */
   readonly notes: readonly Diagnostic[];
 }

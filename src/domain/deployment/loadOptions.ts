@@ -2,7 +2,12 @@
  * Options for loading a deployment. They come from the command line, or from the keys next to `path` in a
  * scenario's `deployment`.
  */
-import type { Change } from './changes/changes.ts';
+
+/** One override, such as name `down-after-milliseconds` and value `2000`. */
+export interface Change {
+  readonly name: string;
+  readonly value: string;
+}
 
 /** One `--set` option: `--set run.cache=off` has the key `run.cache` and the value `off`. */
 export interface Setting {

@@ -5,9 +5,7 @@ import type { HostPort } from '../../../models/network/address.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, CHOICE_RULE, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { addNotChecked } from '../deployment/coverage.ts';
-import { secretsOf } from '../secrets/withoutSecrets.ts';
 import { readBackend } from './readBackend.ts';
 import {
   backendNamed,
@@ -131,7 +129,6 @@ function readFrontend(
   const endpoints = backends.flatMap((backend) => serverEndpointsOf(backend, port));
   const server = endpoints.map(findNode).find((node) => node?.kind === 'redis');
   const config = readConfig(frontend, port, sections);
-  rememberPasswords(secretsOf(config));
   const route = [frontend, ...config.backends.map(({ name }) => backendNamed(sections, name)!)];
   const ignored = findIgnoredKeywords(route, sections);
   // The name may well resolve on the real network, so HAProxy is not said to fail.

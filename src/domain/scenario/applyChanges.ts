@@ -45,29 +45,40 @@ function withOrigin(before: Deployment, after: Deployment, name: string): Deploy
   return { ...after, changedSettings: [...(after.changedSettings ?? []), name] };
 }
 
+function withChangesInSource(deployment: Deployment, changes: readonly Change[]): Deployment {
+  const { source } = deployment;
+  if (source === undefined || changes.length === 0) return deployment;
+  const change = [...(source.reading.change ?? []), ...changes];
+  return { ...deployment, source: { ...source, reading: { ...source.reading, change } } };
+}
+
 /** Applies the `--change` options to a deployment. */
 export function applyChanges(
   deployment: Deployment,
   { change: changes = [], isStored }: LoadOptions,
 ): Deployment {
   const problems = rateWarningsOf(changes);
-  const result = inOrderOfApplication(changes).reduce((current, requested) => {
-    const [{ name }, value, at] = [requested, quotedValueOf(requested), placeOfChange(requested)];
-    const next = applySetting(current, requested, isStored === true);
-    if (next === undefined) {
-      // The value of a misspelt setting may be a password.
-      const quoted = { name, value: /^(?:\d{1,5}[a-z]{0,2}|yes|no)$/.test(value) ? value : MASK };
-      reportUnknownSetting(problems, placeOfChange(quoted), name, current);
+  const result = inOrderOfApplication(changes).reduce(
+    (current, requested) => {
+      const [{ name }, value, at] = [requested, quotedValueOf(requested), placeOfChange(requested)];
+      const next = applySetting(current, requested, isStored === true);
+      if (next === undefined) {
+        // The value of a misspelt setting may be a password.
+        const quoted = { name, value: /^(?:\d{1,5}[a-z]{0,2}|yes|no)$/.test(value) ? value : MASK };
+        reportUnknownSetting(problems, placeOfChange(quoted), name, current);
+        return current;
+      }
+      if ('deployment' in next)
+        return isStored ? next.deployment : withOrigin(current, next.deployment, name);
+      addError(problems, at, next.refusal.message, {
+        found: likelyPasswordsIn(`${withoutScope(name)}=${value}`).includes(value) ? '' : value,
+        expected: next.refusal.expected,
+        hint: rangeHint(value),
+      });
       return current;
-    }
-    if ('deployment' in next) return isStored ? next.deployment : withOrigin(current, next.deployment, name);
-    addError(problems, at, next.refusal.message, {
-      found: likelyPasswordsIn(`${withoutScope(name)}=${value}`).includes(value) ? '' : value,
-      expected: next.refusal.expected,
-      hint: rangeHint(value),
-    });
-    return current;
-  }, deployment);
+    },
+    withChangesInSource(deployment, changes),
+  );
   throwIfErrors(problems);
   for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
     addWarning(problems, placeOfChange(change), message);

@@ -155,7 +155,8 @@ const RULES: Readonly<Record<keyof Deployment, readonly ObstacleRule[]>> = {
   applicationLogins: NOT_DEPLOYED,
   allow: NOT_DEPLOYED,
   changedSettings: NOT_DEPLOYED,
-  valuesToMask: NOT_DEPLOYED,
+  source: NOT_DEPLOYED,
+  omittedScripts: NOT_DEPLOYED,
   require: NOT_DEPLOYED,
   notes: NOT_DEPLOYED,
 };

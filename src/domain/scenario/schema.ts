@@ -68,6 +68,16 @@ export const deploymentSchema = lazy(() =>
   }),
 );
 
+const referenceSchema = lazy(() => {
+  const commit = optionalKey(
+    z.string().regex(/^[\da-f]{7,64}$/, { error: 'expected the hash of a git commit' }),
+    'Read the files as this git commit has them. `test --baseline` writes it.',
+  );
+  return z.union([z.string().min(1), deploymentSchema().extend({ commit })], {
+    error: 'expected the path of a deployment',
+  });
+});
+
 const replacementSchema = () =>
   z.strictObject({
     isAdded: optionalKey(z.literal(true), 'It is absent until `deploy`.'),
@@ -115,8 +125,12 @@ const commonFields = lazy(() => ({
   name: optionalKey(z.string().min(1), 'The name in reports. Default: the file name without its extension.'),
   about: optionalKey(z.string(), 'A description for reports.'),
   deployment: optionalKey(
-    z.union([z.string().min(1), deploymentSchema()], { error: 'expected the path of a deployment' }),
+    referenceSchema(),
     'The path of a deployment, relative to this file. A scenario needs either this key or `topology`.',
+  ),
+  nextDeployment: optionalKey(
+    referenceSchema(),
+    'Like `nextTopology`, as a path. `test --baseline` writes it for containers with scripts.',
   ),
   topology: optionalKey(topologySchema(), 'The nodes and their configuration, written inline.'),
   nextTopology: optionalKey(

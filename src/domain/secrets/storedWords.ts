@@ -5,8 +5,7 @@ import { MASK } from '../../util/text/shownWords.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
 import type { Redact } from './redactCommands.ts';
-import { isShellWord } from './unsimulatedArguments.ts';
-import { withoutSecrets } from './withoutSecrets.ts';
+import { parsedPartOf, withStandIns } from './withoutSecrets.ts';
 
 /** A `#` after a space and outside quotes. The group is the text before it. */
 const COMMENT = /^((?:[^"']|"[^"]*"|'[^']*')*?)(?<!\S)#.*/;
@@ -30,10 +29,9 @@ function isKey(token: string, before: string, after: string): boolean {
 
 /** Returns a filter for one line. `names` is plain data with further values that are no secrets. */
 export function storedWordFilter(deployments: readonly Deployment[], names: unknown): Redact {
-  const stored = deployments.map((each) => withoutSecrets({ ...each, notes: [] }, { isSaved: false }));
+  const stored = deployments.map((each) => withStandIns(parsedPartOf(each)));
   const words = new Set([...redisWords(), ...lowerWordsOf(valuesIn([stored, names]).join(' '))]);
-  const isPublic = (word: string) =>
-    words.has(word) || isShellWord(word) || SMALL_VALUE.test(word) || COMMON_WORD.test(word);
+  const isPublic = (word: string) => words.has(word) || SMALL_VALUE.test(word) || COMMON_WORD.test(word);
   return (line) =>
     line
       .replace(COMMENT, `$1# ${MASK}`)

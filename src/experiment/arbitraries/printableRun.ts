@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
-import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
-import { type CounterexampleOrigin, originOfRun } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { type CounterexampleOrigin, originOfRun } from '../../input/scenarioWriter/savedSource.ts';
 
 /** All inputs that determine a run. */
 export interface ArbitraryRun {
@@ -48,7 +48,7 @@ export function printableRun(
 /** The scenario file of a run, for the working directory. */
 export function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOrigin, about: string): string {
   const head = [`Save as counterexample.yaml, then run: sentinelsim run counterexample.yaml --seed ${seed}`];
-  return savedRunText(prepared.scenario, origin, '.', {
+  return counterexampleText(prepared.scenario, origin, '.', {
     name: 'counterexample',
     about,
     expect: origin.expect ?? [],

@@ -28,6 +28,7 @@ export function serializeCluster(scenario: Scenario): string {
       sentinels: sentinels.map(withoutPosition),
       libraries: undefined,
       require: undefined,
+      source: undefined,
       notes: [],
     },
   });

@@ -99,7 +99,7 @@ function factsOf(deployment: Deployment): unknown[] {
       name: null,
       notes: null,
       changedSettings: null,
-      valuesToMask: null,
+      source: null,
       containerSetup: null,
       kubernetes: null,
     },

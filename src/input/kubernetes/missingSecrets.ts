@@ -8,7 +8,7 @@ import { sha256 } from '../../../models/acl/sha256.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
-import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../../domain/secrets/secretFields.ts';
 import {
   addError,
   hasErrors,

@@ -13,7 +13,7 @@ import type {
   RunClient,
   RunDocument,
 } from '../../domain/runResult/runDocument.ts';
-import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../../domain/secrets/secretFields.ts';
 import { rememberPasswords, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 
 /**

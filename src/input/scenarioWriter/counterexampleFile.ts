@@ -1,65 +1,31 @@
 /** Writes a counterexample as a scenario file that `run` reproduces exactly. */
 
-import { dirname, relative, resolve, sep } from 'node:path';
-import { type Document, type Node, parseDocument, visit, YAMLSeq } from 'yaml';
-import { isChangeableIn } from '../../domain/deployment/changes/changes.ts';
+import { relative, resolve, sep } from 'node:path';
+import { Document, parseDocument, YAMLSeq } from 'yaml';
 import { timingSectionOf } from '../../domain/deployment/changes/kubernetesTiming.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
-import {
-  type LoadOptions,
-  loadOptionsToArgs,
-  loadOptionsToScenarioKeys,
-} from '../../domain/deployment/loadOptions.ts';
+import type { Deployment, DeploymentSource } from '../../domain/deployment/deployment.ts';
+import { loadOptionsToScenarioKeys } from '../../domain/deployment/loadOptions.ts';
 import { givenSentinelCredentials, sentinelsOf } from '../../domain/scenario/clientCredentials.ts';
 import { busyValue } from '../../domain/scenario/clientLibrary.ts';
 import { taskValue } from '../../domain/scenario/clientTasks.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { conditionsValue } from '../../domain/scenario/networkConditions.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, NetworkPlan, PerSentinel, Scenario } from '../../domain/scenario/scenario.ts';
 import { targetValue } from '../../domain/scenario/targets.ts';
 import { timelineValue } from '../../domain/scenario/timelineSyntax.ts';
 import { workloadEntries } from '../../domain/scenario/workloadSettings.ts';
-import { secretsOf, withoutSecrets, withSecretsOf } from '../../domain/secrets/withoutSecrets.ts';
-import { targetFrom } from '../../util/parsing/examples.ts';
-import { requireText } from '../../util/parsing/readFiles.ts';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
+import { scriptsText } from '../../domain/secrets/userScripts.ts';
+import { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { exampleNameOf } from '../../util/text/exampleNames.ts';
-import { maskKnownPasswords, rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
 import { withPasswordReferences } from './savedPasswords.ts';
+import { type CounterexampleOrigin, savedSourcesOf } from './savedSource.ts';
 import { topologyValue, withoutUnusedAliases } from './writeTopology.ts';
 
-/**
- * Where a counterexample's cluster came from. The generated file refers to a deployment by its path; if the
- * origin is a scenario, the file starts as a copy of it.
- */
-export type CounterexampleOrigin =
-  | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }
-  | {
-      readonly kind: 'scenario';
-      readonly path: string;
-      readonly source: string;
-      /** Set if the run's clients differ from those in the file. */
-      readonly hasOtherClients?: boolean;
-    }
-  /** A randomly generated cluster, whose whole topology is written to the file. */
-  | { readonly kind: 'arbitrary' };
-
-/** A scenario's file no longer describes a deployment that options have changed, so its nodes are written out. */
-export function originOfRun({
-  path,
-  reading = {},
-  isDeployment,
-  omitsFailedNodes,
-}: PreparedRun): CounterexampleOrigin {
-  if (omitsFailedNodes) return { kind: 'arbitrary' };
-  if (isDeployment) return { kind: 'deployment', path, reading };
-  return loadOptionsToArgs(reading).length > 0
-    ? { kind: 'arbitrary' }
-    : { kind: 'scenario', path, source: requireText(path) };
-}
+type Sources = readonly DeploymentSource[];
 
 export interface CounterexampleMetadata {
   readonly name: string;
@@ -76,14 +42,13 @@ export interface CounterexampleMetadata {
 
 /** Converts text to a form usable in file names, such as `no-lost-write` or `failover-within-10s`. */
 export function slug(text: string): string {
-  const word = maskKnownPasswords(text)
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-');
+  const word = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
   return word.replace(/^-|-$/g, '').slice(0, 60);
 }
 
 /** Formats a path for `deployment:`: the name of a built-in example, or else relative to the scenario's folder. */
 function targetText(folder: string, path: string): string {
+  if (isStream(path)) return '-';
   return exampleNameOf(path) ?? relativePath(folder, path);
 }
 
@@ -158,42 +123,14 @@ function flowItemList(document: Document, items: readonly unknown[]): YAMLSeq {
   return list;
 }
 
-/**
- * The scenario's source, with the relative schema path in its `yaml-language-server` comment rebased to
- * `folder`.
- */
-function rebaseSchemaPath(
-  folder: string,
-  { path, source }: CounterexampleOrigin & { kind: 'scenario' },
-): string {
-  return source.replace(
-    /^(# yaml-language-server: \$schema=)(\.\S+)$/m,
-    (_line, head: string, schema: string) => head + relativePath(folder, resolve(dirname(path), schema)),
-  );
-}
-
 /** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
-function deploymentValue(
-  deployment: Deployment,
-  folder: string,
-  path: string,
-  options: LoadOptions = {},
-): unknown {
-  // The file has its own keys for the network, the data and the clients.
-  const change = (options.change ?? []).filter(({ name }) => isChangeableIn(deployment, name));
-  const optionFields = loadOptionsToScenarioKeys({ ...options, change }, (file) => targetText(folder, file));
+function deploymentValue({ path, reading, commit }: DeploymentSource, folder: string): unknown {
+  const fields = {
+    ...(commit && { commit }),
+    ...loadOptionsToScenarioKeys(reading, (file) => targetText(folder, file)),
+  };
   const deploymentPath = targetText(folder, path);
-  return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
-}
-
-/** Rebases the paths under `deployment:` from the folder `from` to `folder`. */
-function rebaseDeployment(document: Document, from: string, folder: string): void {
-  const rebase = (path: unknown) => targetText(folder, targetFrom(from, String(path)));
-  const isPath = typeof document.get('deployment') === 'string';
-  const keyPath = isPath ? ['deployment'] : ['deployment', 'path'];
-  if (document.hasIn(keyPath)) document.setIn(keyPath, rebase(document.getIn(keyPath)));
-  const files = document.getIn(['deployment', 'file']);
-  if (files instanceof YAMLSeq) document.setIn(['deployment', 'file'], files.toJSON().map(rebase));
+  return Object.keys(fields).length === 0 ? deploymentPath : { path: deploymentPath, ...fields };
 }
 
 function setTopology(document: Document, key: 'topology' | 'nextTopology', deployment: Deployment): void {
@@ -205,66 +142,22 @@ function setTopology(document: Document, key: 'topology' | 'nextTopology', deplo
   document.setIn([key, 'containers'], document.createNode(items));
 }
 
-function maskComments(document: Document): void {
-  const mask = (node: Pick<Node, 'comment' | 'commentBefore'>) => {
-    if (node.comment) node.comment = maskKnownPasswords(node.comment);
-    if (node.commentBefore) node.commentBefore = maskKnownPasswords(node.commentBefore);
-  };
-  mask(document);
-  visit(document, { Node: (_key, node) => mask(node) });
+function setDeployments(document: Document, scenario: Scenario, sources: Sources, folder: string): void {
+  const { next } = scenario;
+  const [source, nextSource] = sources;
+  if (source === undefined) setTopology(document, 'topology', withoutUnusedAliases(scenario));
+  else document.set('deployment', document.createNode(deploymentValue(source, folder)));
+  if (next === undefined) return;
+  if (nextSource === undefined)
+    setTopology(document, 'nextTopology', withoutUnusedAliases(scenario, next.deployment));
+  else document.set('nextDeployment', document.createNode(deploymentValue(nextSource, folder)));
+  document.set('replacements', document.createNode(next.replacements));
 }
 
-/** Whether the file can start from its origin, which must be on disk, without copying a secret. */
-function isReferable(scenario: Scenario, origin: CounterexampleOrigin): boolean {
-  if (origin.kind === 'arbitrary' || scenario.next !== undefined) return false;
-  if (origin.kind === 'deployment')
-    return (
-      secretsOf(origin.reading).length === 0 && ![origin.path, ...(origin.reading?.file ?? [])].some(isStream)
-    );
-  const { deployment } = parseDocument(origin.source).toJS();
-  if (deployment === undefined && scenario.deployment.containerSetup !== undefined) return false;
-  if (deployment === undefined) return secretsOf(scenario.deployment).length === 0;
-  const set = Object.entries(deployment.set ?? {}).map(([key, value]) => ({ key, value: String(value) }));
-  return secretsOf([deployment.change, { set }]).length === 0;
-}
-
-/**
- * The scenario without passwords, and the origin to write it from. If it cannot refer to a deployment for them,
- * the file lists the nodes itself, with placeholders.
- */
-function withoutPasswords(
-  scenario: Scenario,
-  origin: CounterexampleOrigin,
-): [Scenario, CounterexampleOrigin] {
-  const referring = isReferable(scenario, origin) ? withPasswordReferences(scenario) : null;
-  return referring === null ? [withoutSecrets(scenario), { kind: 'arbitrary' }] : [referring, origin];
-}
-
-/** The document to start from: the original scenario file, or a new document. */
-function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: string): Document {
-  const source = origin.kind === 'scenario' ? rebaseSchemaPath(folder, origin) : '{}';
-  const document: Document = parseDocument(source);
-  if (origin.kind === 'scenario') {
-    rebaseDeployment(document, dirname(origin.path), folder);
-    if (origin.hasOtherClients || secretsOf(document.toJS().clients).length > 0)
-      document.set('clients', flowItemList(document, scenario.clients.map(clientValue)));
-    if (!scenario.failoverTest) document.delete('failoverTest');
-    maskComments(document);
-    return document;
-  }
-  document.contents = document.createNode({}) as Document['contents'];
-  document.set('name', '');
-  document.set('about', '');
-  if (origin.kind === 'deployment')
-    document.set(
-      'deployment',
-      document.createNode(deploymentValue(scenario.deployment, folder, origin.path, origin.reading)),
-    );
-  else setTopology(document, 'topology', withoutUnusedAliases(scenario));
-  if (scenario.next !== undefined) {
-    setTopology(document, 'nextTopology', withoutUnusedAliases(scenario, scenario.next.deployment));
-    document.set('replacements', document.createNode(scenario.next.replacements));
-  }
+/** The sections that describe the cluster and its clients. */
+function baseDocument(scenario: Scenario, sources: Sources, folder: string): Document {
+  const document: Document = new Document({ name: '', about: '' });
+  setDeployments(document, scenario, sources, folder);
   const network = networkValue(scenario.network);
   if (Object.keys(network).length > 0) document.set('network', document.createNode(network, { flow: true }));
   if (scenario.dataset.keys > 0)
@@ -272,60 +165,73 @@ function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: 
   for (const [key, text] of workloadEntries(scenario.workload)) document.set(key, text);
   if (scenario.failoverTest) document.set('failoverTest', true);
   const clients = scenario.clients.map((client) =>
-    origin.kind === 'arbitrary' ? withSentinelLogin(client, scenario.deployment) : client,
+    sources.length === 0 ? withSentinelLogin(client, scenario.deployment) : client,
   );
   document.set('clients', flowItemList(document, clients.map(clientValue)));
   return document;
 }
 
+const LACKS_PASSWORD =
+  'Put back the passwords that stand-ins such as secret-1 replace: the deployment has them.';
+
 /**
- * Formats the counterexample as a scenario file to be saved in `folder`.
- * It has no passwords.
- * @param original the scenario that violated the property.
+ * Formats the counterexample as a scenario file to be saved in `folder`. It has no secret, script or comment of the user.
+ * @param scenario the scenario that violated the property.
  */
 export function counterexampleText(
-  original: Scenario,
-  source: CounterexampleOrigin,
+  scenario: Scenario,
+  origin: CounterexampleOrigin,
   folder: string,
   metadata: CounterexampleMetadata,
-  commentsOn: (stored: Scenario) => string[] = () => [],
 ): string {
-  return withSecretsOf(original, () => {
-    if (source.kind === 'scenario') rememberPasswordsInYaml(source.source);
-    const [scenario, origin] = withoutPasswords(original, source);
-    const head = [...metadata.head, ...commentsOn(scenario)];
-    return fileText(scenario, origin, folder, { ...metadata, head });
+  const withComments = (comments: readonly string[]) => ({
+    ...metadata,
+    head: [...metadata.head, ...comments],
   });
+  const sources = savedSourcesOf(scenario, origin);
+  if (sources.length > 0) {
+    const { scenario: referring, isExact } = withPasswordReferences(scenario);
+    return fileText(referring, sources, folder, withComments(isExact ? [] : [LACKS_PASSWORD]));
+  }
+  const stored = withoutSecrets({ scenario }).scenario;
+  const { omittedScripts } = stored.deployment;
+  const comments = omittedScripts && [
+    `The nodes run without ${scriptsText(omittedScripts)}, so the run can differ.`,
+  ];
+  return fileText(stored, [], folder, withComments(comments ?? []));
+}
+
+/** A scenario file that needs no other file, because it has the scripts and passwords as they are. */
+export function scenarioTextWithSecrets(scenario: Scenario, metadata: CounterexampleMetadata): string {
+  return fileText(scenario, [], '.', { ...metadata, head: [SECRETS_NOTICE, ...metadata.head] });
 }
 
 function fileText(
   scenario: Scenario,
-  origin: CounterexampleOrigin,
+  sources: Sources,
   folder: string,
   { name, about, expect, head, seed, property, violatedAtMs }: CounterexampleMetadata,
 ): string {
-  const document = baseDocument(scenario, origin, folder);
+  const document = baseDocument(scenario, sources, folder);
   const { min, max } = scenario.settleUs;
-  document.set('name', maskKnownPasswords(name));
+  document.set('name', name);
   if (about === '') document.delete('about');
-  else document.set('about', maskKnownPasswords(about));
+  else document.set('about', about);
   const timing = timingSectionOf(scenario.deployment);
   if (Object.keys(timing).length > 0) document.set('kubernetes', document.createNode(timing, { flow: true }));
-  if (min === DEFAULT_SETTLE_US.min && max === DEFAULT_SETTLE_US.max) document.delete('settle');
-  else document.set('settle', `${durationText(min)}..${durationText(max)}`);
+  if (min !== DEFAULT_SETTLE_US.min || max !== DEFAULT_SETTLE_US.max)
+    document.set('settle', `${durationText(min)}..${durationText(max)}`);
   const violationAt =
     violatedAtMs === undefined ? undefined : durationText(1000 * Math.max(0, Math.ceil(violatedAtMs)));
   for (const [key, value] of Object.entries({
     seed,
-    property: property && maskKnownPasswords(property),
+    property,
     violationAt,
   })) {
-    if (value === undefined) document.delete(key);
-    else document.set(key, value);
+    if (value !== undefined) document.set(key, value);
   }
   document.set('duration', durationText(scenario.durationUs));
   document.set('timeline', flowItemList(document, timelineValue(scenario)));
-  document.delete('expect');
   if (expect.length > 0) {
     document.set(
       'expect',

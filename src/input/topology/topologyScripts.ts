@@ -167,6 +167,8 @@ export function readTopologyScripts(topology: YamlNode, problems: Problems): Scr
 export function scriptsValue({ containerSetup, kubernetes }: Scripts): Readonly<Record<string, unknown>> {
   const known = new Map<string, unknown>();
   return JSON.parse(JSON.stringify({ containerSetup, kubernetes }), (key, value) => {
+    // The user may edit the file.
+    if (key === 'isShipped') return undefined;
     if (key === 'at' && typeof value?.line === 'number') return undefined;
     if ((key !== 'files' && key !== 'environment') || Object.keys(value).length === 0) return value;
     const json = JSON.stringify(value);

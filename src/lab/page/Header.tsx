@@ -3,6 +3,7 @@
  */
 
 import type { JSX } from 'preact';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { isLesson } from '../labInput.ts';
 import { PARAMETERS } from '../parameters.ts';
 import { pricesOf } from '../prices.ts';
@@ -84,6 +85,11 @@ export function Header(): JSX.Element {
       <p class="loading" role="status">
         {isLoading.value ? 'Loading …' : null}
       </p>
+      {input?.prepared && input.withSecrets && (
+        <p class="trouble" id="secrets">
+          {SECRETS_NOTICE}
+        </p>
+      )}
       {currentChapter.value !== undefined && <p class="chapter">{currentChapter.value}</p>}
       <h1 tabIndex={-1}>
         {input === null ? (layout?.title ?? 'sentinelsim lab') : shortenNames.value(input.title)}

@@ -1,25 +1,37 @@
 /** The menu that copies a link to the run, downloads it, or opens other files. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { LabInput } from '../labInput.ts';
+import type { PageInput } from '../labInput.ts';
 import { describeChange } from '../scenarioChanges.ts';
 import { shareWarning } from '../shareLink.ts';
 import { copyShareLink } from './download.ts';
-import { currentInput, downloadRunResult, downloadScenario, scenarioFile } from './exportRun.ts';
+import {
+  currentInput,
+  downloadRunResult,
+  downloadScenario,
+  lessonInput,
+  scenarioFile,
+  sharesSecrets,
+} from './exportRun.ts';
 import { isSelfContained } from './loadScript.ts';
 import { chooseFiles } from './openFiles.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
 import { changes, isRecorded, labInput } from './store.ts';
 
 export function openShareMenu(anchor: Element): void {
+  sharesSecrets.value = false;
   openPopover(anchor, 'Share', () => <ShareMenu anchor={anchor} />);
 }
 
 /** A menu item that stays open to report whether the link was copied. */
-function CopyLink(props: { readonly label: string; readonly note: string; input(): LabInput }): JSX.Element {
+function CopyLink(props: {
+  readonly label: string;
+  readonly note: string;
+  input(): Promise<PageInput>;
+}): JSX.Element {
   const result = useSignal('');
   const copy = async () => {
-    result.value = await copyShareLink(props.input());
+    result.value = await copyShareLink(await props.input());
   };
   return (
     <button type="button" onClick={() => void copy()}>
@@ -29,9 +41,31 @@ function CopyLink(props: { readonly label: string; readonly note: string; input(
   );
 }
 
+function SecretsChoice(): JSX.Element {
+  const isOn = sharesSecrets.value;
+  return (
+    <button
+      type="button"
+      role="switch"
+      aria-checked={isOn}
+      onClick={() => {
+        sharesSecrets.value = !isOn;
+      }}
+    >
+      <span>
+        <i aria-hidden="true">{isOn ? '☑' : '☐'}</i>--with-secrets
+      </span>
+      <small>{isOn ? 'shares your files as they are' : 'your scripts stay here'}</small>
+    </button>
+  );
+}
+
 function ShareMenu({ anchor }: { readonly anchor: Element }): JSX.Element {
   const input = labInput.value!;
   const warning = shareWarning(new URL(location.href), isSelfContained());
+  const { containerSetup } = input.prepared?.scenario.deployment ?? {};
+  // Without scripts, stand-ins give the same run.
+  const hasChoice = containerSetup !== undefined && !containerSetup.isShipped;
   const isEdited = changes.value.length > 0;
   const showScenario = async () => {
     const { name, text } = await scenarioFile();
@@ -52,9 +86,10 @@ function ShareMenu({ anchor }: { readonly anchor: Element }): JSX.Element {
           ))}
         </ul>
       )}
-      <CopyLink label="Copy link" note="opens at this point" input={currentInput} />
+      {hasChoice && <SecretsChoice />}
+      <CopyLink key={sharesSecrets.value} label="Copy link" note="opens at this point" input={currentInput} />
       {input.prediction !== null && input.quizChoice === undefined && (
-        <CopyLink label="Copy lesson link" note="opens at the question" input={() => input} />
+        <CopyLink label="Copy lesson link" note="opens at the question" input={lessonInput} />
       )}
       {!isRecorded.value && (
         <>
@@ -62,7 +97,7 @@ function ShareMenu({ anchor }: { readonly anchor: Element }): JSX.Element {
           <MenuItem label="Download scenario" note="YAML" onSelect={() => void downloadScenario()} />
         </>
       )}
-      <MenuItem label="Download run result" note="JSON" onSelect={downloadRunResult} />
+      <MenuItem label="Download run result" note="JSON" onSelect={() => void downloadRunResult()} />
       <MenuItem label="Open your own files" note="not uploaded" onSelect={chooseFiles} />
     </>
   );

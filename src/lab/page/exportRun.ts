@@ -1,25 +1,26 @@
 /** Exports the current run as a share link, a scenario file or a run result. */
 
-import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
-import { runResultJson } from '../embeddedScenario.ts';
-import type { LabInput } from '../labInput.ts';
+import { signal } from '@preact/signals';
+import type { LabInput, PageInput } from '../labInput.ts';
+import type { TracedAnalysis } from '../runView.ts';
 import { endingAt } from '../sandbox.ts';
 import { download } from './download.ts';
+import { withFileSupport } from './fileSupport.ts';
 import { isExploring, lessonStepIndex } from './lessonProgress.ts';
-import { type FileSupport, loadFileSupportFactory } from './loadScript.ts';
 import { now } from './playback.ts';
 import type { SavedPlace } from './savedPlace.ts';
 import {
+  changedView,
   changes,
   isLive,
   labInput,
+  originalView,
   prepared,
   quizChoice,
   seed,
   shownRun,
   shownView,
   wasAnswerRight,
-  whileLoading,
 } from './store.ts';
 
 export function currentProgress(): SavedPlace['progress'] {
@@ -34,22 +35,31 @@ export function currentProgress(): SavedPlace['progress'] {
   };
 }
 
-/** The input that reopens the page as it is now. */
-export const currentInput = (): LabInput => ({ ...labInput.value!, ...currentProgress() });
+/** The reader's choice for all that the Share menu gives out. */
+export const sharesSecrets = signal(false);
 
-/** Loaded on demand, because the code that reads and writes files is as large as the page itself. */
-let fileSupport: Promise<FileSupport> | null = null;
-
-export function loadFileSupport(): Promise<FileSupport> {
-  fileSupport ??= whileLoading(loadFileSupportFactory()).then((create) => create());
-  return fileSupport;
+/** `view` is the run of the input with its changes. */
+function linkedInput(input: LabInput, view: TracedAnalysis): Promise<PageInput> {
+  return withFileSupport(({ inputWithSecrets, sharedInput }) =>
+    sharesSecrets.value ? inputWithSecrets(input) : sharedInput(input, view.trace.document),
+  );
 }
+
+/** The input that reopens the page as it is now. */
+export const currentInput = (): Promise<PageInput> =>
+  linkedInput({ ...labInput.value!, ...currentProgress() }, changedView.value ?? originalView.value!);
+
+export const lessonInput = (): Promise<PageInput> => linkedInput(labInput.value!, originalView.value!);
 
 /** Returns the scenario file, including the user's changes. */
 export async function scenarioFile(): Promise<{ readonly name: string; readonly text: string }> {
-  const { scenarioText } = await loadFileSupport();
   const run = prepared.value!;
-  return { name: `${run.scenario.name}.yaml`, text: scenarioText(run, seed.value) };
+  const options = {
+    withSecrets: sharesSecrets.value,
+    hasEditedNodes: run.scenario.deployment !== labInput.value!.prepared!.scenario.deployment,
+  };
+  const text = await withFileSupport(({ scenarioText }) => scenarioText(run, seed.value, options));
+  return { name: `${run.scenario.name}.yaml`, text };
 }
 
 export async function downloadScenario(): Promise<void> {
@@ -57,10 +67,12 @@ export async function downloadScenario(): Promise<void> {
   download(text, 'text/yaml', name);
 }
 
-/** Downloads the run result, as `sentinelsim run --json` prints it. */
-export function downloadRunResult(): void {
+export async function downloadRunResult(): Promise<void> {
   const { document: run } = shownView.value!.trace;
   const simulated = isLive.value ? endingAt(shownRun.value!, run.durationMs) : shownRun.value;
-  const text = simulated === null ? JSON.stringify(run) : runResultJson(run, stringifyWithMaps(simulated));
+  const text =
+    simulated === null
+      ? JSON.stringify(run)
+      : await withFileSupport(({ runResultText }) => runResultText(run, simulated, sharesSecrets.value));
   download(`${text}\n`, 'application/json', `${run.scenario}.json`);
 }

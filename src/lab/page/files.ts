@@ -1,4 +1,4 @@
 /** Entry point of `files.js`. The page and the editor's worker share it, because both need the readers of files. */
-export { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
-export { read, scenarioText } from '../filesBundle.ts';
+export { read, runResultText, scenarioText } from '../filesBundle.ts';
+export { inputWithSecrets, sharedInput } from '../sharedInput.ts';
 export { serveLayoutTests } from './editor/worker.ts';

@@ -4,7 +4,6 @@
  */
 
 import { effect, signal, untracked } from '@preact/signals';
-import { modulesOf } from '../../../models/redis/config/modules.ts';
 import type {
   InputListEntry,
   InputListKind,
@@ -20,7 +19,7 @@ import { LIMIT_MS, sandboxOf } from '../sandbox.ts';
 import { decodeShareLink } from '../shareLink.ts';
 import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
-import { currentProgress, loadFileSupport } from './exportRun.ts';
+import { currentProgress } from './exportRun.ts';
 import { chosenStepIndex, isExploring, isGoalMet, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
 import { hasScript, loadScript } from './loadScript.ts';
 import { now, prefersReducedMotion, seek, setPlaying, visibleRange } from './playback.ts';
@@ -160,16 +159,6 @@ export function showStartPage(): void {
 const BROKEN_LINK =
   'error: this link is incomplete or damaged\n  Mail and chat programs often truncate long links. Ask the sender for the scenario file.';
 
-/** An older link may have secrets of its containers and modules, which must not be shared again. */
-async function linkedInput(): Promise<PageInput | null> {
-  const input = await decodeShareLink(location.hash);
-  if (input === null || 'layout' in input || input.prepared === null) return input;
-  const { containerSetup, redis } = input.prepared.scenario.deployment;
-  const mayHaveSecrets =
-    containerSetup !== undefined || redis.some(({ config }) => modulesOf(config).length > 0);
-  return mayHaveSecrets ? (await loadFileSupport()).withoutSecrets(input) : input;
-}
-
 function currentPlace(): SavedPlace | null {
   const input = layoutInput.value ?? labInput.value;
   if (input === null || screen.value === 'start' || !isLesson(input)) return null;
@@ -222,7 +211,7 @@ export async function showInitialInput(): Promise<void> {
   const first = loadText('start.js');
   const listed = loadScript('lessons.js');
   let loadError = '';
-  const linked = await linkedInput().catch((error) => {
+  const linked = await decodeShareLink(location.hash).catch((error) => {
     loadError = error instanceof NewerLinkError ? error.message : BROKEN_LINK;
     return null;
   });

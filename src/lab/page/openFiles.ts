@@ -3,11 +3,8 @@
  * uploaded.
  */
 
-import type { LabInput } from '../labInput.ts';
-import { missingScriptOf } from '../shims/lazyBundle.ts';
-import { loadFileSupport } from './exportRun.ts';
+import { withFileSupport } from './fileSupport.ts';
 import { showInput } from './loadInput.ts';
-import { loadCode } from './loadScript.ts';
 import { errorMessage } from './store.ts';
 
 type FileWithPath = [path: string, file: File];
@@ -38,26 +35,14 @@ function filesOf(item: DataTransferItem): Promise<FileWithPath[]> {
   return Promise.resolve(file === null ? [] : [[file.name, file]]);
 }
 
-async function readFiles(files: ReadonlyMap<string, Uint8Array>): Promise<LabInput | string> {
-  const { read } = await loadFileSupport();
-  try {
-    return read(files);
-  } catch (error) {
-    const script = missingScriptOf(error);
-    if (script === null) throw error;
-    // biome-ignore lint/security/noGlobalEval: the lab's own code, in the form that its worker needs
-    globalThis.eval(await loadCode(script));
-    return readFiles(files);
-  }
-}
-
 async function loadAndShow(files: readonly FileWithPath[]): Promise<void> {
   if (files.length === 0) return;
   try {
     const contents = files.map(
       async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const,
     );
-    const input = await readFiles(new Map(await Promise.all(contents)));
+    const byPath = new Map(await Promise.all(contents));
+    const input = await withFileSupport(({ read }) => read(byPath));
     if (typeof input === 'string') errorMessage.value = input;
     else await showInput(input);
   } catch (error) {

@@ -5,7 +5,7 @@
 
 import type { Markup } from '../../util/html/markup.ts';
 import { inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
-import type { LabInput } from '../labInput.ts';
+import type { PageInput } from '../labInput.ts';
 import { encodeShareLink } from '../shareLink.ts';
 import { embedLab, runLink } from './embeddedLab.ts';
 import { readLabFile, readStandalonePage } from './labFiles.ts';
@@ -18,7 +18,7 @@ interface LabLinks {
 
 /** Links to the lab hosted at `labUrl`. Each link encodes its whole run. */
 export async function hostedLabLinks(
-  inputs: ReadonlyMap<string, LabInput>,
+  inputs: ReadonlyMap<string, PageInput>,
   labUrl: string,
 ): Promise<LabLinks> {
   const links = new Map<string, string>();
@@ -27,7 +27,7 @@ export async function hostedLabLinks(
 }
 
 /** Embeds the lab, without its lessons, in the report and links to it. `labFolder` holds the built lab. */
-export function embeddedLabLinks(inputs: ReadonlyMap<string, LabInput>, labFolder: URL): LabLinks {
+export function embeddedLabLinks(inputs: ReadonlyMap<string, PageInput>, labFolder: URL): LabLinks {
   if (inputs.size === 0) return { links: new Map(), lab: null };
   const files = scriptsNeededBy([...inputs.values()]).map(
     (name) => [name, readLabFile(labFolder, name)] as const,

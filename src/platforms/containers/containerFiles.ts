@@ -7,7 +7,6 @@ import { join, posix } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { isWithin as isWithinFolder, realPathOf } from '../../util/paths.ts';
-import { rememberTokensIn } from '../../util/text/randomTokens.ts';
 
 /** A bind mount, volume or inline file that is visible in a container at `target`. */
 export interface Mount {
@@ -219,7 +218,6 @@ export function readFile(files: ContainerFiles, path: string): Extract<FileEntry
   if (entry.text !== '') return entry;
   const opened = readVerbatim(entry.origin);
   if ('error' in opened) throw new FileError('EFBIG', path, opened);
-  rememberTokensIn(opened.text);
   return { ...entry, text: opened.text };
 }
 

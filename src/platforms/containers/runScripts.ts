@@ -6,7 +6,6 @@ import { distFile } from '../../util/distFile.ts';
 import { currentFileOverrides, isTrackingReads } from '../../util/parsing/readFiles.ts';
 import type { RecordedRead } from '../../util/recordedReads.ts';
 import { addRead, markAsUnrepeatable, repeatRead } from '../../util/recordedReads.ts';
-import { rememberSecrets } from '../../util/text/knownPasswords.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
 import type { ScriptWorkerInput, ScriptWorkerMessage } from './firstStart/thread.ts';
 
@@ -115,7 +114,6 @@ export function runScripts(
         break;
       }
       all[received.message.index] = received.message.start;
-      rememberSecrets(received.message.secrets);
     } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
       if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) {
         // The worker has not reported its reads.

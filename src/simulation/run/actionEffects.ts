@@ -36,6 +36,7 @@ import { cancelDeferredStart, deferStart } from './deferredStarts.ts';
 import { inStartOrder, repeatLookups } from './dynamicAddresses.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 import { currentMaster, processOf } from './nodeRoles.ts';
+import { assertHasScripts } from './omittedScripts.ts';
 import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
 
@@ -109,6 +110,7 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
 export function start(cluster: Cluster, wanted: NodeNames, others = 0): void {
   const names = wanted.filter((name) => !deferStart(cluster, name, start));
   const { world, operators } = cluster;
+  assertHasScripts(cluster.scenario.deployment, names);
   const isScripted = (name: string) => isScriptedNode(cluster.scenario.deployment, name);
   const plain = names.filter((name) => !isScripted(name));
   for (const name of plain) replicateFromCurrentMaster(cluster, name);

@@ -13,6 +13,7 @@ import type { Controller } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
 import type { Program, WorldPlan } from '../../engine/worldPlan.ts';
 import type { CurrentDeployment } from './currentDeployment.ts';
+import { assertHasScripts } from './omittedScripts.ts';
 
 /** What a platform needs of a `Cluster`. */
 interface NewCluster {
@@ -86,7 +87,9 @@ export function installPlatforms(load: () => Platforms): void {
   loadPlatforms = load;
 }
 
-export function platformFor({ kubernetes, containerSetup }: Deployment): Platform | undefined {
+export function platformFor(deployment: Deployment): Platform | undefined {
+  assertHasScripts(deployment);
+  const { kubernetes, containerSetup } = deployment;
   if (containerSetup === undefined) return undefined;
   return loadPlatforms()[kubernetes === undefined ? 'docker' : 'kubernetes'];
 }

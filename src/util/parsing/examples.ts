@@ -1,10 +1,12 @@
 /** Finds the built-in targets: `example:NAME` is a folder or file under the package's `examples`. */
+
 import { basename, join, resolve } from 'node:path';
 import { examplesFolder } from '../examplesFolder.ts';
 import { exampleNameOf, rememberExample } from '../text/exampleNames.ts';
 import type { Position } from './diagnostic.ts';
 import { addError, fileStart, type Problems, toInputError } from './problems.ts';
 import { listFolder, pathFrom, pathKind } from './readFiles.ts';
+import { isStream } from './streamPaths.ts';
 import { typoSuggestion } from './typoSuggestion.ts';
 
 const PREFIX = 'example:';
@@ -85,7 +87,7 @@ export function resolveExample(target: string, at: Position = fileStart(target))
 
 /** Resolves a target that a file in `folder` names at the position `at`. */
 export function targetFrom(folder: string, target: string, at?: Position): string {
-  return pathFrom(folder, resolveExample(target, at));
+  return isStream(target) ? target : pathFrom(folder, resolveExample(target, at));
 }
 
 /** For a missing path such as `examples/redis-ha`, suggests the example of that name. Otherwise empty. */

@@ -24,9 +24,12 @@ export function shellQuote(arg: string): string {
   return `$'${quoteRedisString(text).slice(1, -1).replaceAll("'", "\\'").replaceAll('#', '\\x23')}'`;
 }
 
+/** As the first word of a command: the user must pipe in what an earlier command has read. */
+export const PIPED_INPUT = '… |';
+
 /** The command on one line. */
 export function shellCommand(args: readonly string[]): string {
-  return args.map(shellQuote).join(' ');
+  return args.map((arg, index) => (index === 0 && arg === PIPED_INPUT ? arg : shellQuote(arg))).join(' ');
 }
 
 /** A command of this program on one line. */

@@ -5,14 +5,15 @@ import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
-import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
+import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
+import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import {
   type CounterexampleOrigin,
   originOfRun,
-  slug,
-} from '../../input/scenarioWriter/counterexampleFile.ts';
-import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
-import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
+  savedRunCommand,
+  withReplayInput,
+} from '../../input/scenarioWriter/savedSource.ts';
 import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { findRelevantCauses } from './counterexampleCauses.ts';
@@ -88,14 +89,9 @@ function targetReplayArgsOf(
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
 
-export function originOfTarget(base: PreparedRun, hasOtherClients = true): CounterexampleOrigin {
-  const origin = originOfRun(base);
-  return origin.kind === 'scenario' ? { ...origin, hasOtherClients } : origin;
-}
-
 function originOf({ space }: SearchPlan): CounterexampleOrigin {
   if (space.kind === 'clusters') return { kind: 'arbitrary' };
-  return originOfTarget(space.base, space.kind === 'single' || !space.hasOwnClients);
+  return originOfRun(space.base);
 }
 
 /** True if the user's own file reproduces the finding. It does not expect the built-in checks. */
@@ -167,8 +163,10 @@ export function saveCounterexamples(
     const name = uniqueFileName(finding, names);
     const owner = space.kind === 'clusters' ? null : space.base.path;
     const file = savedRunPath(folder, name, owner);
-    const replayArgs = replayArgsOf(file, finding, counterexample.seed);
-    const text = savedRunText(scenarioToSave(counterexample), originOf(plan), folder, {
+    const complete = (args: readonly string[]) =>
+      withReplayInput(args, counterexample.prepared.scenario, originOf(plan));
+    const replayArgs = complete(replayArgsOf(file, finding, counterexample.seed));
+    const text = counterexampleText(scenarioToSave(counterexample), originOf(plan), folder, {
       name,
       about:
         counterexample.violation === null
@@ -189,7 +187,7 @@ export function saveCounterexamples(
       counterexample,
       file,
       replayArgs,
-      explainArgs: explainArgsOf(file),
+      explainArgs: complete(explainArgsOf(file)),
     };
     savedFindings.set(finding, saved);
     return [saved];
@@ -209,9 +207,9 @@ export function saveRun(
   texts: { readonly name: string; readonly about: string; readonly expect: readonly string[] },
 ): string {
   const file = savedRunPath(folder, texts.name, prepared.path);
-  const replay = shellCommand(['sentinelsim', 'run', file, '--seed', String(seed)]);
+  const replay = savedRunCommand(file, seed, prepared.scenario, origin);
   const head = [replay, ownerComment(folder, prepared.path)];
-  const text = savedRunText(prepared.scenario, origin, folder, { ...texts, seed, head });
+  const text = counterexampleText(prepared.scenario, origin, folder, { ...texts, seed, head });
   makeRunFolder(folder);
   writeSavedRun(file, text);
   return replay;

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { CHANGED_RUN } from '../../../src/domain/secrets/scriptNotice.ts';
 import { defineCluster } from '../../../src/index.ts';
-import { savedRunText } from '../../../src/input/scenarioWriter/checkMasking.ts';
-import { embeddedScenarioJson } from '../../../src/lab/embeddedScenario.ts';
+import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { embedScenario } from '../../../src/lab/embeddedScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { forgetPasswords, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { composeProject, manifests } from '../../platforms/runtime/clusters.ts';
@@ -26,13 +26,13 @@ const withScript = (script) =>
   );
 const savedFiles = (prepared) =>
   [
-    savedRunText(prepared.scenario, { kind: 'arbitrary' }, '.', {
+    counterexampleText(prepared.scenario, { kind: 'arbitrary' }, '.', {
       name: 'a',
       about: '',
       expect: [],
       head: [],
     }),
-    embeddedScenarioJson(prepared),
+    embedScenario(prepared).json,
   ].join('\n');
 
 test.each([

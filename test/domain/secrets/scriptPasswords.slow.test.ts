@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { passwordsInScripts } from '../../../src/domain/secrets/scriptPasswords.ts';
-import { embeddedScenarioJson } from '../../../src/lab/embeddedScenario.ts';
+import { embedScenario } from '../../../src/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -91,7 +91,7 @@ test.each(Object.keys(PLACES).flatMap((place) => ['tulip#', 'Tulip-Field#-71'].m
     );
     const prepared = load(place, `${lines.join('\n')}\n`);
     const { events } = simulate(prepared, 1).document;
-    const [json, yaml] = [embeddedScenarioJson(prepared), scenarioText(prepared, 1)];
+    const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
     expect((json + yaml).match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
     for (const saved of [
       parseWithMaps(maskJson(json)),
@@ -110,7 +110,7 @@ mutual() { :; }; case $TLS_AUTH in mut*) ;; *) exit 1;; esac
 PASSWORD_POLICY=rigorous; case $PASSWORD_POLICY in rig*) ;; *) exit 1;; esac
 echo \${PASSWORD_POLICY:?absent} \${DB_PASSWORD:+present} > f
 `;
-  const stored = embeddedScenarioJson(load('a mounted file', script));
+  const stored = embedScenario(load('a mounted file', script));
   for (const line of script.split('\n')) expect(stored).toContain(line);
 });
 
@@ -165,7 +165,7 @@ test.each([
   'SECRET_NAME=tulipfield; echo $SECRET_NAME | grep "[^t-z]" > f',
   'DB_PASS_PROD=Tulip-Field-71; case $DB_PASS_PROD in "") exit 1;; esac',
 ])('the password of %s is not stored', (script) =>
-  expect(embeddedScenarioJson(load('a mounted file', `${script}\n`)).match(/tulip/i)?.[0]).toBeUndefined(),
+  expect(embedScenario(load('a mounted file', `${script}\n`)).match(/tulip/i)?.[0]).toBeUndefined(),
 );
 
 test.each([
@@ -232,11 +232,11 @@ test.each(['secret_123', 'secret-2024', 'secret-007-Bond'])(
   'the password %s is not taken for a stand-in',
   (password) => {
     const prepared = load('a mounted file', `DB_PASSWORD=${password}; echo $DB_PASSWORD > f\n`);
-    expect(embeddedScenarioJson(prepared)).not.toContain(password);
+    expect(embedScenario(prepared).json).not.toContain(password);
   },
 );
 
 test('a word of a quoted password stays in the name of a file', () => {
   const script = "DB_PASSWORD='Tuliphead&backup'; echo $DB_PASSWORD > backup_node\n";
-  expect(embeddedScenarioJson(load('a mounted file', script))).toContain('> backup_node');
+  expect(embedScenario(load('a mounted file', script))).toContain('> backup_node');
 });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_PRESET, PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
-import { embeddedScenarioJson, runResultJson } from '../../../src/lab/embeddedScenario.ts';
+import { embedScenario, runResultJson } from '../../../src/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { prepare } from '../../../src/load/prepare.ts';
@@ -39,7 +39,7 @@ describe.each([
     const { document } = simulate(prepared, 1);
     expect(document.failovers.length).toBeGreaterThan(0);
     expect(leaksIn(stringifyWithMaps(prepared)).length).toBeGreaterThan(15);
-    const [json, yaml] = [embeddedScenarioJson(prepared), scenarioText(prepared, 1)];
+    const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
     expect(leaksIn(json + yaml + JSON.stringify(document))).toEqual([]);
     expect(replayOf(parseWithMaps(json))).toBe(figuresOf(document));
     expect(replayOf(prepare(fileWith('saved.yaml', yaml)))).toBe(figuresOf(document));
@@ -133,7 +133,7 @@ timeline: [{ at: 1s, kill: r3 }, { at: 2s, start: r3 }, { at: 8s, command: [r2, 
   );
   const prepared = prepare(join(folder, 's.yaml'));
   const { events, failovers } = simulate(prepared, 1).document;
-  const [json, yaml] = [embeddedScenarioJson(prepared), scenarioText(prepared, 1)];
+  const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
   expect(failovers).not.toEqual([]);
   expect((json + yaml).match(/tulips|roses|lilies|poppy|daisies|orchids|violets/gi)).toBeNull();
   for (const saved of [parseWithMaps(json), prepare(fileWith('saved.yaml', yaml))])

@@ -6,7 +6,7 @@ import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { redactCommand } from '../../../src/domain/secrets/redactCommands.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
 import { createLabInput } from '../../../src/lab/createLabInput.ts';
-import { embeddedScenarioJson, runResultJson } from '../../../src/lab/embeddedScenario.ts';
+import { embedScenario, runResultJson } from '../../../src/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { prepare } from '../../../src/load/prepare.ts';
@@ -57,7 +57,7 @@ test('no password appears in a lab input, an exported scenario or a loaded run r
   const input = createLabInput(run, 1);
   expect(stringifyWithMaps(input)).not.toMatch(SECRET);
   expect(scenarioText(input.prepared, 1)).not.toMatch(SECRET);
-  const text = runResultJson(simulate(run, 1).document, embeddedScenarioJson(run));
+  const text = runResultJson(simulate(run, 1).document, embedScenario(run));
   const old = text.replace(/"source":"sentinelsim [^"]+"/, '"source":"sentinelsim 0.0.1"');
   const file = join(temporaryFolder(), 'run.json');
   for (const document of [text, old]) {

@@ -17,7 +17,7 @@ import { readRequirements } from '../../../src/experiment/requirements/requireme
 import { explainDocument } from '../../../src/explain/explain.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
-import { embeddedScenarioJson, runResultJson } from '../../../src/lab/embeddedScenario.ts';
+import { embedScenario, runResultJson } from '../../../src/lab/embeddedScenario.ts';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { loadScenario, parseScenario } from '../../../src/load/loadScenario.ts';
@@ -118,7 +118,7 @@ export function createReaders(folder: string): readonly Reader[] {
       'run result in the lab',
       1_400,
       'lab.json',
-      runResultJson(result, embeddedScenarioJson(prepared)),
+      runResultJson(result, embedScenario(prepared)),
       (file) => loadDocumentInput(file, null),
     ),
     reader('recording', 10_000, 'recording.json', JSON.stringify(result), (file) =>

@@ -1,4 +1,5 @@
 /** The fastest and the slowest cluster in the verdicts of `run`, `check` and `test`. */
+
 import { expect, test } from 'vitest';
 import { footerLines } from '../../../src/cli/footer.ts';
 import { cornerChangesOf, cornersOf } from '../../../src/domain/deployment/changes/timingCorners.ts';
@@ -6,6 +7,7 @@ import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { originOfRun } from '../../../src/input/scenarioWriter/savedSource.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { checkDeployment } from '../../../src/verdict/check/findings.ts';
@@ -14,7 +16,6 @@ import { timingDependenceOfFindings } from '../../../src/verdict/check/simulateC
 import { CornerTally } from '../../../src/verdict/search/cornerTally.ts';
 import { generateRun } from '../../../src/verdict/search/generateRuns.ts';
 import { judgeSingleFault } from '../../../src/verdict/search/judgeRun.ts';
-import { originOfTarget } from '../../../src/verdict/search/saveCounterexamples.ts';
 import { edited, manifestFile } from '../../input/kubernetes/manifests.ts';
 import { WAITS_BETWEEN_PODS } from '../../lint/podRuleTable.ts';
 import { runCli } from '../../support/cli.ts';
@@ -85,7 +86,7 @@ test('`test` fails in the fastest cluster only, and saves its times', () => {
   expect(tally.dependence(1)).toBeNull();
 
   const { scenario } = results.find(({ violation }) => violation !== null).run.prepared;
-  const text = counterexampleText(scenario, originOfTarget(base), '.', {
+  const text = counterexampleText(scenario, originOfRun(base), '.', {
     name: 'a',
     about: '',
     expect: [],

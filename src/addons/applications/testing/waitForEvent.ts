@@ -3,7 +3,7 @@
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../../../domain/scenario/eventMatchers.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { secretsOf } from '../../../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import type { SimulationEvent } from '../../../engine/world.ts';
 import type { ClusterEvent } from '../../../library/clusterEvents.ts';
 import { checkWait, defaultWaitUs, type EventFilter, matchesWait } from '../../../library/waiting.ts';

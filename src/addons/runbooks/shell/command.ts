@@ -13,15 +13,14 @@ import { type Output, printChunk } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
-import { savedRunText } from '../../../input/scenarioWriter/checkMasking.ts';
-import { originOfRun } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { counterexampleText } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { originOfRun, savedRunCommand } from '../../../input/scenarioWriter/savedSource.ts';
 import { prepare } from '../../../load/prepare.ts';
 import { WriteError } from '../../../util/environmentError.ts';
 import { writeFile } from '../../../util/files/writeFiles.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
-import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
 import { openHost } from '../host/openHost.ts';
@@ -158,10 +157,10 @@ async function runPiped(
 function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
   const { simulation } = runtime;
   const origin = originOfRun(prepared);
-  const reproduceCommand = sentinelsimCommand('run', [file, '--seed', `${seed}`]);
+  const reproduceCommand = savedRunCommand(file, seed, simulation.prepared.scenario, origin);
   const scenario = { ...simulation.prepared.scenario, durationUs: Math.ceil(simulation.nowUs) };
   const about = 'saved from a sentinelsim shell session';
-  const text = savedRunText(scenario, origin, dirname(resolve(file)), {
+  const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
     name: prepared.scenario.name,
     about,
     expect: [],

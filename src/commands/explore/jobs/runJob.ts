@@ -1,10 +1,7 @@
-/** Creates and runs the jobs of a study. A job's result is a pure function of the job. */
+/** Runs the jobs of a study. A job's result is a pure function of the job. */
 
-import { createHash } from 'node:crypto';
 import { bitsOf } from '../../../../models/random.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import { reportChangedRun } from '../../../domain/secrets/scriptNotice.ts';
-import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
 import { sampleDurationMs } from '../../../experiment/faults/durationDistributions.ts';
 import {
   type AffectedMachines,
@@ -17,9 +14,7 @@ import type { YearlyFault } from '../../../experiment/faults/yearlyRates.ts';
 import { deserializeCached } from '../../../experiment/pool/serializeCluster.ts';
 import { measureFault } from '../../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../../experiment/runner/outcome.ts';
-import { memoize } from '../../../util/memoize.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
-import { VERSION } from '../../../util/version.ts';
 import type { Job, JobResult } from './jobs.ts';
 
 /** A fault restricted to the master or to the other nodes. It has no rate: rates weight the results later. */
@@ -38,32 +33,6 @@ export function serializeFaultCase({
   hitsSite,
 }: FaultCase): string {
   return stringifyWithMaps({ name, mishap, per, length, part, timeline, hitsSite });
-}
-
-export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
-  const { cluster, fault, seed, first, count } = fields;
-  const hash = createHash('sha256').update([VERSION, build, cluster, fault, seed, first, count].join('\n'));
-  return { key: hash.digest('hex').slice(0, 32), ...fields };
-}
-
-function firstOutcomeOf(scenario: Scenario, faultCase: FaultCase): string {
-  const { injections, seed } = sampleRun(scenario, faultCase, 1, 0);
-  return JSON.stringify(measureFault(scenario, injections, seed));
-}
-
-const storedTextsOf = memoize((scenario: Scenario) =>
-  memoize((faultCase: FaultCase) => {
-    const stored = withoutSecrets([scenario, faultCase] as const);
-    const hasScripts = scenario.deployment.containerSetup !== undefined;
-    if (hasScripts && firstOutcomeOf(scenario, faultCase) !== firstOutcomeOf(...stored)) reportChangedRun();
-    return stored.map(stringifyWithMaps);
-  }),
-);
-
-/** The job for other machines, with stand-ins for its secrets. Its key and its result stay the same. */
-export function withoutPasswords(job: Job): Job {
-  const [cluster, fault] = storedTextsOf(deserializeCached(job.cluster))(deserializeCached(job.fault));
-  return { ...job, cluster: cluster!, fault: fault! };
 }
 
 /** The random choices of one run. A given run number has the same seed in every variant. */

@@ -8,7 +8,6 @@ import { EventEmitter, on } from 'node:events';
 import type { QueueEvents } from 'bullmq';
 import { EnvironmentError } from '../../../util/environmentError.ts';
 import type { Job, JobExecutor, JobResult } from '../jobs/jobs.ts';
-import { withoutPasswords } from '../jobs/runJob.ts';
 import type { QueueAddress } from './address.ts';
 import {
   connectToQueue,
@@ -107,7 +106,7 @@ class QueueExecutor implements JobExecutor {
   async #add(jobs: readonly Job[]): Promise<void> {
     const entries = jobs.map((job) => ({
       name: 'runs',
-      data: withoutPasswords(job),
+      data: job,
       opts: { jobId: idOf(job) },
     }));
     await this.#queue.addBulk(entries).catch((error: Error) => this.#log(withFix(error)));

@@ -70,12 +70,15 @@ async function writeHtmlReport(
   const labUrl = request.labSite;
   const { studyPage } = await import('../yearly/report/studyPage.ts');
   const { hostedLabLinks, embeddedLabLinks } = await import('../../../lab/report/labLinks.ts');
-  const inputs = (await import('../yearly/labInputs.ts')).worstRunInputs(answer);
+  const { inputWithSecrets, sharedInput } = await import('../../../lab/sharedInput.ts');
+  const share = request.withSecrets ? inputWithSecrets : sharedInput;
+  const runs = (await import('../yearly/labInputs.ts')).worstRunInputs(answer, request);
+  const inputs = new Map([...runs].map(([name, input]) => [name, share(input)]));
   // An interrupted study still gets its page.
   if (labUrl === undefined && inputs.size > 0) await ensureLabIsBuilt(labFolder, output);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
-  writeReportPage(file, studyPage(answer, links, lab), request);
+  writeReportPage(file, studyPage(answer, links, lab, request.withSecrets), request);
 }
 
 /** Returns the exit status. */
@@ -119,7 +122,7 @@ async function reportAnswer(
   if (request.lab) {
     const { worstRunInputs } = await import('../yearly/labInputs.ts');
     const { openInLab } = await import('../../../lab/report/serveLab.ts');
-    await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
+    await openInLab([...worstRunInputs(answer, request).values()], labFolder, output, interrupted);
   }
   const deciding = answer.goalSearch ?? answer.timelines;
   if (deciding) return exitStatusOf(deciding.verdict, request);

@@ -9,7 +9,7 @@ import { deploymentSchema } from '../../../domain/scenario/schema.ts';
 import { argumentSchema, nameSchema } from '../../../domain/scenario/valueSchemas.ts';
 import type { YearlyFault } from '../../../experiment/faults/yearlyRates.ts';
 import { findManifests } from '../../../input/kubernetes/manifestFiles.ts';
-import { readLoadOptions } from '../../../load/loadScenario.ts';
+import { readLoadOptions } from '../../../load/referencedDeployment.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { resolveExample, targetFrom } from '../../../util/parsing/examples.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';

@@ -5,7 +5,8 @@
  */
 
 import type { Job, JobResult } from '../jobs/jobs.ts';
-import { createJob, type FaultCase, serializeFaultCase } from '../jobs/runJob.ts';
+import { type FaultCase, serializeFaultCase } from '../jobs/runJob.ts';
+import { createJob } from '../jobs/storedJobs.ts';
 import { isCertainImprovement } from './compareWithCurrent.ts';
 import { momentsOf, type Rounds } from './confidenceIntervals.ts';
 import { PERMANENT_CRASH } from './faultCases.ts';

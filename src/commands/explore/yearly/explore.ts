@@ -8,6 +8,7 @@ import { mustBeIterated } from '../../../library/awaitedCalls.ts';
 import { distFile } from '../../../util/distFile.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import {
+  aBoolean,
   aFunction,
   anObject,
   aString,
@@ -20,7 +21,7 @@ import {
 import { withGoalResult } from '../goal/goalYear.ts';
 import type { JobExecutor, JobResult } from '../jobs/jobs.ts';
 import { createLocalExecutor } from '../jobs/localExecutor.ts';
-import { withoutPasswords } from '../jobs/runJob.ts';
+import { assertRunsWithoutFiles, withoutPasswords } from '../jobs/storedJobs.ts';
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy, Study } from '../shared/studyDefinition.ts';
 import type { Answer } from '../shared/studyResult.ts';
@@ -38,6 +39,8 @@ import { saveWorstRun } from './worstRun.ts';
 export interface ExploreOptions {
   /** The executor that runs the jobs; the caller must close it. Default: all cores of this machine. */
   readonly player?: JobExecutor;
+  /** Gives `player` the scripts and passwords as they are. A deployment with scripts needs it, unless `player` is local. */
+  readonly withSecrets?: boolean | undefined;
   /** The number of processes for named faults, ranges and timelines. Default: one per core. */
   readonly workers?: number | undefined;
   /** Ends the study early. The last result then covers the runs so far. */
@@ -50,6 +53,7 @@ export interface ExploreOptions {
 
 const OPTIONS: OptionChecks<ExploreOptions> = {
   player: anObject,
+  withSecrets: aBoolean,
   workers: aWholeNumber(1),
   stop: anObject,
   progress: aFunction,
@@ -127,6 +131,8 @@ async function* answersOf(
     return;
   }
   const executor = options.player ?? createLocalExecutor();
+  const sendsFiles = executor.isLocal === true || options.withSecrets === true;
+  if (!sendsFiles) assertRunsWithoutFiles(study.variants.map(({ scenario }) => scenario));
   const sampler = new AdaptiveSampler(study);
   const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
   const isOver = () => stop.aborted || performance.now() >= deadline;
@@ -138,7 +144,7 @@ async function* answersOf(
     do {
       for (let planned = sampler.next(); planned.length > 0; planned = sampler.next()) {
         const results = new Map<string, JobResult>();
-        const jobs = planned.map(({ job }) => (executor.isLocal ? job : withoutPasswords(job)));
+        const jobs = planned.map(({ job }) => (sendsFiles ? job : withoutPasswords(job)));
         for await (const result of executor.play(jobs, stop)) {
           results.set(result.key, result);
           runs += result.outcomes.length;

@@ -3,13 +3,12 @@
 import { describeInjection } from '../../../experiment/faults/studyInjections.ts';
 import { replayTimelineOf } from '../../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../../experiment/runner/outcome.ts';
-import { savedRunText } from '../../../input/scenarioWriter/checkMasking.ts';
-import { slug } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { counterexampleText, slug } from '../../../input/scenarioWriter/counterexampleFile.ts';
 import { makeRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../../input/scenarioWriter/savedRunFiles.ts';
+import { type CounterexampleOrigin, savedRunCommand } from '../../../input/scenarioWriter/savedSource.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { formatYearlyDuration } from '../../../util/text/formatEstimates.ts';
-import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import type { FaultCase } from '../jobs/runJob.ts';
 import { sampleRun } from '../jobs/runJob.ts';
 import type { WorstRun } from '../shared/studyResult.ts';
@@ -78,25 +77,21 @@ export function saveWorstRun(
   if (folder === null) return { file: null, command: null, ...description };
   const name = fileNameOf(stats, candidate);
   const file = savedRunPath(folder, name, variant.path);
-  const command = sentinelsimCommand('run', [file, '--seed', String(sampled.seed)]);
   const scenario = {
     ...variant.scenario,
     ...replayTimelineOf(variant.scenario, sampled.injections, sampled.seed),
   };
-  const text = savedRunText(
-    scenario,
-    variant.isFromScenario
-      ? { kind: 'arbitrary' }
-      : { kind: 'deployment', path: variant.path, reading: variant.reading },
-    folder,
-    {
-      name,
-      about: `the worst run of ${variant.name}: ${description.happened}`,
-      expect: [],
-      seed: sampled.seed,
-      head: [command, ownerComment(folder, variant.path)],
-    },
-  );
+  const origin: CounterexampleOrigin = variant.isFromScenario
+    ? { kind: 'arbitrary' }
+    : { kind: 'deployment', path: variant.path, reading: variant.reading };
+  const command = savedRunCommand(file, sampled.seed, scenario, origin);
+  const text = counterexampleText(scenario, origin, folder, {
+    name,
+    about: `the worst run of ${variant.name}: ${description.happened}`,
+    expect: [],
+    seed: sampled.seed,
+    head: [command, ownerComment(folder, variant.path)],
+  });
   makeRunFolder(folder);
   writeSavedRun(file, text);
   return { file, command, ...description };

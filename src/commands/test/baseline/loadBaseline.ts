@@ -4,7 +4,9 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../../cli/usageError.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { committedSourceOf } from '../../../load/committedFiles.ts';
 import { findDeployments } from '../../../load/findDeployments.ts';
+import { type Checkout, checkOutMergeBase } from '../../../util/files/gitRevision.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { resolveExample } from '../../../util/parsing/examples.ts';
 import {
@@ -18,7 +20,6 @@ import {
 import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf } from './changedLines.ts';
-import { type Checkout, checkOutMergeBase } from './gitRevision.ts';
 
 export interface LoadedTarget {
   readonly base: PreparedRun;
@@ -74,6 +75,14 @@ export const loadTarget = (request: TestRequest): LoadedTarget => loadWithFiles(
 export function withoutThresholds(loaded: PreparedRun): PreparedRun {
   const { require: _, ...deployment } = loaded.scenario.deployment;
   return { ...loaded, scenario: { ...loaded.scenario, deployment } };
+}
+
+/** A saved rollout refers to the commit, because the checkout does not last. */
+function withCommit(loaded: PreparedRun, checkout: Checkout | undefined): PreparedRun {
+  const { deployment } = loaded.scenario;
+  if (checkout === undefined || deployment.source === undefined) return loaded;
+  const source = committedSourceOf(deployment.source, checkout);
+  return { ...loaded, scenario: { ...loaded.scenario, deployment: { ...deployment, source } } };
 }
 
 /** Returns the reason if it does not load. */
@@ -154,7 +163,7 @@ function baselineAt(
   const loaded = load(request, path, formerPathOf);
   if (typeof loaded === 'string')
     return { reason: loaded, isFirstDeployment: !hasDeployment(path, nodeFilesOf(target).map(formerPathOf)) };
-  const old = withoutThresholds(loaded.base);
+  const old = withCommit(withoutThresholds(loaded.base), checkout);
   const roots = checkout
     ? ([checkout.root, checkout.top] as const)
     : ([folderOf(path), folderOf(own)] as const);

@@ -21,13 +21,7 @@ function contentOf(prepared: PreparedRun): { readonly text: string; readonly fil
   const findings =
     context === null ? [] : unprovenFindingsOf(context).map(({ rule, message }) => [rule.id, message]);
   const { name: _, ...scenario } = prepared.scenario;
-  const {
-    name: __,
-    require: ___,
-    valuesToMask: ____,
-    changedSettings: _____,
-    ...deployment
-  } = scenario.deployment;
+  const { name: __, require: ___, source: ____, changedSettings: _____, ...deployment } = scenario.deployment;
   const files = new Set<string>();
   const withoutPositions = (_key: string, value: unknown): unknown => {
     const { file, line } = Object(value);

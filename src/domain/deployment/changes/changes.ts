@@ -31,6 +31,7 @@ import {
   wrapText,
 } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
+import type { Change } from '../loadOptions.ts';
 import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
@@ -39,11 +40,7 @@ import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
 import { SETTINGS } from './settingTable.ts';
 
-/** One override, such as name `down-after-milliseconds` and value `2000`. */
-export interface Change {
-  readonly name: string;
-  readonly value: string;
-}
+export type { Change };
 
 /** The value as a message may quote it. Any word of a malformed `user` line can be a password. */
 export const quotedValueOf = ({ name, value }: Change): string =>

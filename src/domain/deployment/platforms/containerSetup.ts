@@ -95,6 +95,8 @@ export interface ContainerDefinition {
 }
 
 export interface ContainerSetup {
+  /** Set if all its texts are those of a built-in example, so that they may be stored. */
+  readonly isShipped?: true;
   readonly containers: readonly ContainerDefinition[];
   readonly volumes: readonly Volume[];
 }

@@ -3,8 +3,7 @@
 import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import { addNotChecked } from '../../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../../domain/deployment/deploymentDraft.ts';
-import { decodedTextsIn } from '../../../domain/secrets/containerTexts.ts';
-import { secretsOf } from '../../../domain/secrets/withoutSecrets.ts';
+import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addNote, CHOICE_RULE, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { KIND_COVERAGE } from '../../kubernetes/otherObjects.ts';
@@ -78,6 +77,13 @@ function reportRemovedApis(release: ChartRelease, used: readonly Template[], pro
   }
 }
 
+/** A Secret has its values in base64. */
+function decodedWordsOf(text: string): string {
+  return (text.match(/[A-Za-z\d+/]{8,}/g) ?? [])
+    .map((word) => Buffer.from(word, 'base64').toString())
+    .join(' ');
+}
+
 /** Each upgrade draws anew, unless `lookup` finds the former value. */
 function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, problems: Problems): void {
   const passwords = secretsOf([...draft.redis, ...draft.sentinels].map(({ node }) => node.config));
@@ -86,7 +92,7 @@ function reportDrawnPassword(release: ChartRelease, draft: DeploymentDraft, prob
   );
   if (drawn.length === 0) return;
   const holdsPassword = (text: string): boolean =>
-    drawn.some((value) => `${text} ${decodedTextsIn(text).join(' ')}`.includes(value));
+    drawn.some((value) => `${text} ${decodedWordsOf(text)}`.includes(value));
   const manifests = renderChart(release, []);
   const { file, text } = manifests.find((each) => holdsPassword(each.text)) ?? manifests[0]!;
   // No upgrade runs this hook.

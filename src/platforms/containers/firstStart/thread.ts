@@ -2,14 +2,10 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { type MessagePort, parentPort } from 'node:worker_threads';
-import { ShellPasswords } from '../../../domain/secrets/shellPasswords.ts';
 import { setFileOverrides, setTrackingReads } from '../../../util/parsing/readFiles.ts';
 import type { RecordedRead } from '../../../util/recordedReads.ts';
 import { startRecording } from '../../../util/recordedReads.ts';
-import type { KnownSecrets } from '../../../util/text/knownPasswords.ts';
-import { forgetPasswords, knownSecrets } from '../../../util/text/knownPasswords.ts';
 import type { Container, StartResult } from '../container.ts';
-import { observeShell } from '../shell/interpreter/shellObserver.ts';
 import { startScripts } from './startScripts.ts';
 import { StartupWorld } from './startupWorld.ts';
 
@@ -34,7 +30,7 @@ export interface ScriptWorkerInput {
  * of the scripts.
  */
 export type ScriptWorkerMessage =
-  | { readonly index: number; readonly start: StartResult; readonly secrets: KnownSecrets }
+  | { readonly index: number; readonly start: StartResult }
   | { readonly reads: readonly RecordedRead[] };
 
 // Keep runs deterministic: they must depend only on the files.
@@ -45,9 +41,6 @@ parentPort!.on(
   async ({ containers, starts, port, counters, texts, isTracked }: ScriptWorkerInput) => {
     setFileOverrides(texts);
     setTrackingReads(isTracked);
-    forgetPasswords();
-    const found = new ShellPasswords();
-    observeShell(found);
     port.on('message', () => Atomics.add(counters, 1, 1));
     const post = (message: ScriptWorkerMessage) => {
       port.postMessage(message);
@@ -58,10 +51,7 @@ parentPort!.on(
     await startScripts(
       containers,
       starts,
-      (index, start) => {
-        found.remember();
-        post({ index, start, secrets: knownSecrets() });
-      },
+      (index, start) => post({ index, start }),
       (network) => new StartupWorld(network),
     );
     post({ reads: endRecording() });

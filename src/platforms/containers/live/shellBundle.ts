@@ -10,7 +10,6 @@ import { isolation, runPromises } from './isolatedGlobals.ts';
 import { LiveScript } from './liveScript.ts';
 import type { RunningScript } from './stepCache.ts';
 
-export { observeShell } from '../shell/interpreter/shellObserver.ts';
 export { dependencies } from './isolatedGlobals.ts';
 
 export function startScript(start: ScriptStart): RunningScript {

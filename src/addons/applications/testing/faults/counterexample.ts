@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts';
-import { secretsOf, withoutSecrets, withSecretsOf } from '../../../../domain/secrets/withoutSecrets.ts';
+import { withStandIns } from '../../../../domain/secrets/withoutSecrets.ts';
 import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
 import type { ApplicationRun } from '../../../../library/startedRuns.ts';
@@ -13,7 +13,6 @@ import { LIMITS } from '../../../../util/limits.ts';
 import { lazy } from '../../../../util/memoize.ts';
 import { readText } from '../../../../util/parsing/readFiles.ts';
 import { formatMs, pluralize } from '../../../../util/text/format.ts';
-import { maskJson, maskKnownPasswords, rememberPasswords } from '../../../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
 import type { ClusterOptions } from '../arguments.ts';
 import type { RunningTest } from '../runtime/context.ts';
@@ -67,7 +66,7 @@ function errorLines(error: unknown): string[] {
 
 /** The file has no scenario to simulate again, because the run cannot be repeated without the code under test. */
 function write(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
-  const json = maskJson(JSON.stringify(withoutSecrets({ ...result, replay })));
+  const json = JSON.stringify(withStandIns({ ...result, replay }));
   const stem = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}`);
   const isEdited = (path: string) => {
     const opened = readText(path, LIMITS.resultFileBytes);
@@ -86,17 +85,6 @@ function write(result: TestResult, replay: Replay, folder: string): { file: stri
   }
 }
 
-/** The report that names the file is masked with the passwords that this remembers. */
-function save(
-  { simulation: { prepared } }: RunningTest,
-  result: TestResult,
-  replay: Replay,
-  folder: string,
-): ReturnType<typeof write> {
-  rememberPasswords(secretsOf(prepared));
-  return withSecretsOf(prepared, () => write(result, replay, folder));
-}
-
 /** The run as `assertAsyncProperty` counts, reports and saves it. */
 export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationRun {
   const result = lazy(() => testResultOf(run));
@@ -108,19 +96,20 @@ export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationR
       ...runAccountLines(run, result()),
       '',
     ],
-    save: (folder) => save(run, result(), replay, folder).lines.join('\n'),
+    save: (folder) => write(result(), replay, folder).lines.join('\n'),
   };
 }
 
 export function counterexampleError({ run, error, replay }: FailedRun, search: Search): CounterexampleError {
   const result = testResultOf(run);
-  const saved = save(run, result, replay, search.folder);
+  const saved = write(result, replay, search.folder);
+  const shown = withStandIns(replay);
   const verdict =
     search.failedRun === 0
       ? [`The test fails without any fault (seed ${replay.seed}).`]
       : [
           `Run ${search.failedRun} of the search with seed ${search.seed} failed. The smallest timeline found in ${pluralize(search.shrinkRuns, 'further run')} (seed ${replay.seed}):`,
-          ...indent(replay.timeline.map(literal)),
+          ...indent(shown.timeline.map(literal)),
         ];
   const lines = [
     ...verdict,
@@ -129,8 +118,8 @@ export function counterexampleError({ run, error, replay }: FailedRun, search: S
     ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
     '',
     ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),
-    `Replay it: withCluster(target, ${literal(replay)}, body)`,
+    `Replay it: withCluster(target, ${literal(shown)}, body)`,
     ...saved.lines,
   ];
-  return new CounterexampleError(maskKnownPasswords(lines.join('\n')), error, replay, saved.file);
+  return new CounterexampleError(lines.join('\n'), error, replay, saved.file);
 }

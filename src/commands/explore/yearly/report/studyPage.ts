@@ -1,5 +1,6 @@
 /** Renders the result of a study as one HTML page. */
 
+import { SECRETS_NOTICE } from '../../../../domain/secrets/secretsNotice.ts';
 import { html, type Markup, prose } from '../../../../util/html/markup.ts';
 import { renderNotes, renderReportPage } from '../../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../../util/text/format.ts';
@@ -54,6 +55,7 @@ export function studyPage(
   answer: Answer,
   links: ReadonlyMap<string, string> = new Map(),
   lab: Markup | null = null,
+  withSecrets = false,
 ): string {
   const { deployment, runs, end, question, sentences, source, command } = answer;
   const [first = '', ...findings] = sentences;
@@ -62,8 +64,9 @@ export function studyPage(
   const [firstChart = null, ...otherCharts] = [tradeOffSection(answer), outageSection(answer)].filter(
     (each) => each !== null,
   );
+  const about = `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`;
   return renderReportPage({
-    about: `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`,
+    about: withSecrets ? `${SECRETS_NOTICE} · ${about}` : about,
     question,
     answer: [withVerdict(verdict, first)],
     condition: failure === undefined ? null : prose(failure),

@@ -4,7 +4,6 @@ import { refuse } from '../common/shellErrors.ts';
 import { expandBraces } from './braces.ts';
 import { noteUses } from './commandUse.ts';
 import type { Dialect } from './dialects.ts';
-import { shellObserver } from './shellObserver.ts';
 import {
   type Assignment,
   type Block,
@@ -350,7 +349,6 @@ let parsedLength = 0;
 
 /** All processes that run the same text share its syntax tree. */
 export function parseScript(text: string, dialect: Dialect): ParsedScript {
-  shellObserver?.runs(text);
   const known = syntaxTrees.get(text);
   if (known?.[dialect] !== undefined) return known[dialect];
   const script = new ShellParser(text, dialect).script();

@@ -9,7 +9,6 @@ import { unknownIn } from '../common/unknownText.ts';
 import type { ScriptHost, ShellProcess } from '../scriptHost.ts';
 import { pseudoRandomHex } from '../tools/opensslTool.ts';
 import { createBashFileSystem, PROGRAM_STAT } from './bashFileSystem.ts';
-import { shellObserver } from './shellObserver.ts';
 
 type SystemFile = (host: ScriptHost) => string | Promise<string>;
 
@@ -81,7 +80,6 @@ export function createProcessFileSystem(process: ShellProcess): IFileSystem {
       else if (path !== '/dev/null' && !(await connects(path, text))) {
         const what = LOG_FILE.test(path) ? null : unknownIn(text);
         if (what !== null) await process.refuse(what);
-        shellObserver?.writes(path, text);
         await write(path, text);
       }
     };

@@ -16,13 +16,11 @@ import { statusOfSignal } from '../tools/signals.ts';
 import { isEndlessWriter, PLAIN_USE, useOf } from './commandUse.ts';
 import { runCompound } from './compoundCommands.ts';
 import { type Dialect, isLikeBash } from './dialects.ts';
-import { withEveryBranch } from './everyBranch.ts';
 import { neededTextOf } from './grepPipes.ts';
 import { outputsOfPipeline, outputsOfSubstitution } from './inheritedOutputs.ts';
 import { parseScript } from './parser.ts';
 import { redirect } from './redirections.ts';
 import type { Shell } from './shell.ts';
-import { shellObserver } from './shellObserver.ts';
 import { arrayOf, copyState, exportedOf, type ShellState } from './shellState.ts';
 import { runNamed, runSimple } from './simpleCommands.ts';
 import { givesUp, hasNoEffect } from './skippedCommands.ts';
@@ -112,8 +110,7 @@ export class ScriptShell implements Shell {
     return this.#runScript(parseScript(text, this.dialect));
   }
 
-  async #runScript(script: ParsedScript): Promise<number> {
-    const { statements, error } = shellObserver?.entersEveryBranch ? withEveryBranch(script) : script;
+  async #runScript({ statements, error }: ParsedScript): Promise<number> {
     let status = 0;
     let skipsLine = false;
     for (const statement of statements) {

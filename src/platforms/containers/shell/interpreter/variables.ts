@@ -6,7 +6,6 @@ import { unknownText } from '../common/unknownText.ts';
 import { UNPRIVILEGED_UID } from '../tools/systemTools.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import type { Shell } from './shell.ts';
-import { shellObserver } from './shellObserver.ts';
 import { addAttributes, elementsOf, hasAttribute, targetOf } from './shellState.ts';
 
 export const OPTION_LETTERS: ReadonlyMap<string, string> = new Map(
@@ -109,8 +108,6 @@ export function setVariable(
   if (letters.includes('l')) value = value.toLowerCase();
   if (letters.includes('u')) value = value.toUpperCase();
   checkLength(value.length);
-  shellObserver?.assigns(name, value);
-  if (appends) shellObserver?.assigns(name, text);
   if (state.options.has('allexport')) addAttributes(state, name, 'x');
   if (name === 'SECONDS' && shell.isBash) state.startS = elapsedS(shell) - (Number(value) || 0);
   else if (index === undefined && !state.arrays.has(name)) state.env.set(name, value);
@@ -122,10 +119,6 @@ export function setElements({ state }: Shell, name: string, elements: ReadonlyMa
     ? null
     : [...elements].sort(([a], [b]) => Number(a) - Number(b));
   if (sorted?.[0]?.[0].startsWith('-')) throw new ShellError(`${name}: bad array subscript`);
-  for (const [key, value] of elements) {
-    shellObserver?.assigns(name, value);
-    shellObserver?.assigns(key, value);
-  }
   state.env.delete(name);
   state.arrays.set(name, { elements: sorted === null ? elements : new Map(sorted) });
 }

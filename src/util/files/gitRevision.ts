@@ -1,4 +1,4 @@
-/** Checks out the merge base of a git revision in a temporary folder. The repository itself is left unchanged. */
+/** Checks out a git revision, or its merge base, in a temporary folder. The repository itself is left unchanged. */
 
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import {
@@ -13,12 +13,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { UsageError } from '../../../cli/usageError.ts';
+import { EnvironmentError } from '../environmentError.ts';
 
 export interface Checkout {
   readonly root: string;
   /** The root of the working tree. */
   readonly top: string;
+  readonly commit: string;
   /** False in a shallow clone that lacks the merge base. The revision itself is then checked out. */
   readonly isMergeBase: boolean;
   /** The path in the checkout of a file of the working tree, under its former name if git shows it as renamed. */
@@ -70,7 +71,7 @@ function addIgnoredFiles(top: string, root: string): void {
 function repositoriesOf(folder: string): string[] {
   const result = runGit(folder, ['rev-parse', '--show-toplevel']);
   if (result.status !== 0)
-    throw new UsageError(
+    throw new EnvironmentError(
       `error: --baseline names no file or folder, and no git revision can be read: ${reasonOf(result)}\nFix: Check the baseline out in a folder, and pass that to --baseline.`,
     );
   const top = result.stdout.replace(/\n$/, '');
@@ -110,28 +111,41 @@ function renamesSince(top: string, commit: string): Map<string, string> {
   );
 }
 
+function commitOf(repository: string, revision: string): string | null {
+  return git(repository, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]);
+}
+
 /** Null if the repository of `folder` has no such revision. */
 export function checkOutMergeBase(folder: string, revision: string): Checkout | null {
-  const commitIn = (repository: string): string | null =>
-    git(repository, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]);
-  const top = repositoriesOf(folder).find(commitIn);
+  const top = repositoriesOf(folder).find((each) => commitOf(each, revision));
   if (top === undefined) return null;
-  const commit = commitIn(top)!;
+  const commit = commitOf(top, revision)!;
   const mergeBase = git(top, ['merge-base', commit, 'HEAD']);
+  return checkoutOf(top, revision, mergeBase ?? commit, mergeBase !== null);
+}
+
+/** Null if `folder` is in no repository that has the commit. */
+export function checkOutCommit(folder: string, commit: string): Checkout | null {
+  if (git(folder, ['rev-parse', '--show-toplevel']) === null) return null;
+  const top = repositoriesOf(folder).find((each) => commitOf(each, commit));
+  return top === undefined ? null : checkoutOf(top, commit, commit, false);
+}
+
+function checkoutOf(top: string, revision: string, commit: string, isMergeBase: boolean): Checkout {
   const temporary = mkdtempSync(join(tmpdir(), 'sentinelsim-'));
   const remove = (): void => rmSync(temporary, { recursive: true, force: true });
   // Compose names a project after its folder.
   const root = join(temporary, 'tree', basename(top));
-  const missing = new Map(checkOut(top, mergeBase ?? commit, root, join(temporary, 'index')));
+  const missing = new Map(checkOut(top, commit, root, join(temporary, 'index')));
   if (missing.has(root)) {
     remove();
-    throw new UsageError(
+    throw new EnvironmentError(
       `error: git cannot check out ${revision}: ${missing.get(root)}\nFix: Check it out in a folder, and pass that to --baseline.`,
     );
   }
   // The readers find the root of a project by this folder.
   mkdirSync(join(root, '.git'), { recursive: true });
-  const renames = renamesSince(top, mergeBase ?? commit);
+  const renames = renamesSince(top, commit);
   const real = (path: string): string =>
     existsSync(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
   const inTree = (path: string): string =>
@@ -148,7 +162,8 @@ export function checkOutMergeBase(folder: string, revision: string): Checkout | 
   return {
     root,
     top,
-    isMergeBase: mergeBase !== null,
+    commit,
+    isMergeBase,
     pathOf,
     isInMissingSubmodule: (path) => [...missing.keys()].some((each) => pathOf(path).startsWith(each + sep)),
     isIgnored: (path) =>

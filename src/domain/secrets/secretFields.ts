@@ -1,0 +1,172 @@
+/** The fields of parsed configs, clients and commands that hold a secret, and that a run compares with each other. */
+
+import { passwordOfDigest } from '../../../models/acl/access.ts';
+import type { BackendConfig, CheckStep } from '../../../models/haproxy/config.ts';
+import { type CommandNames, commandNames, commandOf, type Renaming } from '../../../models/renaming.ts';
+import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
+import { isRedisWord } from './commandSyntax.ts';
+import { COMMAND_REFERENCE } from './passwordReferences.ts';
+import {
+  isSecretName,
+  type Redact,
+  redactAclRule,
+  redactCliArgs,
+  redactCliInput,
+  redactCommand,
+  redactReply,
+  redactUserLine,
+} from './redactCommands.ts';
+import { shownCommand } from './shownCommand.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+interface Redaction {
+  readonly secret: Redact;
+  readonly names: CommandNames;
+  /** In lower case. The new name in `rename-command` protects the command as a password does. */
+  readonly newNames: ReadonlySet<string>;
+}
+
+/** Whether every string nested under this object key is a secret. */
+const isSecretKey = (key: string): boolean => isSecretName(key) || key === 'digests';
+/** The setting that holds a `user` line, for all servers or for some. */
+const USER_SETTING = /(?:^|\.)user$/i;
+/** Their texts are not parsed, so they have no fields to replace. */
+const UNPARSED_KEYS = ['containerSetup', 'kubernetes', 'notes', 'lines'];
+
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isStringArray = (value: unknown): value is string[] => Array.isArray(value) && value.every(isString);
+
+/** The `rename-command` lines of each server, and of each master of a Sentinel. */
+function renamingsIn(value: unknown, key = ''): (readonly Renaming[])[] {
+  if (typeof value !== 'object' || value === null || UNPARSED_KEYS.includes(key)) return [];
+  if (key === 'renamedCommands') return [Array.isArray(value) ? value : Object.entries(value)];
+  return Object.entries(value).flatMap(([name, each]) => renamingsIn(each, name));
+}
+
+function redactionOf(configs: unknown, secret: Redact): Redaction {
+  const renamings = renamingsIn(configs);
+  // A disabled command (null) may still exist on another server.
+  const names = renamings
+    .flatMap((lines) => [...commandNames(lines)])
+    .filter(([, command]) => command !== null);
+  const newNames = renamings
+    .flat()
+    .map(([, name]) => name.toLowerCase())
+    .filter((name) => name !== '' && commandOf(new Map(), name) === null);
+  return { secret, names: new Map(names), newNames: new Set(newNames) };
+}
+
+function redactNewName(word: string, { secret, newNames }: Redaction): string {
+  if (word.startsWith(COMMAND_REFERENCE)) return secret(word);
+  return newNames.has(word.toLowerCase()) ? secret(word.toLowerCase()) : word;
+}
+
+function redactNewNamesInLine(line: string, redaction: Redaction): string {
+  const words = splitRedisArgs(line) ?? [];
+  const redacted = words.map((word) => redactNewName(word, redaction));
+  return words.every((word, index) => word === redacted[index])
+    ? line
+    : redacted.map(quoteRedisString).join(' ');
+}
+
+/** For the commands of a timeline, and for the actions of a run result. */
+function redactAction(action: Fields, redaction: Redaction): Fields {
+  const { secret, names } = redaction;
+  const { words, input, args, reply } = action;
+  const redactWords = action.do === 'command' ? redactCommand : redactCliArgs;
+  const redactArgs = (each: readonly string[]): string[] =>
+    redactWords(each, secret, names).map((word) => redactNewName(word, redaction));
+  const redactInput = (text: string): string =>
+    redactCliInput(text, secret, names).replace(/.+/g, (line) => redactNewNamesInLine(line, redaction));
+  return {
+    ...action,
+    ...(isStringArray(words) && { words: redactArgs(words) }),
+    ...(isString(input) && { input: redactInput(input) }),
+    // The first argument is the target node; the rest is the command.
+    ...(isStringArray(args) && { args: [...args.slice(0, 1), ...redactArgs(args.slice(1))] }),
+    ...(isStringArray(reply) && { reply: redactReply(reply, secret) }),
+  };
+}
+
+/** HAProxy sends and expects any text. What is no word of Redis, number or name of a server counts as a secret. */
+function redactCheck({ check, servers }: BackendConfig, redaction: Redaction): CheckStep[] {
+  const { secret, names } = redaction;
+  const hosts = servers.flatMap(({ host }) => host.split(/[^a-z]+/i));
+  const isKnown = (word: string): boolean => word.length < 2 || isRedisWord(word) || hosts.includes(word);
+  return check.map((step) => {
+    if (step.do === 'expect')
+      return step.text.split(/[^a-z]+/i).every(isKnown) ? step : { ...step, text: secret(step.text) };
+    const shown = shownCommand(step.words, names).map((word) => word.toLowerCase());
+    const hasSecret = redactCommand(step.words, () => '', names).map((word) => word === '');
+    const words = step.words.map((word, index) => {
+      if (hasSecret[index] || !shown.includes(word.toLowerCase())) return secret(word);
+      return redactNewName(word, redaction);
+    });
+    return { ...step, words };
+  });
+}
+
+/** Whether this is a `--change` option, such as `{ name: 'requirepass', value: … }`, and which key its value has. */
+function keyOfValue({ name }: Fields): string {
+  if (!isString(name)) return 'value';
+  return USER_SETTING.test(name) ? 'user' : name;
+}
+
+function redactString(text: string, key: string, isSecret: boolean, redaction: Redaction): string {
+  if (key === 'rules') return redactAclRule(text, redaction.secret);
+  if (USER_SETTING.test(key) && /\s/.test(text)) return redactUserLine(text, redaction.secret);
+  return isSecret ? redaction.secret(text) : text;
+}
+
+function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = false): unknown {
+  if (isString(value)) return redactString(value, key, isSecret, redaction);
+  if (typeof value !== 'object' || value === null || UNPARSED_KEYS.includes(key)) return value;
+  if (value instanceof Map)
+    return new Map([...value].map(([name, each]) => [name, redactDeep(each, redaction, key, isSecret)]));
+  if (key === 'renamedCommands') {
+    const lines = renamingsIn(value, key)[0]!.map((line) =>
+      line.map((word) => redactNewName(word, redaction)),
+    );
+    return Array.isArray(value) ? lines : Object.fromEntries(lines);
+  }
+  if (Array.isArray(value)) return value.map((each) => redactDeep(each, redaction, key, isSecret));
+  if (key === 'backends') return { ...value, check: redactCheck(value as BackendConfig, redaction) };
+  const fields = value as Fields;
+  if (fields.do === 'command' || fields.do === 'redis-cli') return redactAction(fields, redaction);
+  const entries = Object.entries(fields).map(([name, each]) => {
+    const ownKey = name === 'value' ? keyOfValue(fields) : name;
+    return [name, redactDeep(each, redaction, ownKey, isSecret || isSecretKey(ownKey))];
+  });
+  return Object.fromEntries(entries);
+}
+
+const DIGEST_PREFIX = passwordOfDigest('');
+
+/**
+ * The passwords, digests and new command names in plain data, in the order of their first appearance. `configs` holds
+ * the `rename-command` lines by which its commands are understood.
+ */
+export function secretsOf(value: unknown, configs: unknown = value): string[] {
+  const secrets = new Set<string>();
+  const collect = (text: string): string => {
+    if (text !== '') secrets.add(text.startsWith(DIGEST_PREFIX) ? text.slice(DIGEST_PREFIX.length) : text);
+    return text;
+  };
+  redactDeep(value, redactionOf(configs, collect));
+  return [...secrets];
+}
+
+/** Replaces the secrets that are keys of `replacements`. `configs` is as for {@link secretsOf}. */
+export function replaceSecrets<Value>(
+  value: Value,
+  replacements: ReadonlyMap<string, string>,
+  configs: unknown = value,
+): Value {
+  const replace = (text: string): string => replacements.get(text) ?? text;
+  const secret = (text: string): string =>
+    text.startsWith(DIGEST_PREFIX)
+      ? passwordOfDigest(replace(text.slice(DIGEST_PREFIX.length)))
+      : replace(text);
+  return redactDeep(value, redactionOf(configs, secret)) as Value;
+}

@@ -1,0 +1,60 @@
+/** What is stored of the options with which a deployment was loaded. A replay asks for each value that is left out. */
+
+import { OMITTED } from '../../util/text/shownWords.ts';
+import { withoutScope } from '../deployment/changeScope.ts';
+import { type Change, isChangeableIn } from '../deployment/changes/changes.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import type { LoadOptions, Setting } from '../deployment/loadOptions.ts';
+import { WORKLOAD_KEYS } from '../scenario/workloadSettings.ts';
+import { isFreeText } from './freeText.ts';
+import { secretsOf } from './secretFields.ts';
+
+/** The keys of `--set` whose values are names or typed settings. Any other is a variable or a client's option. */
+const TYPED_KEYS: readonly string[] = [
+  ...['allow', 'boxes', 'hosts', 'promise', 'require', 'run', 'siteLatency', 'sites', ...WORKLOAD_KEYS],
+  ...['release', 'namespace', 'workload', 'api-versions', 'kube-version', 'upgrade'],
+];
+
+function storedSetting(setting: Setting): Setting {
+  return TYPED_KEYS.includes(setting.key.split('.')[0]!) ? setting : { key: setting.key, value: OMITTED };
+}
+
+function storedChange(change: Change): Change {
+  const isStored = secretsOf(change).length === 0 && !isFreeText(withoutScope(change.name), change.value);
+  return isStored ? change : { name: change.name, value: OMITTED };
+}
+
+/** The faults, and the changes of the network, the data and the clients, are in the scenario itself. */
+export function storedOptions(
+  { set, change, fault, ...others }: LoadOptions,
+  deployment: Deployment,
+): LoadOptions {
+  return {
+    ...others,
+    ...(set && { set: set.map(storedSetting) }),
+    ...(change && {
+      change: change.filter(({ name }) => isChangeableIn(deployment, name)).map(storedChange),
+    }),
+    ...(fault && { fault: [] }),
+  };
+}
+
+/** The arguments that a replay needs again, such as `--set`, `redis_password=…`. */
+export function omittedArgs({ set = [], change = [] }: LoadOptions): string[] {
+  return [
+    ...set.flatMap(({ key, value }) => (value === OMITTED ? ['--set', `${key}=${OMITTED}`] : [])),
+    ...change.flatMap(({ name, value }) => (value === OMITTED ? ['--change', `${name}=${OMITTED}`] : [])),
+  ];
+}
+
+/** Puts the `given` values in the places of those that were left out. */
+export function withGivenValues(stored: LoadOptions, given: LoadOptions): LoadOptions {
+  const { set = [], change = [] } = stored;
+  const givenSetting = (own: Setting): Setting => given.set?.findLast(({ key }) => key === own.key) ?? own;
+  const givenChange = (own: Change): Change => given.change?.findLast(({ name }) => name === own.name) ?? own;
+  return {
+    ...stored,
+    set: set.map((each) => (each.value === OMITTED ? givenSetting(each) : each)),
+    change: change.map((each) => (each.value === OMITTED ? givenChange(each) : each)),
+  };
+}
