@@ -9,7 +9,6 @@ import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import { sampleText, unreachedTexts } from '../../src/library/furtherRuns.ts';
 import type { StartedRuns } from '../../src/library/startedRuns.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
-import { maskKnownPasswords } from '../../src/util/text/knownPasswords.ts';
 import type { AssertOptions, Evidence } from './assertOptions.ts';
 import { isCheckError, isSkip } from './checkErrors.ts';
 import { type DrawnFailure, drawnFailureOf, errorOf, type PredicateOutcome } from './drawnFailure.ts';
@@ -25,7 +24,7 @@ export function failureError(
   saved: readonly string[] = [],
 ): Error {
   const parts = thrown === undefined || thrown === null ? lines : [thrown, ...lines];
-  return new Error([maskKnownPasswords(parts.join('\n')), ...saved].join('\n'), { cause: thrown });
+  return new Error([...parts, ...saved].join('\n'), { cause: thrown });
 }
 
 export class PredicateCheck {

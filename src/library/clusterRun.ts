@@ -32,7 +32,6 @@ import {
   warnOnce,
 } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
-import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
 import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
@@ -205,9 +204,7 @@ export class ConfiguredClusterRun extends RunView {
     );
     const text = `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledMs)} and ${formatMs(this.nowMs)}.${why === null ? '' : `\n${why}`}`;
     noteStateRead(this);
-    throw new Error(
-      maskKnownPasswords(text) + (this.#isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`),
-    );
+    throw new Error(text + (this.#isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`));
   }
 
   summary(): ClusterRunSummary {

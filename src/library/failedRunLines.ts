@@ -12,7 +12,6 @@ import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { capitalizeWord, formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
-import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { unequalSettingsOf, unequalSettingText } from './groupSettings.ts';
 import { mastersText } from './mastersText.ts';
 import { summaryOf } from './runSummary.ts';
@@ -105,6 +104,6 @@ export function failedRunLines(failed: ArbitraryRun, violation: string, scope: F
   try {
     return describeRun(failed, violation, scope);
   } catch (error) {
-    return [escapeLine(maskKnownPasswords(`Note: The run could not be explained: ${String(error)}`))];
+    return [escapeLine(`Note: The run could not be explained: ${String(error)}`)];
   }
 }

@@ -7,7 +7,6 @@ import { wrongCommandsOf } from '../domain/runResult/actions/wrongCommands.ts';
 import type { Action } from '../domain/scenario/scenario.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
 import { warnOnce } from '../util/parsing/options.ts';
-import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 
 const injected = new WeakSet<Action>();
 
@@ -34,7 +33,7 @@ export function faultyCommandText(
       `Fix: if the test does not depend on it, give defineCluster the option { allow: ['${notCheckedId(notCheckedItemOf(unsimulated))}'] }.`
     );
   const [wrong] = rejectedCommandTexts(wrongCommandsOf(actions, deployment, timeline.entries));
-  if (wrong !== undefined) return maskKnownPasswords(`${wrong}\nFix: correct the injected command.`);
+  if (wrong !== undefined) return `${wrong}\nFix: correct the injected command.`;
   rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
   return null;
 }

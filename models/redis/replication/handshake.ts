@@ -83,7 +83,8 @@ function onBatchReply(state: RedisState, host: Host, reply: Reply): void {
   link.repliesAwaited--;
   if (authAwaited && reply.kind === 'error') {
     log(state, host, `# Unable to AUTH to MASTER: -${reply.text}`);
-    host.announce('replica-auth-failed', reply.text);
+    // A master without AUTH repeats the password, which an event must not have.
+    host.announce('replica-auth-failed', reply.text.replace(/, with args beginning.*/s, ''));
     retryLater(state, host);
   } else if (link.repliesAwaited === 0) {
     sendPsync(state, host);

@@ -14,6 +14,7 @@ import {
 } from '../../explain/eventContext.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
+import { joinShown } from '../../util/text/shownWords.ts';
 
 /** Array replies with at most this many simple items are shown in full. */
 const MAX_REPLY_ITEMS = 3;
@@ -62,7 +63,7 @@ function writesNote(context: EventContext, node: string): string {
 
 /** The words of a `command` action, and its reply. */
 export function commandText({ args, reply }: RunAction): string {
-  return `${escapeLine(args.slice(1).join(' '))}${reply === undefined ? '' : ` → ${replyText(reply)}`}`;
+  return `${escapeLine(joinShown(args.slice(1).map(String)))}${reply === undefined ? '' : ` → ${replyText(reply)}`}`;
 }
 
 function replyText(reply: RespJson): string {

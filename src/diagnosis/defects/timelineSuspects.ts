@@ -3,6 +3,7 @@
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { shownCommand } from '../../domain/secrets/shownCommand.ts';
 import { withDeployedLogin } from '../../simulation/run/trialClients.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, formatRoughTime } from '../../util/text/format.ts';
@@ -22,7 +23,7 @@ export interface TimelineSuspect {
  */
 function settingCommandOf({ verb }: TimelineEntry): string {
   if (verb.do === 'login') return 'logins';
-  const words = verb.do === 'command' ? verb.words : [];
+  const words = verb.do === 'command' ? shownCommand(verb.words) : [];
   const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:setuser|deluser|load))/i.exec(
     words.join(' '),
   )?.[0];
@@ -33,7 +34,7 @@ function settingCommandOf({ verb }: TimelineEntry): string {
   if (/setuser/i.test(command) && changesOnlyRights) return command;
   const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
   if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
-  // `rename-command` takes two values, so the words after it no longer alternate and may be secrets.
+  // `rename-command` takes two values, so the words after it no longer alternate.
   const end = names.findIndex((name) => /^rename-command$/i.test(name)) + 1 || undefined;
   return `${command} ${formatList(names.slice(0, end))}`;
 }

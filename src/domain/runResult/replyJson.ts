@@ -7,7 +7,7 @@ export function replyJson(reply: Reply): RespJson {
   return valueJson(toResp2(reply));
 }
 
-function valueJson(value: Resp2Value): RespJson {
+export function valueJson(value: Resp2Value): RespJson {
   switch (value.kind) {
     case 'null':
       return null;

@@ -3,7 +3,7 @@
 import { isCategory } from '../../../models/acl/commands.ts';
 import { directiveNames } from '../../../models/redis/config/directives.ts';
 import { commandSpecs } from '../../../models/redis/syntax/commandSpecs.ts';
-import { NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
+import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
 import { lazy } from '../../util/memoize.ts';
 import { SENTINEL_SETTINGS } from './shownSetting.ts';
 
@@ -52,7 +52,7 @@ export const COMMAND_SYNTAX: Readonly<Record<string, string>> = {
   'sentinel get-master-addr-by-name': '<name>',
   'sentinel get-primary-addr-by-name': '<name>',
   'sentinel info-cache': '<names>',
-  'sentinel is-master-down-by-addr': '<name> <number> <number> <text>',
+  'sentinel is-master-down-by-addr': '<name> <number> <number> <name>',
   'sentinel master': '<name>',
   'sentinel monitor': '<name> <name> <number> <number>',
   'sentinel primary': '<name>',
@@ -90,5 +90,6 @@ const redisWords: () => ReadonlySet<string> = lazy(() => {
 /** Whether it is a command, a keyword, the name of a setting or an ACL category, in any case. */
 export function isRedisWord(word: string): boolean {
   const lower: string = word.toLowerCase();
+  if (MODULE_COMMAND.test(lower)) return /^\w+\.[a-z_]+$/.test(lower);
   return redisWords().has(lower) || (lower.startsWith('@') && isCategory(lower.slice(1)));
 }

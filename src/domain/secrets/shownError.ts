@@ -12,7 +12,8 @@ import { shownCommand } from './shownCommand.ts';
 export const ERROR_CODE =
   /^(?:ERR|NOAUTH|WRONGPASS|READONLY|NOREPLICAS|MASTERDOWN|LOADING|NOQUORUM|NOGOODSLAVE|NOGOODPRIMARY|INPROG|MISCONF|NOPERM|DENIED|WRONGTYPE|OOM|EXECABORT|NOPROTO|NOMASTERLINK|UNBLOCKED|BUSY|BUSYGROUP|UNKILLABLE|NOSCRIPT|NOGROUP|NOTBUSY)(?= )/;
 
-const RUNS_SCRIPT = /^(?:eval|fcall|function|script load|exec$)/i;
+/** A transaction may hold a script. */
+export const RUNS_SCRIPT = /^(?:eval|fcall|function|script load|exec$)/i;
 /** The errors that go on with arguments, and without quotes around each. */
 const BEFORE_ARGUMENTS = /^.*?(?:with args beginning with:|Unsupported option|unknown argument:)(?= \S)/s;
 /** A quote, unlike the apostrophe of `can't`. */

@@ -54,8 +54,8 @@ function requestFields(message: Message): MessageField[] {
 function replyText(request: Message, reply: Message): string {
   if (reply.kind === 'info')
     return `role:${reply.info.role}\nmaster_repl_offset:${reply.info.master_repl_offset}\n…`;
-  if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR' || reply.kind !== 'array') return messageText(reply);
-  const [down, leader, epoch] = (reply.items ?? []).map(messageText);
+  if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR' || reply.kind !== 'array') return messageText(reply, request);
+  const [down, leader, epoch] = (reply.items ?? []).map((item) => messageText(item, request));
   const vote = leader === '*' ? 'none' : `for ${leader} in epoch ${epoch}`;
   return `down: ${down === '1' ? 'yes' : 'no'}\nvote: ${vote}`;
 }

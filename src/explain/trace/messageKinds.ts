@@ -1,4 +1,5 @@
 /** Classifies protocol messages for display and formats them as text. */
+
 import {
   HELLO_CHANNEL,
   helloText,
@@ -8,7 +9,11 @@ import {
   type Request,
 } from '../../../models/commands.ts';
 import { requestWords } from '../../../models/requestWords.ts';
-import { replyJson } from '../../domain/runResult/replyJson.ts';
+import { toResp2 } from '../../domain/resp/respValue.ts';
+import { valueJson } from '../../domain/runResult/replyJson.ts';
+import { shownCommand } from '../../domain/secrets/shownCommand.ts';
+import { shownReply } from '../../domain/secrets/shownReply.ts';
+import { joinShown, OMITTED } from '../../util/text/shownWords.ts';
 
 export const MESSAGE_KINDS = [
   'ping',
@@ -106,7 +111,11 @@ export function messageKindOf(message: Message): MessageKind {
   }
 }
 
-const payloadText = (payload: Payload) => (typeof payload === 'string' ? payload : helloText(payload));
+/** Only Sentinel's own messages are shown: its hello, and its events, whose channels start with a sign. */
+function payloadText(payload: Payload, channel = ''): string {
+  if (typeof payload !== 'string') return helloText(payload);
+  return /^[+-]/.test(channel) ? payload : OMITTED;
+}
 
 function itemText(command: { readonly kind: string } & Partial<Record<'key' | 'payload', unknown>>): string {
   if (command.kind === 'PUBLISH') return `PUBLISH ${payloadText(command.payload as Payload)}`;
@@ -122,9 +131,9 @@ export function streamText({ items }: Extract<Message, { kind: 'stream' }>): str
     .join(', ');
 }
 
-/** Formats a message roughly as a packet capture would show it. The arguments of `AUTH` are omitted. */
-export function messageText(message: Message): string {
-  if (isReply(message)) return replyText(message);
+/** Formats a message roughly as a packet capture would show it, without values. A reply needs its `request`. */
+export function messageText(message: Message, request?: Message): string {
+  if (isReply(message)) return replyText(message, request);
   switch (message.kind) {
     case 'AUTH':
       return 'AUTH';
@@ -133,7 +142,7 @@ export function messageText(message: Message): string {
     case 'subscribed':
       return `subscribed to ${message.channel}`;
     case 'message':
-      return `message ${message.channel} ${payloadText(message.payload)}`;
+      return `message ${message.channel} ${payloadText(message.payload, message.channel)}`;
     case 'stream':
       return message.items.map(({ command }) => itemText(command)).join(', ');
     case 'newline':
@@ -142,13 +151,20 @@ export function messageText(message: Message): string {
       return 'start of RDB transfer';
     case 'rdb-end':
       return 'end of RDB transfer';
+    case 'PUBLISH':
+      return `PUBLISH ${message.channel} ${payloadText(message.payload)}`;
+    // Only a replica sends these.
+    case 'PSYNC':
+    case 'REPLCONF':
+      return requestWords(message).join(' ');
     default:
-      return requestWords(message as Request).join(' ');
+      return joinShown(shownCommand(requestWords(message as Request)));
   }
 }
 
-function replyText(reply: Reply): string {
+function replyText(reply: Reply, request: Message | undefined): string {
   if (reply.kind === 'info') return 'INFO reply';
-  const value = replyJson(reply);
+  const words: readonly string[] = request === undefined ? [] : requestWords(request as Request);
+  const value = valueJson(shownReply(toResp2(reply), words));
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -20,13 +20,13 @@ export function* traceLines(prepared: PreparedRun, seed: number): Generator<stri
   simulation.runTo();
   const processes = simulation.cluster.world.state.processes.map(({ name }) => name);
   const { names } = nodeNamingOf(simulation.cluster);
-  const formatMessage = (message: Message) =>
-    messageText(message).replaceAll(ADDRESS_OR_ID, (word) => names.get(word) ?? word);
+  const formatMessage = (message: Message, request?: Message) =>
+    messageText(message, request).replaceAll(ADDRESS_OR_ID, (word) => names.get(word) ?? word);
   for (const exchange of log.exchanges) {
     const { from, to, message, sentUs, answer, answeredUs } = exchange;
     const route = `${processes[from]} → ${processes[to] ?? '(no listener)'}`;
     const reply =
-      answer === null ? '' : `  ⇒ ${formatMessage(answer)}, ${formatReplyTime(sentUs, answeredUs)}`;
+      answer === null ? '' : `  ⇒ ${formatMessage(answer, message)}, ${formatReplyTime(sentUs, answeredUs)}`;
     yield `${formatTime(toMs(sentUs - simulation.zeroUs)).padStart(10)}  ${route}  ${formatLatency(exchange)}  ${formatMessage(message)}${reply}`;
   }
 }

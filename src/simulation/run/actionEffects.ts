@@ -18,15 +18,19 @@ import { bandwidthOf } from '../../../models/network/throughput.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisDisk, type RedisState, restoreBackup } from '../../../models/redis/index.ts';
+import { type CommandNames, commandNames } from '../../../models/renaming.ts';
 import type { SentinelState } from '../../../models/sentinel/state.ts';
 import { servicePortOf } from '../../../models/tls.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { CliInvocation } from '../../domain/redis-cli/cliInvocation.ts';
 import { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
 import { commandAsBytes, commandAsText, replyAsText } from '../../domain/resp/byteStrings.ts';
+import { toResp2 } from '../../domain/resp/respValue.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
-import { replyJson } from '../../domain/runResult/replyJson.ts';
+import { valueJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
+import { shownCommand } from '../../domain/secrets/shownCommand.ts';
+import { shownReply } from '../../domain/secrets/shownReply.ts';
 import { loseNextAddress, reconnect } from '../../engine/containerNetwork.ts';
 import type { World } from '../../engine/world.ts';
 import type { Attachment } from '../../engine/worldState.ts';
@@ -41,7 +45,7 @@ import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
 
 export type NodeNames = readonly string[];
-/** A command that was sent to a node, with its reply. */
+/** A command that was sent to a node and its reply, as an output may show them. */
 export interface SentCommand {
   readonly atUs: number;
   readonly node: string;
@@ -267,8 +271,20 @@ function currentOperatorLogin(cluster: Cluster, name: string): Credentials | und
   return operatorCredentials({ kind: 'sentinel', config: state });
 }
 
+/** What `rename-command` has made of the commands of a node. */
+export function commandNamesOf({ scenario }: Cluster, name: string): CommandNames {
+  return commandNames(
+    scenario.deployment.redis.find((node) => node.name === name)?.config.renamedCommands ?? [],
+  );
+}
+
+function shownReplyJson(reply: Reply, words: readonly string[], names: CommandNames): RespJson {
+  return valueJson(shownReply(toResp2(replyAsText(reply, words)), words, names));
+}
+
 /**
- * Sends a command to each node from that node's own machine. Returns a function that looks up a node's reply.
+ * Sends a command to each node from that node's own machine. Returns a function that looks up a node's reply,
+ * as an output may show it.
  */
 export function command(cluster: Cluster, names: NodeNames, args: NodeNames): (name: string) => RespJson {
   const { world, operators } = cluster;
@@ -288,7 +304,7 @@ export function command(cluster: Cluster, names: NodeNames, args: NodeNames): (n
     if (operator === undefined || job === undefined) return null;
     const notes = world.state.processes[operator]!.disk as OperatorJobLog;
     const reply = notes[job]?.replies[0];
-    return reply === undefined ? null : replyJson(replyAsText(reply, args));
+    return reply === undefined ? null : shownReplyJson(reply, args, commandNamesOf(cluster, name));
   };
 }
 
@@ -302,14 +318,15 @@ export function redisCli(
   const call = callFrom(cluster, at, cliRequest);
   const { host, port } = cliRequest;
   const node = nodeAt(cluster, { host, port }, at) ?? (isLoopback(host) ? at : host);
+  const names: CommandNames = commandNamesOf(cluster, node);
   return {
     call,
     sent: () =>
       call.exchanges.map(({ sentUs, words, answers: [answer] }) => ({
         atUs: sentUs,
         node,
-        words: commandAsText(words),
-        reply: answer === undefined ? null : replyJson(replyAsText(answer as Reply, words)),
+        words: shownCommand(commandAsText(words), names),
+        reply: answer === undefined ? null : shownReplyJson(answer as Reply, commandAsText(words), names),
       })),
   };
 }

@@ -15,11 +15,14 @@ import {
   type TimelineEntry,
 } from '../../domain/scenario/scenario.ts';
 import { OTHER_NODES } from '../../domain/scenario/targets.ts';
+import { shownCommand } from '../../domain/secrets/shownCommand.ts';
 import { rememberState } from '../../engine/rememberState.ts';
 import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
+import { commandNamesOf } from './actionEffects.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { beginOperation } from './beginOperation.ts';
+import type { Cluster } from './cluster.ts';
 import { EffectChecks } from './effectChecks.ts';
 import { followMasters } from './followMaster.ts';
 import { resolveTarget } from './nodeRoles.ts';
@@ -187,7 +190,7 @@ export class Timeline {
   #recordsOf(actions: readonly AppliedAction[]): RunAction[] {
     const { zeroUs, cluster } = this.#context;
     return actions
-      .flatMap((applied) => toRunActions(applied, cluster.scenario.deployment))
+      .flatMap((applied) => toRunActions(applied, cluster))
       .sort((one, other) => one.atUs - other.atUs)
       .map(({ atUs, ...act }) => ({ t: toMs(atUs - zeroUs), ...act }));
   }
@@ -199,7 +202,7 @@ export class Timeline {
  */
 function toRunActions(
   { atUs, verb, groups, result }: AppliedAction,
-  deployment: Deployment,
+  cluster: Cluster,
 ): (Omit<RunAction, 't'> & { readonly atUs: number })[] {
   if (result.sent !== undefined) {
     return result.sent().map(({ node, words, reply, ...sent }) => ({
@@ -211,9 +214,8 @@ function toRunActions(
   }
   if (verb.do === 'network' && verb.forUs !== null)
     return [{ atUs, do: verb.do, args: [], remainingMs: result.end ? toMs(verb.forUs) : 0 }];
-  const { reply } = result;
-  if (reply === undefined) {
-    const pods = affectedPods(deployment, verb, groups);
+  if (verb.do !== 'command') {
+    const pods = affectedPods(cluster.scenario.deployment, verb, groups);
     return [
       { atUs, do: verb.do, args: recordedArgsOf(verb, groups), ...(pods.length === 0 ? {} : { pods }) },
     ];
@@ -221,8 +223,8 @@ function toRunActions(
   return groups[0]!.map((name) => ({
     atUs,
     do: verb.do,
-    args: recordedArgsOf(verb, [[name]]),
-    reply: reply(name),
+    args: [name, ...shownCommand(verb.words, commandNamesOf(cluster, name))],
+    reply: result.reply!(name),
   }));
 }
 

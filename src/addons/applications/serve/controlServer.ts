@@ -5,7 +5,6 @@ import { LIMITS } from '../../../util/limits.ts';
 import { hasLocalHostHeader } from '../../../util/loopback.ts';
 import { decodeText } from '../../../util/parsing/decodeText.ts';
 import { type Diagnostic, isInputError } from '../../../util/parsing/diagnostic.ts';
-import { maskJson } from '../../../util/text/knownPasswords.ts';
 
 export interface Controlled {
   /** @throws InputError if the value is not a timeline entry. */
@@ -95,6 +94,6 @@ export function createControlServer(cluster: Controlled): Server {
     const { status, body } = await answer(cluster, request, path);
     const allow = status === 405 ? { allow: METHODS[path]! } : {};
     response.writeHead(status, { 'content-type': 'application/json', ...allow });
-    response.end(`${maskJson(JSON.stringify(body))}\n`);
+    response.end(`${JSON.stringify(body)}\n`);
   });
 }

@@ -2,7 +2,6 @@
 
 import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { shellCommand } from '../../../util/text/shellCommand.ts';
 import {
   type ActionMeaning,
   is,
@@ -15,6 +14,7 @@ import type { ActionName, PodActionName } from '../../scenario/actionTable.ts';
 import { rateText } from '../../scenario/byteRates.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
 import { ALL_NODES, type OperationName } from '../../scenario/operations.ts';
+import { shownCliArgs, shownCommand, shownLine } from '../../secrets/shownCommand.ts';
 import type { RunAction } from '../runDocument.ts';
 
 /** The node names that an action applies to: one group, two for a link, or none for all nodes. */
@@ -180,12 +180,13 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     meanings: [{ effect: 'repair', description: 'the partition heals', brief: 'heal' }],
   },
   command: {
-    recordedArgs: ({ words }, [names = []]) => [...names, ...words],
-    instruction: ({ target, words }) => `send ${words.join(' ')} to ${formatList(target)}`,
+    recordedArgs: ({ words }, [names = []]) => [...names, ...shownCommand(words)],
+    instruction: ({ target, words }) => `send ${shownLine(shownCommand(words))} to ${formatList(target)}`,
     meanings: [{ effect: 'change', ...ofNode(regular('receive', ' a command')), brief: 'command' }],
   },
   'redis-cli': {
-    instruction: ({ target, words }) => `on ${formatList(target)}: ${shellCommand(['redis-cli', ...words])}`,
+    instruction: ({ target, words }) =>
+      `on ${formatList(target)}: ${shownLine(['redis-cli', ...shownCliArgs(words)])}`,
     meanings: [{ effect: 'change', ...ofNode(regular('run', ' redis-cli')), brief: 'command' }],
   },
   network: {

@@ -10,7 +10,7 @@ export function errorCodeOf(reply: RespJson): string | null {
   return ERROR_REPLY.exec(reply)?.[1] ?? null;
 }
 
-/** One sentence for each command that got an error. It leaves out the arguments, which may hold a password. */
+/** One sentence for each command that got an error. */
 export function rejectedCommandTexts(actions: readonly RunAction[]): string[] {
   return actions.flatMap(({ args: [node, name, subcommand], reply }) => {
     if (typeof reply !== 'string' || !ERROR_REPLY.test(reply)) return [];
@@ -18,6 +18,6 @@ export function rejectedCommandTexts(actions: readonly RunAction[]): string[] {
       /^(CONFIG|SENTINEL|CLIENT|DEBUG|ACL)$/i.test(String(name)) && subcommand
         ? `${name} ${subcommand}`
         : name;
-    return `${node} rejected the command ${command}: ${reply.replace(/(, with args beginning|(?<=modifier) ').*/s, '')}`;
+    return `${node} rejected the command ${command}: ${reply.replace(/, with args beginning.*/s, '')}`;
   });
 }

@@ -4,6 +4,7 @@ import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import { type ActionMeaning, type Predicate, predicateText } from '../../scenario/actionMeaning.ts';
 import { ALL_NODES } from '../../scenario/operations.ts';
 import { actionDurationUs, type TimelineEntry } from '../../scenario/scenario.ts';
+import { shownCommand, shownLine } from '../../secrets/shownCommand.ts';
 import { actionDescriptionOf } from './actionDescriptions.ts';
 
 /** Formats an entry as an instruction, without its start time: `pause r1 for 20 s`. */
@@ -16,7 +17,7 @@ export function timelineEntryText({ verb }: TimelineEntry): string {
 /** Formats an entry as a plain sentence that names no signals: `redis-master is paused for 20 s`. */
 export function plainFaultText(entry: TimelineEntry): string {
   const { verb } = entry;
-  if (verb.do === 'command') return verb.words.join(' ');
+  if (verb.do === 'command') return shownLine(shownCommand(verb.words));
   const { plainPredicate } = actionDescriptionOf(verb).meanings[0];
   if (plainPredicate === undefined || !('target' in verb)) return timelineEntryText(entry);
   if (verb.target.includes(ALL_NODES)) return `all nodes ${predicateText(plainPredicate, Infinity)}`;

@@ -3,6 +3,7 @@
 import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import { allowsNotChecked } from '../../deployment/allowedRules.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
+import { shownCommand } from '../../secrets/shownCommand.ts';
 import type { RunAction } from '../runDocument.ts';
 import { uncheckedSettingsOf } from './uncheckedSettings.ts';
 
@@ -10,7 +11,8 @@ const HAS_SUBCOMMANDS =
   /^(?:sentinel|config|client|acl|debug|module|memory|latency|cluster|function|script)$/i;
 
 /** The name of a command and its subcommand, without values, which can be secrets. */
-export function commandName([name = '', second = '', third = '']: readonly string[]): string {
+export function commandName(words: readonly string[]): string {
+  const [name = '', second = '', third = ''] = shownCommand(words);
   if (/^config set$/i.test(`${name} ${second}`)) return `CONFIG SET ${third}`;
   return (HAS_SUBCOMMANDS.test(name) ? `${name} ${second}`.trim() : name).toUpperCase();
 }

@@ -42,8 +42,8 @@ export class LiveScript implements RunningScript {
         if (reason !== null && exitCode !== 0 && !this.#host.hasServed)
           this.#end = { do: 'unsimulated', reason };
       },
-      (error) => {
-        this.#end = { do: 'unsimulated', reason: `the shell cannot run it (${String(error)})` };
+      () => {
+        this.#end = { do: 'unsimulated', reason: 'the shell cannot run it' };
       },
     );
   }

@@ -3,6 +3,8 @@
 import type { Push, Reply, Request } from '../../../../../models/commands.ts';
 import { flagsOf } from '../../../../../models/redis/syntax/requestFlags.ts';
 import { MIN_GAP_US } from '../../../../domain/runResult/measureClient.ts';
+import { isRedisWord } from '../../../../domain/secrets/commandSyntax.ts';
+import { OMITTED } from '../../../../util/text/shownWords.ts';
 
 /** One connection of the code under test. Times are in ms after time zero. */
 export interface ApplicationConnection {
@@ -23,10 +25,11 @@ export interface ApplicationConnection {
   commands: number;
 }
 
-export const commandName = (request: Request) =>
-  request.kind === 'UNKNOWN' || request.kind === 'RENAMED'
-    ? (request.words[0] ?? '').toUpperCase()
-    : request.kind;
+export function commandName(request: Request): string {
+  if (request.kind !== 'UNKNOWN' && request.kind !== 'RENAMED') return request.kind;
+  const [name = ''] = request.words;
+  return isRedisWord(name) ? name.toUpperCase() : OMITTED;
+}
 
 const mayWrite = (request: Request): boolean =>
   flagsOf(request).write || /^(?:EVAL|EVALSHA|FCALL)$/.test(commandName(request));

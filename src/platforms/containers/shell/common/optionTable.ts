@@ -1,6 +1,8 @@
 /** The options that each tool and built-in command implements. Any other is refused. */
+
 import type { ParsedOptions } from '../../../../util/parsing/commandOptions.ts';
 import { refuse, ShellCommandError, UnknownData } from './shellErrors.ts';
+import { shownOption } from './shownOption.ts';
 
 /**
  * `n|lines=` has two names and takes a value. With `?`, a value is optional and must be attached. `~` marks an
@@ -146,7 +148,7 @@ export function readOptions(tool: string, args: readonly string[], isGnu = true)
       (!isGnu &&
         (marks.includes('!') || (dashes === '--' && name !== 'color' && !LONG_OPTIONS_IN_BUSYBOX.test(tool))))
     )
-      refuse(`${tool} with the option ${dashes}${given.split(/\s/)[0]}`);
+      refuse(`${tool} with the option ${shownOption(dashes + given)}`);
     if (marks.includes('*')) throw new UnknownData(`${tool} with the option ${dashes}${given}`);
     const isFlag = !/[=?]/.test(marks);
     if (isFlag && attached)

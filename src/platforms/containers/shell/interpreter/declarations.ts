@@ -2,6 +2,7 @@
 
 import { readOptions } from '../common/optionTable.ts';
 import { refuse, ShellError } from '../common/shellErrors.ts';
+import { shownOption } from '../common/shownOption.ts';
 import { execResult } from '../execResult.ts';
 import type { Builtin, Shell } from './shell.ts';
 import {
@@ -99,7 +100,7 @@ function setOption({ state }: Shell, name: string, isOn: boolean): void {
 /** Images up to Redis 7 are built on Debian 12 or older. The dash of Debian 13 has `pipefail`. */
 function checkOption({ dialect, process }: Shell, name: string): void {
   if (name !== 'pipefail' && ![...OPTION_LETTERS.values()].includes(name))
-    refuse(`set with the option ${name}`);
+    refuse(`set with the option ${shownOption(name)}`);
   if (dialect === 'dash' && name === 'errtrace') throw new ShellError('set: Illegal option -o errtrace');
   if (dialect !== 'dash' || name !== 'pipefail') return;
   const { product, version = [] } = process.host.container.placement.version ?? {};
@@ -133,7 +134,7 @@ export const shopt: Builtin = (args, shell) => {
   if (values.size === 0) refuse('the output of shopt');
   for (const name of rest) {
     if (!/^(?:(?:dot|ext|null)glob|nocasematch|inherit_errexit|expand_aliases)$/.test(name))
-      refuse(`shopt ${name}`);
+      refuse(`shopt ${shownOption(name)}`);
     if (values.has('s') || values.has('u')) setOption(shell, name, values.has('s'));
     else if (!shell.state.options.has(name)) return 1;
   }

@@ -52,9 +52,7 @@ export async function redirect(
   };
   if (operator.startsWith('<<')) {
     const text = await expandText(shell, target).catch((error) =>
-      error instanceof ShellError
-        ? refuse(`a here-document that fails (${error.message})`)
-        : Promise.reject(error),
+      error instanceof ShellError ? refuse('a here-document that fails') : Promise.reject(error),
     );
     if (shell.dialect === 'ash' && shell.substitutionStatus === 2)
       refuse('a here-document whose command fails in ash');

@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { mountOf } from '../../containerFiles.ts';
 import { refuse, ShellCommandError, UnknownData } from '../common/shellErrors.ts';
+import { shownOption } from '../common/shownOption.ts';
 import { execResult } from '../execResult.ts';
 import type { Tool } from '../scriptHost.ts';
 import { libraryTool, runLibrary } from './libraryTools.ts';
@@ -134,7 +135,7 @@ export const find: Tool = async (args, context, process) => {
   const unknown = tests.find((word) =>
     /^-(?!(?:i?name|path|type|m(?:ax|in)depth|empty|not|o|a|print0?|delete|prune)$)/.test(word),
   );
-  if (unknown !== undefined) refuse(`find with the option ${unknown}`);
+  if (unknown !== undefined) refuse(`find with the option ${shownOption(unknown)}`);
   const found = await runLibrary('find', tests, context);
   if (end === args.length) return found;
   if (
