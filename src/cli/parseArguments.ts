@@ -1,6 +1,3 @@
-import { isClusterUrl, parseClusterUrl } from '../input/snapshot/connectionOptions.ts';
-import { rememberPasswordsIn } from '../util/text/knownPasswords.ts';
-import { scriptCommand } from '../util/text/shellCommand.ts';
 import { VERSION } from '../util/version.ts';
 import type { Command, CommandRequest } from './command.ts';
 import { helpOverview, optionsWithAliasesLast } from './options/helpOverview.ts';
@@ -48,10 +45,6 @@ export function parseCommandLine(
   commands: readonly Command[],
   argv: readonly string[],
 ): CommandRequest | TextRequest {
-  rememberPasswordsIn(scriptCommand(argv));
-  for (const arg of argv) rememberPasswordsIn(arg);
-  // Parsing a URL remembers its password, which an error about the arguments could quote.
-  for (const url of argv.filter(isClusterUrl)) parseClusterUrl(url);
   const command = commands.find(({ name }) => name === argv[0]);
   const end = command?.takesScriptArguments && argv.includes('--') ? argv.indexOf('--') : argv.length;
   const args = argv.slice(0, end);

@@ -1,6 +1,6 @@
 /**
  * All console output of the CLI: reports go to stdout, diagnostics and progress to stderr. Everything is
- * escaped and has its passwords masked here, whatever the report did.
+ * escaped here, whatever the report did.
  */
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import type { Diagnostic } from '../util/parsing/diagnostic.ts';
@@ -9,7 +9,6 @@ import { isAboutReading } from '../util/parsing/problems.ts';
 import { escapeControls, escapeLine, escapeTerminal } from '../util/text/escapes.ts';
 import { withExampleNames } from '../util/text/exampleNames.ts';
 import { formatMs, formatNumber } from '../util/text/format.ts';
-import { maskJson, maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { mapBetweenStyles } from '../util/text/terminalColours.ts';
 import { briefDiagnosticLines } from './briefDiagnostics.ts';
 import { MAX_WARNING_LINES } from './reportLength.ts';
@@ -39,21 +38,10 @@ export function wantsColour(
   return stream.isTTY === true && environment.TERM !== 'dumb';
 }
 
-function isJson(text: string): boolean {
-  if (!/^[[{]/.test(text)) return false;
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** The text without passwords, and without control characters other than the report's own colours. */
+/** The text without control characters other than the report's own colours. */
 function printable({ colour }: Output, report: string): string {
   const text = withExampleNames(report);
-  if (isJson(text)) return escapeControls(maskJson(text));
-  return colour ? mapBetweenStyles(maskKnownPasswords(text), escapeTerminal) : escapeTerminal(text);
+  return colour ? mapBetweenStyles(text, escapeTerminal) : escapeTerminal(text);
 }
 
 const withNewline = (text: string) => (text.endsWith('\n') ? text : `${text}\n`);
@@ -61,11 +49,6 @@ const withNewline = (text: string) => (text.endsWith('\n') ? text : `${text}\n`)
 /** Prints a report, in text or JSON. */
 export function printText(output: Output, text: string): void {
   output.out.write(withNewline(printable(output, text)));
-}
-
-/** Prints CSV whose cells are escaped already. A file or a pipe gets their control characters unchanged. */
-export function printCsv({ out }: Output, csv: string): void {
-  out.write(withNewline(out.isTTY === true ? escapeControls(csv) : csv));
 }
 
 /** Prints lines of `formatGitHubAnnotation`, which are the only commands for a CI runner that get through. */

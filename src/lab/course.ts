@@ -42,7 +42,7 @@ export function loadCourse(files: readonly string[], load: (file: string) => Pag
     const first = lessons.findIndex((each) => each.title === title);
     if (first < index)
       addError(problems, fileStart(files[index]!), `the lesson has the same title as ${files[first]}`, {
-        found: title,
+        shown: title,
         expected: 'a different title for each lesson of a course',
       });
   }

@@ -39,7 +39,7 @@ function readLine(
 ): MessageSelector[] | null {
   const reject = (found: string, known: readonly string[]): null => {
     addWarning(warnings, position, 'unknown name in arrows, so this list has no effect', {
-      found,
+      shown: found,
       expected: known.join(', '),
       hint: typoSuggestion(found, known) || 'write entries such as: PING to r1, vote from s1 to s2 s3',
     });

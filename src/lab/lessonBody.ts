@@ -68,7 +68,7 @@ function richTextOf(node: Nodes, source: LessonSource): RichText {
       if (isParameterName(name!) || isFigureName(name!)) continue;
       const position = positionOf(node, source, node.value.slice(0, index).split('\n').length - 1);
       addError(source.problems, position, 'unknown setting', {
-        found,
+        shown: found,
         expected: Object.keys({ ...PARAMETERS, ...FIGURES }).join(', '),
       });
     }

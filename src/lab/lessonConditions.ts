@@ -26,7 +26,7 @@ export function readConditions(
     const reject = (reason: string, hint = ''): void => {
       const expected = 'a threshold, such as no full resync or downtime within 10s';
       addWarning(warnings, position, `${reason}, so this line has no effect`, {
-        found: text,
+        shown: text,
         expected,
         hint,
       });

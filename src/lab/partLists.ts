@@ -30,7 +30,7 @@ export function readPartLists<List extends PartList>(
     const unknown = names.find((name) => !known[key].includes(name));
     if (unknown !== undefined) {
       addWarning(warnings, position, `unknown name in ${key}, so this list has no effect`, {
-        found: unknown,
+        shown: unknown,
         expected: known[key].join(', '),
         hint: typoSuggestion(unknown, known[key]),
       });

@@ -5,7 +5,6 @@ import { defaultRedisConfig } from '../../models/redis/config/config.ts';
 import { readConfLines } from '../domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../domain/deployment/config/sentinelConf.ts';
-import { isPlainSetting } from '../domain/secrets/publicWords.ts';
 import { configPathOf } from '../input/compose/lifecycles.ts';
 import { findProgramUsedAsConfig } from '../input/compose/programAsConfigFile.ts';
 import type { NodeOrigin } from '../input/compose/readNodes.ts';
@@ -51,12 +50,7 @@ export function findUnusedVariables({ origins }: ComposeContext): readonly Hit[]
       (name) => declared.has(name) && !check.includes(name) && !isUsed(name),
     );
     if (names.length === 0) continue;
-    const variablesText = formatList(
-      names.map((name) => {
-        const value = service.environment.get(name) ?? '';
-        return !/PASS/i.test(name) && isPlainSetting(value) ? `${name}=${value}` : name;
-      }),
-    );
+    const variablesText = formatList(names);
     const isHarmless = names.every((name) => HARMLESS_VARIABLES.test(name));
     const first = byVariables.get(variablesText) ?? {
       at: declared.get(names[0]!)!.keyAt,

@@ -2,11 +2,8 @@
 
 import { basename, dirname, join, resolve } from 'node:path';
 import { SETUP_FILE_ITEM } from '../domain/deployment/coverage.ts';
-import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { secretsOf } from '../domain/secrets/secretFields.ts';
 import { findProject, type Project } from '../input/ansible/project.ts';
-import { refuse } from '../input/ansible/projectFiles.ts';
 import { readAnsible } from '../input/ansible/readAnsible.ts';
 import { unlessInputError } from '../util/parsing/diagnostic.ts';
 import {
@@ -16,24 +13,11 @@ import {
   throwIfErrors,
   UNSUPPORTED_RULE,
 } from '../util/parsing/problems.ts';
-import { likelyPasswordsIn } from '../util/text/knownPasswords.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { listRepository } from './repositoryFiles.ts';
 
 export const filesOfRepository = (root: string): string[] =>
   listRepository(root).flatMap(({ path, names }) => names.map((name) => join(path, name)));
-
-/** Reports and saved runs repeat the options. */
-function refusePasswordOptions({ redis, sentinels }: DeploymentDraft, { set = [] }: LoadOptions): void {
-  const passwords = secretsOf([...redis, ...sentinels].map(({ node }) => node.config));
-  for (const { key, value } of set)
-    if (passwords.includes(value) || likelyPasswordsIn(`${key}=${value}`).includes(value))
-      refuse(
-        fileStart('--set'),
-        `${key} is a password, which reports would repeat`,
-        'put the variable in a file, and add that with --file',
-      );
-}
 
 export function readAnsibleProject(
   path: string,
@@ -48,7 +32,6 @@ export function readAnsibleProject(
     !options.file?.length &&
     path === draft.file &&
     [...usedFiles, ...filesOfRepository(path)].some((file) => file.endsWith('.conf'));
-  refusePasswordOptions(draft, options);
   throwIfErrors(draft.problems.filter(({ rule }) => !collectsAllErrors || rule === UNSUPPORTED_RULE));
   return {
     name: basename(resolve(draft.file)),

@@ -30,7 +30,7 @@ import { listFolder, pathKind, readText, requireText } from '../util/parsing/rea
 import { childText, readYaml } from '../util/parsing/yamlTree.ts';
 import { isWithin } from '../util/paths.ts';
 import { formatList } from '../util/text/format.ts';
-import { rememberPasswordsInYaml } from '../util/text/knownPasswords.ts';
+import { shownValue } from '../util/text/shownWords.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
@@ -67,7 +67,7 @@ export function chartsAt(path: string): string[] {
 function rejectValueSettings({ set = [] }: LoadOptions): void {
   const problems: Problems = [];
   for (const { key } of set.filter((each) => !SETTINGS.includes(each.key)))
-    addError(problems, fileStart('--set'), `unknown setting ${key} for a chart`, {
+    addError(problems, fileStart('--set'), `unknown setting ${shownValue(key, SETTINGS)} for a chart`, {
       expected: SETTINGS.join(', '),
       hint: 'put values of the chart in a file, and add it with -f',
     });
@@ -254,7 +254,6 @@ export function readChart(chart: string, path: string, options: LoadOptions): So
   const valuesFiles = [...(isValuesFile ? [path] : []), ...(options.file ?? [])];
   const defaults = [join(chart, 'values.yaml')].filter((file) => pathKind(file) === 'file');
   const withSection = [...defaults, ...valuesFiles];
-  for (const file of withSection) rememberPasswordsInYaml(requireText(file));
   const problems: Problems = [];
   const values = mergeValues(withSection, problems);
   // Their own reader has refused them, and its error says more than a missing helm or dependency.

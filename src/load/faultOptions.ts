@@ -1,6 +1,7 @@
 /** Turns `--fault` options, such as `pause @master for 8s`, into the timeline of a scenario. */
 
 import { namesInUse, placementOf } from '../domain/deployment/placement.ts';
+import { FAULT_WORD, shownFault } from '../domain/deployment/shownOptions.ts';
 import { EARLY_WRITES_FROM_US } from '../domain/metrics/earlierWrites.ts';
 import { canEnd } from '../domain/scenario/actionSyntax.ts';
 import { isEndedByStart } from '../domain/scenario/actionTable.ts';
@@ -14,16 +15,15 @@ import {
   extendedRunLength,
   hasDerivedDuration,
 } from '../domain/scenario/timeSpans.ts';
-import { maskWords, possiblePasswordsIn } from '../domain/secrets/malformedText.ts';
-import { secretsOf } from '../domain/secrets/secretFields.ts';
+import { isRedisWord } from '../domain/secrets/commandSyntax.ts';
 import { clientBesideMaster, failoverTestScenario } from '../simulation/run/failoverTest.ts';
 import { type Diagnostic, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../util/parsing/problems.ts';
 import { parseDuration } from '../util/text/durations.ts';
 import { capitalize } from '../util/text/format.ts';
-import { maskKnownPasswords, rememberPasswords, rememberPasswordsIn } from '../util/text/knownPasswords.ts';
 import { shellCommand } from '../util/text/shellCommand.ts';
-import { actionOf, readWords } from './faultText/actionForms.ts';
+import { isShownValue, MASK, OMITTED } from '../util/text/shownWords.ts';
+import { actionOf, FAULT_KINDS, readWords } from './faultText/actionForms.ts';
 import { isEntryText, readEntryText } from './faultText/entryText.ts';
 import { isMovingRole } from './faultText/faultTargets.ts';
 import { rejectFault, withShortTimes } from './faultText/faultWords.ts';
@@ -66,9 +66,18 @@ function readEntries(
   return isEntryText(text) ? [entry] : withSeparateStart(entry);
 }
 
+/** In a refused fault, any word may be a password. */
+function knownWordsOfFault(text: string, targets: readonly string[]): string {
+  const keywords = [...FAULT_KINDS, ...targets];
+  return shownFault(text).replace(FAULT_WORD, (word) => {
+    const bare = word.replace(/^["']|["':]$/g, '');
+    const isKnown = bare === MASK || /^(?:at|for|from|to|on)$/.test(bare) || isRedisWord(bare);
+    return isKnown || isShownValue(bare, keywords) ? word : OMITTED;
+  });
+}
+
 /** An error gets the nearest form that can be read. */
 function readFault(text: string, scenario: Scenario, firstActionUs: number): TimelineEntry[] {
-  rememberPasswordsIn(text);
   const read = readOrError(() => readEntries(text, scenario, firstActionUs));
   if (!isInputError(read)) return read;
   const { deployment } = scenario;
@@ -81,7 +90,7 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
       return 'add sites, as with --change sites=2';
     const { corrections, examples } = nearbyForms(text, targets);
     const correction = corrections.find(works);
-    if (correction !== undefined) return `write ${shellCommand([correction])}`;
+    if (correction !== undefined) return `write ${shellCommand([shownFault(correction)])}`;
     const example = examples.find(works);
     if (example === undefined) return hint;
     const form = `a form that works is ${shellCommand([example])}`;
@@ -90,14 +99,12 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
   };
   // Further errors are mostly about the other words of the same mistake.
   const first = read.diagnostics[0]!;
-  const masked = (part: string): string => maskWords(maskKnownPasswords(part), possiblePasswordsIn(text));
+  const shown = knownWordsOfFault(text, targets);
   throw toInputError([
     {
       ...first,
-      at: fileStart(`--fault "${masked(text)}"`),
-      message: masked(first.message),
-      found: masked(first.found),
-      hint: masked(hintFor(first)),
+      at: fileStart(`--fault "${shown}"`),
+      hint: hintFor(first),
       ...(first.code === 'unknown-target' && { expected: targets.join(', ') }),
     },
   ]);
@@ -114,7 +121,6 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
     ...scenario.timeline.slice(0, 1).map(({ atUs }) => atUs),
   );
   const added = faults.flatMap((text) => readFault(text, scenario, firstActionUs));
-  rememberPasswords(secretsOf(added, scenario.deployment));
   const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
   const length = extendedRunLength(scenario, (each) =>
     defaultDurationUs({ ...each, timeline: added }, 'failoverAndRepair'),

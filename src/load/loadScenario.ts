@@ -226,7 +226,7 @@ function validSections(root: YamlMapping, problems: Problems): YamlMapping | nul
 function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
   if (root.kind === 'mapping') return root;
   addError(problems, root.at, 'the file is not a scenario', {
-    found: root.kind === 'scalar' ? root.text : 'a list',
+    shown: root.kind === 'scalar' ? 'a text' : 'a list',
     expected: 'a mapping with deployment or topology',
   });
   throw toInputError(problems);

@@ -148,7 +148,7 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
   const { project, nodes } = compose;
   if (options.hosts !== undefined && options.hosts.size > 0) {
     addError(nodes.problems, fileStart(project.file), '--hosts does not apply to a Compose file', {
-      found: loadOptionsToArgs({ hosts: options.hosts }).join(' '),
+      shown: loadOptionsToArgs({ hosts: options.hosts }).join(' '),
       expected: 'a folder that has only config files',
       hint: 'remove --hosts',
     });

@@ -93,7 +93,7 @@ export function loadReferencedDeployment(
   const commit = child(node, 'commit');
   if (commit === undefined && pathKind(full) === 'missing') {
     addError(problems, at, `cannot read the deployment: No such file or directory`, {
-      found: path,
+      shown: path,
       expected:
         'the path of a Compose file or folder, relative to this file, or an example such as example:basic',
     });

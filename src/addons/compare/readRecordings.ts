@@ -43,7 +43,7 @@ function checkNodes(
   if (unknownIndex < 0) return;
   const { node } = document.events[unknownIndex]!;
   addError(problems, record.at(['events', unknownIndex, 'node']), 'this node is not in the scenario', {
-    found: node,
+    shown: node,
     expected: `one of ${nodes.join(', ')}`,
     hint: typoSuggestion(node, nodes) || 'use the same node names in the recording and the scenario',
   });
@@ -59,7 +59,7 @@ function checkDuration(
   const scenarioMs = scenario.durationUs / 1000;
   if (Math.abs(durationMs - scenarioMs) <= DURATION_TOLERANCE_MS) return;
   addWarning(problems, record.at(['durationMs']), 'the recording and the scenario have different durations', {
-    found: formatExactMs(Math.round(durationMs)),
+    shown: formatExactMs(Math.round(durationMs)),
     expected: `about ${formatExactMs(scenarioMs)}`,
     hint: `set duration: ${Math.round(durationMs)}ms in the scenario`,
   });

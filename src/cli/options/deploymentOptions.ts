@@ -5,12 +5,12 @@ import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { rememberOptionValues } from '../../domain/secrets/optionValues.ts';
 import {
   type ApplicationUnderTest,
   originIn,
   parseApplication,
 } from '../../experiment/runner/applications.ts';
+import { MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { FAIL_ON_LEVELS } from '../exitStatus.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -19,20 +19,26 @@ export const collectRepeated = (text: string, previous: readonly string[] | unde
   text,
 ];
 
+/** A suggested command has a mark in the place of a value that no output shows. */
+function assertIsFilledIn(text: string): void {
+  if (text.includes(OMITTED) || text.includes(MASK))
+    throw new InvalidArgumentError(
+      `Put the real value in the place of ${text.includes(MASK) ? MASK : OMITTED}.`,
+    );
+}
+
 function parseChange(text: string, previous: readonly Change[] | undefined): readonly Change[] {
   const at = text.indexOf('=');
   if (at < 1)
     throw new InvalidArgumentError('Expected a name and a value, such as down-after-milliseconds=2s.');
+  assertIsFilledIn(text);
   return [...(previous ?? []), { name: text.slice(0, at), value: text.slice(at + 1) }];
 }
 
 function parseSetting(text: string, previous: readonly Setting[] | undefined): readonly Setting[] {
   const at = text.indexOf('=');
-  if (at < 1) {
-    // The error repeats the argument.
-    rememberOptionValues([{ key: '', value: text }]);
-    throw new InvalidArgumentError('Expected a key and a value, such as run.cache=off.');
-  }
+  if (at < 1) throw new InvalidArgumentError('Expected a key and a value, such as run.cache=off.');
+  assertIsFilledIn(text);
   return [...(previous ?? []), { key: text.slice(0, at), value: text.slice(at + 1) }];
 }
 

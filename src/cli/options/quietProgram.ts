@@ -1,6 +1,8 @@
 /** A commander program that neither prints nor exits. */
+
 import { Command, CommanderError } from 'commander';
 import { formatList } from '../../util/text/format.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -28,6 +30,22 @@ function withOwningCommands(errorText: string, { commands }: Command): string {
   return `error: this command has no ${option} option; it belongs to ${names}${hint}`;
 }
 
+/** commander quotes the argument that it refuses, which may be a password. */
+function withoutArguments(errorText: string, args: readonly string[], { commands }: Command): string {
+  const options = commands.flatMap((command) => command.options);
+  const keywords = [
+    ...commands.map((command) => command.name()),
+    ...options.flatMap(({ long = '', argChoices = [] }) => [long, ...argChoices]),
+  ];
+  const shown = (text: string): string => (/^-\w$/.test(text) ? text : shownValue(text, keywords));
+  const values = args.flatMap((arg) => [arg, arg.slice(arg.indexOf('=') + 1)]);
+  return values.reduce(
+    (text, value) =>
+      text.replace(`'${value}'`, () => `'${shown(value.startsWith('--') ? value.split('=')[0]! : value)}'`),
+    errorText.replace(/(?<=but got \d+):.*/s, '.'),
+  );
+}
+
 export function createQuietProgram(name: string): QuietProgram {
   let text = '';
   let errorText = '';
@@ -46,7 +64,9 @@ export function createQuietProgram(name: string): QuietProgram {
     } catch (error) {
       if (!(error instanceof CommanderError)) throw error;
       if (error.exitCode !== 0)
-        throw new UsageError(`${withOwningCommands(errorText.trimEnd(), program)}\nSee ${help}.`);
+        throw new UsageError(
+          `${withOwningCommands(withoutArguments(errorText.trimEnd(), args, program), program)}\nSee ${help}.`,
+        );
     }
     return text;
   };

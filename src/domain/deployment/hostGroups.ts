@@ -21,7 +21,7 @@ export function readNodeNames(
     const text = item.kind === 'scalar' ? item.text : '';
     if (names.includes(text)) return [text];
     addError(problems, item.at, `unknown ${acceptsHosts ? 'host or node' : 'node'} ${text}`, {
-      found: text,
+      shown: text,
       expected: `${acceptsHosts ? 'a name from hosts, ' : ''}a Redis node or a Sentinel`,
       hint: typoSuggestion(text, names),
     });
@@ -31,7 +31,7 @@ export function readNodeNames(
 
 export function reportDuplicateName(entry: YamlEntry, name: string, problems: Problems): void {
   addError(problems, entry.keyAt, `the name ${name} is already in use`, {
-    found: name,
+    shown: name,
     expected: 'a unique name for every node, host and site',
   });
 }

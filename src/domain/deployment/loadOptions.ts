@@ -3,6 +3,8 @@
  * scenario's `deployment`.
  */
 
+import { shownChange, shownFault, shownSetValue } from './shownOptions.ts';
+
 /** One override, such as name `down-after-milliseconds` and value `2000`. */
 export interface Change {
   readonly name: string;
@@ -61,7 +63,7 @@ const OPTION_KEYS: Record<keyof LoadOptions, true> = {
 export const onlyLoadOptions = (options: LoadOptions): LoadOptions =>
   Object.fromEntries(Object.entries(options).filter(([key]) => Object.hasOwn(OPTION_KEYS, key)));
 
-/** Converts load options to the equivalent command-line arguments. */
+/** Converts load options to command-line arguments, as an output may show them. */
 export function loadOptionsToArgs({
   file = [],
   profile = [],
@@ -74,10 +76,10 @@ export function loadOptionsToArgs({
   return [
     ...file.flatMap((each) => ['--file', each]),
     ...profile.flatMap((each) => ['--profile', each]),
-    ...set.flatMap(({ key, value }) => ['--set', `${key}=${value}`]),
+    ...set.flatMap(({ key, value }) => ['--set', `${key}=${shownSetValue(key, value)}`]),
     ...(hostList === '' ? [] : ['--hosts', hostList]),
-    ...change.flatMap(({ name, value }) => ['--change', `${name}=${value}`]),
-    ...fault.flatMap((each) => ['--fault', each]),
+    ...change.flatMap((each) => ['--change', shownChange(each)]),
+    ...fault.flatMap((each) => ['--fault', shownFault(each)]),
   ];
 }
 

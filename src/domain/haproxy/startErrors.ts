@@ -1,8 +1,8 @@
 /** Finds the lines for which HAProxy refuses to start. No argument is quoted, because it may be a password. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { withoutValue } from '../../util/parsing/problems.ts';
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import {
   CHECK_OPTIONS,
   GLOBAL_KEYWORDS,
@@ -81,7 +81,7 @@ const ARGUMENTS: typeof VALUES = new Map([
 function unknownKeyword({ name, alternatives }: Term, what: string, more: readonly string[] = []): Mistake {
   const similar = nearestWord(name, [...alternatives.keys(), ...more]);
   return [
-    `${what} ${withoutValue(name.replace('\ufeff', ''))} is unknown`,
+    `${what} ${shownValue(name.replace('\ufeff', ''), [...alternatives.keys(), ...more])} is unknown`,
     similar === null ? 'remove it' : `did you mean ${similar}?`,
   ];
 }

@@ -1,7 +1,5 @@
-import { addError, addWarning, throwIfErrors } from '../../util/parsing/problems.ts';
+import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
-import { likelyPasswordsIn, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
-import { MASK } from '../../util/text/shownWords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
@@ -11,12 +9,12 @@ import {
   inOrderOfApplication,
   isChangeableIn,
   placeOfChange,
-  quotedValueOf,
 } from '../deployment/changes/changes.ts';
 import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
+import { keywordsOfSetting } from '../secrets/shownSetting.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -26,7 +24,6 @@ import { overriddenWorkload } from './workloadSettings.ts';
 function applySetting(deployment: Deployment, change: Change, isStored: boolean): ChangeResult | undefined {
   if (isChangeableIn(deployment, change.name))
     return applyChange(deployment, { ...change, value: inConfigUnits(change) });
-  rememberPasswordsIn(`${withoutScope(change.name)}=${change.value}`);
   const { conditions, libraries: used = [] } = deployment;
   const read = readCondition(
     change,
@@ -58,27 +55,22 @@ export function applyChanges(
   { change: changes = [], isStored }: LoadOptions,
 ): Deployment {
   const problems = rateWarningsOf(changes);
-  const result = inOrderOfApplication(changes).reduce(
-    (current, requested) => {
-      const [{ name }, value, at] = [requested, quotedValueOf(requested), placeOfChange(requested)];
-      const next = applySetting(current, requested, isStored === true);
-      if (next === undefined) {
-        // The value of a misspelt setting may be a password.
-        const quoted = { name, value: /^(?:\d{1,5}[a-z]{0,2}|yes|no)$/.test(value) ? value : MASK };
-        reportUnknownSetting(problems, placeOfChange(quoted), name, current);
-        return current;
-      }
-      if ('deployment' in next)
-        return isStored ? next.deployment : withOrigin(current, next.deployment, name);
-      addError(problems, at, next.refusal.message, {
-        found: likelyPasswordsIn(`${withoutScope(name)}=${value}`).includes(value) ? '' : value,
-        expected: next.refusal.expected,
-        hint: rangeHint(value),
-      });
+  const result = inOrderOfApplication(changes).reduce((current, requested) => {
+    const { name, value } = requested;
+    const next = applySetting(current, requested, isStored === true);
+    if (next === undefined) {
+      reportUnknownSetting(problems, fileStart('--change'), name, current);
       return current;
-    },
-    withChangesInSource(deployment, changes),
-  );
+    }
+    if ('deployment' in next) return isStored ? next.deployment : withOrigin(current, next.deployment, name);
+    addError(problems, fileStart(`--change ${name}`), next.refusal.message, {
+      found: value,
+      keywords: keywordsOfSetting(withoutScope(name)),
+      expected: next.refusal.expected,
+      hint: rangeHint(value),
+    });
+    return current;
+  }, withChangesInSource(deployment, changes));
   throwIfErrors(problems);
   for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
     addWarning(problems, placeOfChange(change), message);

@@ -7,6 +7,7 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, toPlain, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import {
   chooseLibrary,
   clientNames,
@@ -15,7 +16,6 @@ import {
   mergeOptions,
   type NameOrigin,
 } from '../clients/libraryChoice.ts';
-import { maskPasswordsIn } from '../clients/maskPasswords.ts';
 import { PROFILES } from '../clients/profiles.ts';
 import { noteUncheckedOption } from '../clients/uncheckedOptions.ts';
 import type { ClientPlan, LibraryPlan } from './scenario.ts';
@@ -40,17 +40,23 @@ export function checkOptions(node: YamlNode, table: OptionTable, problems: Probl
     const entry = lookUp(table, name);
     if (entry === undefined) {
       const known = Object.keys(table);
-      addError(problems, keyAt, `the option ${name} is unknown at this level, or is not simulated`, {
-        found: name,
-        expected: known.join(', '),
-        hint: typoSuggestion(name, known),
-      });
+      addError(
+        problems,
+        keyAt,
+        `the option ${shownValue(name, known)} is unknown at this level, or is not simulated`,
+        {
+          found: name,
+          keywords: known,
+          expected: known.join(', '),
+          hint: typoSuggestion(name, known),
+        },
+      );
     } else if (!isOption(entry)) {
       checkOptions(value, entry, problems);
     } else if (entry.read(toPlain(value)) === null) {
       const { expected } = entry;
       addError(problems, value.at, `invalid value for ${name}`, {
-        found: maskPasswordsIn(`${name}: ${textOf(value)}`).slice(name.length + 2),
+        found: textOf(value),
         expected,
       });
     } else {
@@ -68,7 +74,7 @@ function rejectBuiltInClientKeys(node: YamlNode, problems: Problems): void {
       other.at,
       `${name} applies only to the generic client and cannot be combined with like`,
       {
-        found: name,
+        shown: name,
         hint: `remove ${name}, and configure the library under options`,
       },
     );
@@ -115,11 +121,17 @@ function withFramework(choice: LibraryChoice, node: YamlNode | undefined, proble
   const { library } = findLibrary(choice.like)!;
   const known = Object.keys(PROFILES[library]!.frameworks ?? {});
   if (known.includes(node.text)) return { ...choice, framework: node.text };
-  addError(problems, node.at, `the framework ${node.text} is not simulated with ${library}`, {
-    found: node.text,
-    expected: known.join(', '),
-    hint: typoSuggestion(node.text, known) || 'remove framework',
-  });
+  addError(
+    problems,
+    node.at,
+    `the framework ${shownValue(node.text, known)} is not simulated with ${library}`,
+    {
+      found: node.text,
+      keywords: known,
+      expected: known.join(', '),
+      hint: typoSuggestion(node.text, known) || 'remove framework',
+    },
+  );
   return choice;
 }
 

@@ -28,7 +28,7 @@ export function readTask(node: YamlNode, problems: Problems): Pick<ClientPlan, '
   }
   if (other !== undefined) {
     addError(problems, child(node, other)!.at, `a client cannot have both ${key} and ${other}`, {
-      found: other,
+      shown: other,
       hint: 'define a separate client for each',
     });
   }
@@ -59,7 +59,7 @@ function checkExclusiveKeys(node: YamlNode, keys: readonly string[], when: strin
   const [first, second] = keys.filter((name) => child(node, name) !== undefined);
   if (second === undefined || child(node, when) === undefined) return;
   addError(problems, child(node, second)!.at, `this client cannot have both ${first} and ${second}`, {
-    found: second,
+    shown: second,
     hint: 'define a separate client for each',
   });
 }

@@ -1,8 +1,10 @@
 /** Parses the event references in expectations into {@link Moment} values. */
+
 import { EVENTS } from '../../../models/events.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import type { EventMatcher } from './scenario.ts';
 import { readNode, type ScenarioNames } from './targets.ts';
 
@@ -14,8 +16,9 @@ type Scalar = YamlNode & { kind: 'scalar' };
 /** True if the text is the name of an event. Reports an error otherwise. */
 export function checkEventName(name: Scalar, names: ScenarioNames): boolean {
   if (Object.hasOwn(EVENTS, name.text)) return true;
-  addError(names.problems, name.at, `unknown event ${name.text}`, {
+  addError(names.problems, name.at, `unknown event ${shownValue(name.text, Object.keys(EVENTS))}`, {
     found: name.text,
+    keywords: Object.keys(EVENTS),
     expected: 'the name of an event',
     hint: typoSuggestion(name.text, Object.keys(EVENTS)),
   });

@@ -42,7 +42,7 @@ function readMaster(
   if (!known.has(node.text)) {
     const hint = typoSuggestion(node.text, [...known]);
     addError(problems, node.at, `no Sentinel monitors ${node.text}`, {
-      found: node.text,
+      shown: node.text,
       expected: [...known].join(', '),
       hint,
     });
@@ -57,7 +57,7 @@ function readPerSentinel(node: YamlNode | undefined, names: ScenarioNames): PerS
   const entries = entriesOf(node).map(([name, { keyAt }]) => {
     if (!known.includes(name))
       addError(names.problems, keyAt, `there is no Sentinel named ${name}`, {
-        found: name,
+        shown: name,
         expected: known.join(', '),
         hint: typoSuggestion(name, known),
       });
@@ -117,7 +117,7 @@ export function readClientNames(
     const text = childText(client, 'name')!;
     if (taken.has(text)) {
       addError(names.problems, name.at, `the name ${text} is already in use`, {
-        found: text,
+        shown: text,
         expected: 'a name that is not used by a node, another client, a host or a site',
       });
     }

@@ -7,6 +7,7 @@ import { addError } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { CHECK_NAMES, CHECK_STATEMENTS } from './checkNames.ts';
 import { checkEventName, eventMatcherText, readEventMatcher } from './eventMatchers.ts';
 import { type ExpectationName, expectationSchemas } from './expectationSchemas.ts';
@@ -56,7 +57,7 @@ function readClient(value: YamlNode, names: ScenarioNames): string | null | unde
   if (node?.kind !== 'scalar') return null;
   if (names.clients.includes(node.text)) return node.text;
   addError(names.problems, node.at, `unknown client ${node.text}`, {
-    found: node.text,
+    shown: node.text,
     expected: 'the name of a client',
     hint: typoSuggestion(node.text, names.clients),
   });
@@ -156,9 +157,10 @@ function readExpectation(item: YamlNode, names: ScenarioNames): Expectation | nu
   addError(
     names.problems,
     at,
-    key === undefined ? 'the entry is not an expectation' : `unknown expectation ${key}`,
+    key === undefined ? 'the entry is not an expectation' : `unknown expectation ${shownValue(key, kinds)}`,
     {
       found: key ?? (item.kind === 'scalar' ? item.text : ''),
+      keywords: kinds,
       expected: `one of ${kinds.join(', ')}`,
       hint: key === undefined ? '' : typoSuggestion(key, kinds),
     },

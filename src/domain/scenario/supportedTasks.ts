@@ -19,7 +19,7 @@ function checkTask(client: ClientPlan, positionOf: (key: string) => Position, pr
   if (model?.commands === undefined || model.commands.includes(command)) return;
   const key = keyOf(command);
   addError(problems, positionOf(key), `${key} is not simulated for ${model.library}`, {
-    found: `${key} in the client ${name}`,
+    shown: `${key} in the client ${name}`,
     expected: model.commands.map(keyOf).join(', '),
     hint: `use the generic client or another library for ${name}`,
   });

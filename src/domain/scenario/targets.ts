@@ -71,7 +71,7 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
       ? `${node.text} is a client, and this action applies only to nodes`
       : `unknown target ${node.text}`,
     {
-      found: node.text,
+      shown: node.text,
       code: isClient || scope === 'declared' ? undefined : 'unknown-target',
       expected:
         isClient || scope === 'declared'
@@ -126,7 +126,7 @@ export function readNode(
   if (known.includes(name)) return name;
   const what = kind === 'any' ? 'node' : kind === 'redis' ? 'Redis node' : 'Sentinel';
   addError(names.problems, node.at, `unknown ${what} ${node.text}`, {
-    found: node.text,
+    shown: node.text,
     expected: `a ${what}`,
     hint: typoSuggestion(node.text, known),
   });

@@ -5,6 +5,7 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { actionSchemas, actionValue, readAction } from './actionSyntax.ts';
 import {
   ACTION_NAMES,
@@ -26,7 +27,7 @@ const TIME_KEYS = ['at', 'for', 'after', 'delay'];
 function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | FaultAlias | null {
   if (entry.kind !== 'mapping') {
     addError(names.problems, entry.at, 'a timeline entry must be a mapping', {
-      found: entry.kind === 'scalar' ? entry.text : 'a list',
+      shown: entry.kind === 'scalar' ? 'a text' : 'a list',
       expected: '{ at: 0s, kill: r1 }',
     });
     return null;
@@ -45,11 +46,17 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | Fault
   } else if (unknown === undefined) {
     addError(names.problems, entry.at, 'the entry has no action', { expected });
   } else {
-    addError(names.problems, entry.entries.get(unknown)!.keyAt, `unknown action ${unknown}`, {
-      found: unknown,
-      expected,
-      hint: typoSuggestion(unknown, known),
-    });
+    addError(
+      names.problems,
+      entry.entries.get(unknown)!.keyAt,
+      `unknown action ${shownValue(unknown, known)}`,
+      {
+        found: unknown,
+        keywords: known,
+        expected,
+        hint: typoSuggestion(unknown, known),
+      },
+    );
   }
   return null;
 }

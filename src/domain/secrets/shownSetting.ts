@@ -37,21 +37,24 @@ export const SENTINEL_SETTINGS: Readonly<Record<string, RegExp>> = {
 /** The directives whose text names a user, a host or a file. */
 const NAMING_DIRECTIVE = /(?:user|-ip|-addr|hostname|file|filename|dir|dirname|unixsocket|^bind)$/;
 
-function keywordsOf(type: DirectiveType): readonly string[] {
-  if (type.type === 'boolean') return ['yes', 'no'];
-  return 'words' in type ? type.words : [];
+const typeOf = (name: string): DirectiveType | undefined =>
+  [...MODELLED, ...UNMODELLED].find((each) => each.name === canonicalDirective(name))?.value;
+
+/** The words that a directive takes. */
+export function keywordsOfSetting(name: string): readonly string[] {
+  const type = typeOf(name);
+  if (type?.type === 'boolean') return ['yes', 'no'];
+  return type !== undefined && 'words' in type ? type.words : [];
 }
 
 function shownDirectiveValue(name: string, value: string): string {
-  const type: DirectiveType | undefined = [...MODELLED, ...UNMODELLED].find(
-    (each) => each.name === name,
-  )?.value;
+  const type = typeOf(name);
   if (type === undefined) return OMITTED;
   if (NAMING_DIRECTIVE.test(name) && ['string', 'file name', 'special'].includes(type.type))
     return value.split(' ').every((word) => NAME.test(word)) ? value : OMITTED;
   if (type.type === 'string') return OMITTED;
   if (setDirective(defaultRedisConfig(), name, [value]) === null) return value;
-  return shownValue(value, keywordsOf(type));
+  return shownValue(value, keywordsOfSetting(name));
 }
 
 /** Returns the value if it has the type of the setting, which is one of a server or of a Sentinel. */

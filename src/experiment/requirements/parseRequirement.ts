@@ -140,7 +140,7 @@ function parseCondition(text: string, file: string, problems: Problems): ParsedR
     const column = token?.column ?? text.trimEnd().length + 1;
     const isTypo = token !== undefined && intendedWord(token.text, allowed) !== null;
     addError(problems, { file, line: 1, column }, message, {
-      found: token?.text ?? 'the end of the text',
+      shown: token?.text ?? 'the end of the text',
       expected: `${allowed.length === 0 ? 'a threshold' : allowed.join(', ')}, as in: ${EXAMPLES}`,
       hint: isTypo ? typoSuggestion(token.text, allowed) : '',
     });

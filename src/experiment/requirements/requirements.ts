@@ -198,7 +198,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
   if (expectation === undefined) return [];
   if (percentile !== null && limitOf(expectation) === null) {
     addError(problems, fileStart(file), 'a percentile needs a metric with an upper threshold', {
-      found: text,
+      shown: text,
       expected:
         'downtime, failover, lostWrites or failovers with a threshold, as in: p99 downtime within 15s',
     });

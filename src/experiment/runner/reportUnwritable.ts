@@ -24,7 +24,7 @@ export function reportUnwritable(
   }
   const found = Object.keys(client.refused).join(', ');
   addError(problems, at, `${name}: no write succeeds, even without a fault`, {
-    found: found === '' ? 'no acknowledged write' : found,
+    shown: found === '' ? 'no acknowledged write' : found,
     expected: 'a deployment that accepts writes',
     hint: found.includes('NOREPLICAS') ? 'set min-replicas-to-write to 0 for it' : '',
   });

@@ -1,7 +1,6 @@
 /** Reads variables, and renders the templates in them when they are used. */
 
 import { entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { noteMistake } from './jinja/assumptions.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import { renderValue } from './jinja/render.ts';
@@ -18,7 +17,6 @@ import {
   storedValue,
   Undefined,
   Unknown,
-  unknownIn,
   type VariableLookup,
 } from './jinja/values.ts';
 
@@ -103,8 +101,6 @@ function withSecretHandled(name: string, value: JinjaValue, written: JinjaValue)
   if (value instanceof Undefined) return withoutPasswordPart(name, value, written);
   if (value instanceof Unknown)
     return placeholderFor((withoutPasswordPart(name, value, written) as Unknown).assignedTo(name));
-  if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
-    rememberPasswords([value]);
   return value;
 }
 

@@ -2,8 +2,10 @@
  * Reports a `bind` directive with an address that the container does not have, typical of a configuration
  * written for a physical host.
  */
+
 import { isLoopback } from '../../../models/network/address.ts';
 import { requiredBindAddresses } from '../../domain/deployment/config/bindDirective.ts';
+import { shownConfLine } from '../../domain/deployment/config/shownConfLine.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
@@ -52,7 +54,7 @@ export function reportUnavailableBindAddress(
     return;
   const text = `${instance.service.name} does not start: it binds to ${first.text}, which is not an address of its container`;
   addError(problems, { ...line.at, column: first.column }, text, {
-    found: line.text,
+    shown: shownConfLine(line),
     expected: 'an address of the container',
     hint: 'bind to the ipv4_address of the service',
   });

@@ -26,7 +26,7 @@ export function warnOfUnpinnedImages(origins: ReadonlyMap<string, NodeOrigin>, p
   const names = formatList(affected.map(([name]) => name));
   const text = `${names} will not start after the next image pull. Since 8.10, the image exits if REDIS_SENTINEL_PASSWORD is not set`;
   addWarning(problems, first[1].instance.service.at, text, {
-    found: first[1].image.name,
+    shown: first[1].image.name,
     hint: 'set the same REDIS_SENTINEL_PASSWORD on all Sentinels, or set ALLOW_EMPTY_PASSWORD=yes',
     rule: 'does-not-start',
   });

@@ -23,7 +23,7 @@ export function librariesWithOptions(
     if (used === undefined) {
       const names = applications.map((service) => service.name);
       addError(problems, keyAt, `no simulated client library was found for ${name}`, {
-        found: name,
+        shown: name,
         expected: 'a service whose build folder lists the library as a dependency',
         hint:
           (names.includes(name) ? '' : typoSuggestion(name, names)) || 'remove the entry, and use --client',

@@ -2,6 +2,8 @@
 
 import { posix } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
+import { programText } from '../../domain/secrets/shownPrograms.ts';
 import {
   type Container,
   IMAGE_LIMIT,
@@ -53,14 +55,16 @@ export function limitBehindExit(
             mayHaveProgram(source, name) && (source.image.vendor !== 'other' || !IS_TRACKED.test(name)),
         );
   if (program !== undefined)
-    return `its start command calls ${program}, which the simulated shell does not have`;
+    return `its start command calls ${programText(program)}, which the simulated shell does not have`;
   for (const path of missingPathsIn(message)) {
     const reason = whyPathMayExist(source, files, posix.resolve(call.folder, path));
     if (reason !== null) return reason;
   }
-  if (message.includes(IMAGE_LIMIT)) return message;
+  if (message.includes(IMAGE_LIMIT)) return shownOutput(message);
   const isUnparsed = UNPARSED.test(message) && source.service.unset.length === 0;
-  return MISSING_FEATURE.test(message) || isUnparsed ? `the simulated shell stops with: ${message}` : null;
+  return MISSING_FEATURE.test(message) || isUnparsed
+    ? withOutput('the simulated shell stops', message)
+    : null;
 }
 
 /** Programs that the emulation does not run, and with which scripts fill in a config file. */
@@ -96,7 +100,7 @@ export function withSkippedTool(
   const reasons = [
     ...(tool === undefined
       ? []
-      : [`its start command calls ${tool}, which the simulated shell does not have`]),
+      : [`its start command calls ${programText(tool)}, which the simulated shell does not have`]),
     ...skipped.flatMap(({ option, reason }) => (option === undefined ? [] : reason)),
     ...unlessFileError(() => [`in its build, ${readFile(source.server.files, BUILD_LIMIT_PATH).text}`], []),
   ];

@@ -42,7 +42,7 @@ export function warnOfShadowedHostnames(
       at,
       `${name} cannot reach ${shadowed.name} as ${host}, because extra_hosts maps that name to another address`,
       {
-        found: `${host}:${address}`,
+        shown: `${host}:${address}`,
         hint: `remove ${host} from extra_hosts`,
       },
     );

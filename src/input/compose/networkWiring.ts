@@ -119,7 +119,7 @@ function aliasesOf(placed: readonly NetworkedNode[], problems: Problems): Map<st
         placed.find((each) => each.node === other)?.instance.service !== instance.service
       ) {
         addWarning(problems, instance.service.at, `the name ${name} already refers to ${other}`, {
-          found: name,
+          shown: name,
         });
       }
     }

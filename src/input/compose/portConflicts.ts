@@ -39,7 +39,7 @@ function warnOfSharedPort(service: ComposeService, problems: Problems): void {
     portsPosition(service),
     `docker compose up starts only ${name}-1, because only one container can use host port ${taken.published}`,
     {
-      found: `${taken.published}:${taken.target}`,
+      shown: `${taken.published}:${taken.target}`,
       expected: 'a different host port for each container',
       hint: `publish "${taken.published}-${last}:${taken.target}", or publish no port (other containers do not need one)`,
       rule: 'does-not-start',
@@ -62,7 +62,7 @@ function reportContainerAddress(
   const { address, published, target } = invalid;
   const text = `${service.name} does not start: Docker cannot publish a port on ${address}, which belongs to a container and not to the host`;
   addError(problems, portsPosition(service), text, {
-    found: `${address}:${published ?? ''}:${target}`,
+    shown: `${address}:${published ?? ''}:${target}`,
     expected: 'an address of the host, or no address to publish on all interfaces',
     hint: `use "${published ?? target}:${target}"`,
   });
@@ -89,7 +89,7 @@ export function reportPortConflicts(
     if (taken === undefined || hasPlacement(other)) continue;
     const text = `${service.name} does not start: host port ${taken.published} is already used by ${other.name}`;
     addError(problems, portsPosition(service), text, {
-      found: `${taken.published}:${taken.target}`,
+      shown: `${taken.published}:${taken.target}`,
       expected: 'a different host port for each container',
       hint: `publish another port, or none (other containers reach ${service.name} without one)`,
     });

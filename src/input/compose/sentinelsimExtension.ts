@@ -8,6 +8,7 @@ import { WORKLOAD_KEYS } from '../../domain/scenario/workloadSettings.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import type { CommandArgs } from './composeProject.ts';
 import { readCommandArgs } from './parser/commandLine.ts';
 
@@ -72,8 +73,9 @@ export function readCommandOverrides(
   const commands = new Map<string, CommandArgs | null>();
   for (const [key, { keyAt }] of entriesOf(node ?? undefined)) {
     if (KEYS.some((known) => known === key)) continue;
-    addError(problems, keyAt, `unknown key ${key} in x-sentinelsim`, {
+    addError(problems, keyAt, `unknown key ${shownValue(key, KEYS)} in x-sentinelsim`, {
       found: key,
+      keywords: KEYS,
       expected: KEYS.join(', '),
       hint: typoSuggestion(key, KEYS),
       rule: UNSUPPORTED_RULE,
@@ -83,7 +85,7 @@ export function readCommandOverrides(
     if (!services.includes(name)) {
       addError(problems, keyAt, `unknown service ${name}`, {
         code: 'undefined-reference',
-        found: name,
+        shown: name,
         expected: 'a service of the Compose file',
         hint: typoSuggestion(name, services),
         rule: UNSUPPORTED_RULE,

@@ -52,7 +52,7 @@ export function imageOf(service: ComposeService, builds: ImageBuilds, problems: 
   if (definition !== undefined && isRemote(definition.context)) {
     const hint = 'clone it, and set build to its folder in an override file (-f)';
     addLimit(problems, definition.at, name, 'its build context is remote', {
-      found: definition.context,
+      shown: definition.context,
       hint,
     });
     return null;
@@ -69,7 +69,7 @@ export function imageOf(service: ComposeService, builds: ImageBuilds, problems: 
     service.at,
     `the image of ${name} is assumed to be built as described in ${manualBuild!.at.file}`,
     {
-      found: image,
+      shown: image,
     },
   );
   return built;
@@ -125,7 +125,7 @@ export function reportUnknownImages(
       at,
       `the image of ${names} is unknown, so sentinelsim cannot determine what it starts`,
       {
-        found: image,
+        shown: image,
         expected: 'redis, valkey/valkey, bitnami/redis, bitnami/redis-sentinel, or a build',
         hint: `declare the command in the Compose file with x-sentinelsim: { run: { ${name}: "${exampleCommand}" } }${more}. Use off for a service that is not Redis`,
         rule: UNSUPPORTED_RULE,
@@ -136,7 +136,7 @@ export function reportUnknownImages(
     const names = formatList(ignored.map(({ name }) => name));
     const text = `${names} ${ignored.length === 1 ? 'uses an unknown image and is' : 'use unknown images and are'} not simulated`;
     addNote(problems, ignored[0]!.at, text, {
-      found: ignored.map(({ image }) => image).join(', '),
+      shown: ignored.map(({ image }) => image).join(', '),
       notChecked: 'image',
     });
   }

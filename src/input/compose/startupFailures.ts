@@ -1,7 +1,8 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 
 import { dirname, relative } from 'node:path';
-import { maskPasswordWords } from '../../domain/secrets/quotedLine.ts';
+import { shownDirective } from '../../domain/deployment/config/shownConfLine.ts';
+import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
 import type { AwaitedServer, Container, StartFailure } from '../../platforms/containers/container.ts';
 import { findDockerfile, MISSING_CONTEXT_HINT } from '../../platforms/containers/images/dockerfile.ts';
 import { encodingNamedIn } from '../../platforms/containers/scriptEncoding.ts';
@@ -15,6 +16,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { hasJoinedDirectives } from '../conf/intendedLines.ts';
 import type { ComposeService } from './composeProject.ts';
 import { limitBehindExit, overrideHint } from './emulationLimits.ts';
@@ -23,13 +25,7 @@ import { isRemote } from './parser/paths.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 
-function commandOf(service: ComposeService): string {
-  return maskPasswordWords(serviceArgs(service).join(' '));
-}
-
-/** After a syntax error, nothing tells which words of a command are passwords. */
-const quotedCommand = (service: ComposeService, message: string): string =>
-  /syntax error|bad substitution/i.test(message) ? '' : commandOf(service);
+const commandOf = (service: ComposeService): string => serviceArgs(service).join(' ');
 
 /**
  * Hint for a command that writes a file but is folded YAML text (`>`), which loses the line breaks. Empty if
@@ -50,7 +46,7 @@ function strayLineHint(service: ComposeService, status: number): string {
   const [, word] =
     /[^\\\s][ \t]*\n\s*(--[\w-]+|[\w./-]+\.(?:conf|tmpl|template|tpl)\b)/.exec(commandOf(service)) ?? [];
   if (word === undefined || (status !== 126 && status !== 127)) return '';
-  return `join ${word} to the line before it (YAML keeps this line break, so the shell runs it as a command)`;
+  return `join ${word.startsWith('--') ? `--${shownDirective(word.slice(2))}` : word} to the line before it (YAML keeps this line break, so the shell runs it as a command)`;
 }
 
 /**
@@ -73,11 +69,11 @@ function reportIndentedDelimiter(
   delimiter: string,
   problems: Problems,
 ): void {
-  const why = `${delimiter} is indented, so the here-document includes the rest of the script`;
+  const shown = shownValue(delimiter, ['EOF', 'END']);
+  const why = `${shown} is indented, so the here-document includes the rest of the script`;
   const isFolded = service.command?.folded === true || service.entrypoint?.folded === true;
   addError(problems, at, `${service.name} exits before a server starts: ${why}`, {
-    found: commandOf(service),
-    expected: `${delimiter} at the start of its line`,
+    expected: `${shown} at the start of its line`,
     hint: `${isFolded ? 'replace > with |, and ' : ''}give all lines of the command the same indentation`,
   });
 }
@@ -151,7 +147,6 @@ function fixForAwaited({ host, why, detail }: AwaitedServer, { environment, name
 function reportDaemon(service: ComposeService, at: Position, program: string, problems: Problems): void {
   const why = `daemonize yes moves ${program} to the background, and a container stops when its main process exits`;
   addError(problems, at, `${service.name} exits right after it starts: ${why}`, {
-    found: commandOf(service),
     expected: 'daemonize no',
     hint: 'remove daemonize yes from the configuration file, or add --daemonize no to the command',
   });
@@ -164,25 +159,23 @@ function reportEndlessStartup(
   problems: Problems,
 ): void {
   const { name } = service;
-  const found = commandOf(service);
   // The awaited state may come from something that is not simulated, but a refused login stays refused.
   if (
     awaited?.why === 'answers' &&
     !/NOAUTH|WRONGPASS|NOPERM|DENIED|AUTH|PONG|No such master/.test(awaited.detail)
   ) {
     const reason = `it waits for a reply of ${awaited.host}:${awaited.port} that the simulated start does not give`;
-    addLimit(problems, at, name, reason, { found, hint: overrideHint(name) });
+    addLimit(problems, at, name, reason, { hint: overrideHint(name) });
     return;
   }
   if (awaited !== undefined) {
     const reason = `it waits for ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
     const hint = fixForAwaited(awaited, service);
-    addError(problems, at, `${name} never starts its server: ${reason}`, { found, hint });
+    addError(problems, at, `${name} never starts its server: ${reason}`, { hint });
     return;
   }
-  const detail = message ? `: ${maskPasswordWords(message)}` : '';
-  const reason = `its start script runs too long to emulate, or never finishes${detail}`;
-  addLimit(problems, at, name, reason, { found, hint: overrideHint(name) });
+  const reason = withOutput('its start script runs too long to emulate, or never finishes', message);
+  addLimit(problems, at, name, reason, { hint: overrideHint(name) });
 }
 
 function reportEarlyExit(
@@ -202,16 +195,19 @@ function reportEarlyExit(
     awaited === undefined || awaited.why === 'answers'
       ? ''
       : `it queried ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
-  const reason = [maskPasswordWords(message), failedRequest].filter((text) => text !== '').join('; ');
+  const reason = [shownOutput(message), failedRequest].filter((text) => text !== '').join('; ');
   const fix = fixForOutput(message);
   addError(
     problems,
     at,
     `${name} exits with status ${status} before a server starts${reason === '' ? '' : `: ${reason}`}`,
     {
-      found: quotedCommand(service, message),
-      source: `${message}\n${commandOf(service)}`,
-      hint: strayLineHint(service, status) || foldedHint(service) || (fix ?? unsetHint(service)),
+      found: `${message}\n${commandOf(service)}`,
+      hint:
+        strayLineHint(service, status) ||
+        foldedHint(service) ||
+        (fix ?? unsetHint(service)) ||
+        `docker compose up ${name} shows its output`,
     },
   );
 }
@@ -244,11 +240,7 @@ export function reportStartupFailure(
   const limit = isExplained || hasKnownFix ? null : limitBehindExit(source, container, failure);
   if (limit === null) reportEarlyExit(service, at, failure, problems);
   else if (image.server === null && !looksLikeServer(service)) return false;
-  else
-    addLimit(problems, at, service.name, limit, {
-      found: quotedCommand(service, failure.message),
-      hint: overrideHint(service.name),
-    });
+  else addLimit(problems, at, service.name, limit, { hint: overrideHint(service.name) });
   return true;
 }
 
@@ -279,7 +271,7 @@ export function warnOfMissingFiles(services: readonly ComposeService[], problems
     const { at } = unbuildable.build!;
     const path = relative(dirname(at.file), findMissingBuildPath(unbuildable)!);
     const text = `Docker Compose does not start, because it builds ${unbuildable.name} from ${path}, which is missing`;
-    addWarning(problems, at, text, { found: path, hint: MISSING_CONTEXT_HINT, rule: 'does-not-start' });
+    addWarning(problems, at, text, { shown: path, hint: MISSING_CONTEXT_HINT, rule: 'does-not-start' });
   }
   const missing = services.flatMap((service) =>
     service.problems.filter(({ code }) => code === 'missing-env-file'),
@@ -293,7 +285,7 @@ export function warnOfMissingFiles(services: readonly ComposeService[], problems
     first.at,
     `Docker Compose does not start, because ${first.found}${more} cannot be read`,
     {
-      found: first.found,
+      shown: first.found,
       hint: first.hint,
       rule: 'does-not-start',
     },

@@ -77,7 +77,9 @@ export function reportContainerProblems(
     const { message, found, rule } = diagnostics.find(({ severity }) => severity === 'error')!;
     const effect = rule === UNSUPPORTED_RULE ? 'it is left out' : 'this startup error is ignored';
     const names = formatList(nodes.length > 0 ? nodes : [service.name]);
-    addNote(problems, service.at, `no Sentinel monitors ${names}, so ${effect}: ${message}`, { found });
+    addNote(problems, service.at, `no Sentinel monitors ${names}, so ${effect}: ${message}`, {
+      shown: found,
+    });
   }
   return excluded;
 }

@@ -8,7 +8,7 @@ export function reportUnsupportedServer(
   problems: Problems,
 ): void {
   addError(problems, at, `${name} runs ${product}, which is not simulated`, {
-    found: image,
+    shown: image,
     expected: 'Redis or Valkey',
     hint: 'simulate it as Redis with an override file (-f) that sets image: redis and a command',
     rule: UNSUPPORTED_RULE,

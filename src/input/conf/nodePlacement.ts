@@ -124,7 +124,7 @@ function reportUnresolvedMaster(
   if (candidates.length === 0) {
     const message = `no config file matches the master ${endpoint}. The folder has ${formatNodes(state.machines)}`;
     addError(state.problems, at, message, {
-      found: line,
+      shown: line,
       expected,
       hint: `add the files of the master to the folder, or name its host with --hosts NAME=${isLoopback(host) ? 'ADDRESS' : host}`,
       rule: UNSUPPORTED_RULE,
@@ -133,7 +133,7 @@ function reportUnresolvedMaster(
   }
   const address = isLoopback(host) ? 'ADDRESS' : host;
   addError(state.problems, at, `the master ${endpoint} could be any of ${formatNodes(candidates)}`, {
-    found: line,
+    shown: line,
     expected,
     hint: `select one with --hosts ${nodeAt(candidates[0]!, port)!.name}=${address}`,
     rule: UNSUPPORTED_RULE,
@@ -197,7 +197,7 @@ function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, pr
   for (const [name, host] of hosts) {
     if (names.includes(name)) continue;
     addError(problems, fileStart(folder), `--hosts refers to ${name}, but no config file has that name`, {
-      found: `${name}=${host}`,
+      shown: `${name}=${host}`,
       expected: 'the name of a configuration file without .conf, or of its folder',
       hint: typoSuggestion(name, names),
       rule: UNSUPPORTED_RULE,

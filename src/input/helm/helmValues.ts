@@ -8,6 +8,7 @@ import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts
 import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { readObjects } from '../kubernetes/readManifests.ts';
 import { monitorLine, sentinelLines, serverLines } from './chartConfig.ts';
 import { type DeclaredChart, identifyChart } from './chartDetection.ts';
@@ -36,7 +37,7 @@ function countPods(values: ChartValues, problems: Problems): number {
       positionOf(values, 'sentinel.enabled'),
       'the chart installs no Sentinel, so no failover is possible',
       {
-        found: `architecture: ${architecture}, sentinel.enabled: ${textAt(values, 'sentinel.enabled') || false}`,
+        shown: `architecture: ${shownValue(architecture, ['standalone', 'replication'])}, sentinel.enabled: ${shownValue(textAt(values, 'sentinel.enabled') || 'false', ['true', 'false'])}`,
         expected: 'architecture: replication, sentinel.enabled: true',
       },
     );

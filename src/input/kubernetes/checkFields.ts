@@ -1,9 +1,11 @@
 /** Reports the fields of an object that Kubernetes does not accept, and those that are not simulated. */
+
 import { addNotChecked, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning, INVALID_MANIFEST_RULE, type Problems } from '../../util/parsing/problems.ts';
 import { intendedWord } from '../../util/parsing/typoSuggestion.ts';
 import { entriesOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { violationsOf } from './apiConstraints.ts';
 import { API_FIELDS, type ApiField } from './apiFields.ts';
 import { coverageKeyOf, FIELD_COVERAGE } from './fieldCoverage.ts';
@@ -130,10 +132,14 @@ function reportUnknownField(
   ancestors: Ancestors,
 ): void {
   const [intended, hint = 'remove it, or move it to where it belongs'] = intendedField(name, ancestors) ?? [];
+  const shownName = shownValue(
+    name,
+    [...API_FIELDS.values()].flatMap((fields) => [...fields.keys()]),
+  );
   addWarning(
     problems,
     at,
-    `the ${object.kind} ${object.name} has the unknown field ${name}, so Kubernetes refuses the object or drops the field`,
+    `the ${object.kind} ${object.name} has the unknown field ${shownName}, so Kubernetes refuses the object or drops the field`,
     {
       hint,
       rule: INVALID_MANIFEST_RULE,

@@ -2,7 +2,6 @@
 
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
-import { isPlainSetting } from '../../domain/secrets/publicWords.ts';
 import {
   addError,
   addNote,
@@ -11,7 +10,6 @@ import {
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlScalar } from '../../util/parsing/yamlTree.ts';
-import { rememberPasswords, rememberPasswordsIn, rememberValue } from '../../util/text/knownPasswords.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { isPasswordKey } from './expectedKeys.ts';
 import { field, isTrueAt, type ManifestField, textAt } from './fields.ts';
@@ -49,19 +47,10 @@ function dataOf({ kind, root }: KubernetesObject, problems: Problems): ConfigDat
     entriesOf(field(root, section)).flatMap(([key, { value }]) =>
       value.kind === 'scalar' ? [[key, value] as const] : [],
     );
-  if (kind === 'Secret') rememberPasswords(entries(encoded).map(([, { text }]) => text));
-  const data = new Map([
+  return new Map([
     ...entries(encoded).map(([key, value]) => [key, decodeBase64(value, key, problems)] as const),
     ...entries(plain),
   ]);
-  for (const { text } of data.values()) rememberValue(text.trim());
-  for (const [key, { text }] of kind === 'Secret' ? data : []) {
-    // A Secret may also hold a whole configuration file, or the names and ports that go with a password.
-    if (/\.(?:conf|acl|sh|cfg)$/.test(key) || text.trim().includes('\n')) rememberPasswordsIn(text);
-    else if (!/(?:user(?:name)?|host|port|name|quorum)$/i.test(key) && !isPlainSetting(text))
-      rememberPasswords([text.trim()]);
-  }
-  return data;
 }
 
 function withAssumedDigests(data: ConfigData, { assumedSecret }: Manifests): ConfigData {
@@ -91,7 +80,7 @@ export function referencedData(
     const data = dataOf(object, problems);
     for (const key of keys.filter((each) => !data.has(each) && !isOptional)) {
       addError(problems, at, `the pod does not start, because the ${kind} ${name} has no key ${key}`, {
-        found: key,
+        shown: key,
         expected: [...data.keys()].join(', '),
       });
     }
@@ -103,7 +92,7 @@ export function referencedData(
     const where = elsewhere === undefined ? 'these manifests' : `the namespace ${namespace}`;
     addError(problems, at, `the ConfigMap ${name} is not in ${where}`, {
       code: elsewhere === undefined ? 'missing-object' : undefined,
-      found: name,
+      shown: name,
       hint:
         elsewhere === undefined
           ? `pass the folder with all manifests, or add the output of ${shellCommand(['kubectl', 'get', 'configmap', name, ...(namespace === 'default' ? [] : ['-n', namespace]), '-o', 'yaml'])}`
@@ -118,7 +107,7 @@ export function referencedData(
   const consequence = assumed.length > 0 ? 'its values are assumed to be right' : 'it is assumed to be empty';
   const report = assumed.some((key) => SETTINGS_FILE.test(key)) ? addError : addNote;
   report(problems, at, `the Secret ${name} is not in these manifests, so ${consequence}`, {
-    found: name,
+    shown: name,
     rule: CHOICE_RULE,
     code: hasOnlyCredentials && !isEnvFrom ? 'missing-secret' : 'missing-settings',
   });

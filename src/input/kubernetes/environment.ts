@@ -2,7 +2,6 @@
 import { POD_ADDRESS } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import { rememberValue } from '../../util/text/knownPasswords.ts';
 import { type ReadContext, referencedData } from './configData.ts';
 import { expectedVariables } from './expectedKeys.ts';
 import { field, labelsAt, listAt, type ManifestField, textAt } from './fields.ts';
@@ -117,6 +116,5 @@ export function readEnvironment(
         : valueFrom(source, container, pod, context);
     if (value !== undefined) variables.set(textAt(entry, 'name') ?? '', value);
   }
-  for (const value of variables.values()) rememberValue(value);
   return variables;
 }

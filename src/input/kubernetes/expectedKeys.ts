@@ -1,11 +1,13 @@
-/** Infers the keys of a missing Secret that a pod takes whole, from what its commands and scripts read. */
-import { isPasswordPosition } from '../../util/text/passwordSyntax.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { Manifests } from './objects.ts';
 import type { PlannedPod } from './pods.ts';
 
 export const isPasswordKey = (key: string): boolean =>
   /(?:pass(?:word|wd)?|auth|secret|token|[-_]pwd?)$/i.test(key);
+
+/** What stands before a password in a config line, a command or a URL. */
+const BEFORE_PASSWORD =
+  /(?:(?:requirepass|(?:master|primary)auth|sentinel-pass|auth-pass\s+\S+|\s-a|--pass)["']?\s+|\w*(?:PASSWORD|_AUTH)=|\s>|:\/\/[^\s:@]*:)\\?["']?$/i;
 
 /** The pod's definition, and the ConfigMaps that it names. */
 function textOf({ spec }: PlannedPod, { objects }: Manifests): string {
@@ -20,7 +22,10 @@ function textOf({ spec }: PlannedPod, { objects }: Manifests): string {
 export function expectedVariables(pod: PlannedPod, manifests: Manifests): string[] {
   const text = textOf(pod, manifests);
   const names = [...text.matchAll(/\$[{(]?([A-Z][A-Z\d_]*)\b/g)]
-    .filter(({ 1: name, index }) => isPasswordKey(name!) || isPasswordPosition(text, index))
+    .filter(
+      ({ 1: name, index }) =>
+        isPasswordKey(name!) || BEFORE_PASSWORD.test(text.slice(Math.max(0, index - 100), index)),
+    )
     .map(([, name]) => name!);
   return [...new Set(names)].filter((name) => !new RegExp(`\\b${name}=(?!"?\\$\\{?${name}\\b)`).test(text));
 }

@@ -1,5 +1,4 @@
 /** Reads fields of Kubernetes objects, in which null means the same as a missing field. */
-import { quotedArgument } from '../../domain/deployment/config/refusedLine.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 
@@ -37,7 +36,7 @@ export function countAt(node: ManifestField, key: string, fallback: number, prob
   if (/^0o?[0-7]+$/.test(text)) return Number.parseInt(text.replace('o', ''), 8);
   if (/^\d{1,9}$/.test(text)) return Number(text);
   addError(problems, found.at, `${key} is not a whole number`, {
-    found: quotedArgument(text),
+    found: text,
     expected: '0 or more',
   });
   return fallback;

@@ -1,8 +1,10 @@
 /** The load options that apply to manifests. */
+
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { findManifests, type ManifestFile } from './manifestFiles.ts';
 
 const KEYS = ['namespace', 'workload'] as const;
@@ -20,8 +22,9 @@ export function readSettings(
     });
   for (const { key } of set) {
     if (KEYS.some((known) => known === key)) continue;
-    addError(problems, fileStart('--set'), `unknown setting ${key} for manifests`, {
+    addError(problems, fileStart('--set'), `unknown setting ${shownValue(key, KEYS)} for manifests`, {
       found: key,
+      keywords: KEYS,
       expected: KEYS.join(', '),
       hint: typoSuggestion(key, KEYS),
     });

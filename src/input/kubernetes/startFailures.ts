@@ -1,7 +1,8 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
 
 import { posix } from 'node:path';
-import { maskPasswordWords } from '../../domain/secrets/quotedLine.ts';
+import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
+import { programText, shownProgram } from '../../domain/secrets/shownPrograms.ts';
 import type {
   AwaitedServer,
   StartedServer,
@@ -32,7 +33,7 @@ export function reportUnknownServer(container: PlannedContainer, problems: Probl
       ? 'its start script is inside its image, not in the manifests'
       : `it runs ${product}`;
   addLimit(problems, definition.at, subjectOf(container), why, {
-    found: image.name,
+    shown: image.name,
     expected: 'an official or Bitnami image of Redis or Valkey, or a command that starts the server',
     hint:
       product === undefined
@@ -54,7 +55,7 @@ export function reportMissingConfig(
   const mount = definition.mounts.find(({ target }) => `${path}/`.startsWith(`${target}/`));
   if (mount === undefined && image.vendor === 'other') {
     addLimit(problems, commandAt, subjectOf(container), `${path} exists only inside its image`, {
-      found: image.name,
+      shown: image.name,
       hint: `mount a copy from a ConfigMap; or ${COPY_HINT}`,
     });
     return true;
@@ -68,7 +69,7 @@ export function reportMissingConfig(
     commandAt,
     `${subjectOf(container)} exits, because its configuration file ${path} ${why}`,
     {
-      found: path,
+      shown: path,
       expected: files.length === 0 ? '' : `a file of the volume: ${files.join(', ')}`,
       hint:
         mount?.target === path
@@ -109,7 +110,12 @@ export function limitsOf(container: PlannedContainer, { failure, skipped = [] }:
   const { image, commandAt } = container;
   const calls =
     failure?.why === 'other-program'
-      ? [{ reason: `it calls ${failure.program}, which is not simulated`, program: failure.program }]
+      ? [
+          {
+            reason: `it calls ${programText(failure.program)}, which is not simulated`,
+            program: failure.program,
+          },
+        ]
       : skipped.filter(({ query }) => query !== 'minor');
   const limits: Problems = [];
   for (const { reason, program } of calls) {
@@ -130,7 +136,7 @@ function reportExit(
 ): void {
   const query =
     awaited === undefined || awaited.why === 'answers' ? null : describeAwaited(awaited, container, network);
-  const reasons = [maskPasswordWords(message), query === null ? '' : `it queried ${query.text}`]
+  const reasons = [shownOutput(message), query === null ? '' : `it queried ${query.text}`]
     .filter(Boolean)
     .join('; ');
   const exits = `${subjectOf(container)} exits with status ${status}${container.isInit ? '' : ' before a server starts'}`;
@@ -153,9 +159,14 @@ export function reportFailedStart(
   else if (failure.why === 'ended') reportExit(container, failure, network, problems);
   else if (failure.why === 'other-program') {
     const hint = 'correct the command, or mount the script at that path';
-    addError(problems, at, `${subject} does not start, because it has no program ${failure.program}`, {
-      hint,
-    });
+    addError(
+      problems,
+      at,
+      `${subject} does not start, because it has no program ${shownProgram(failure.program, 'of that name')}`,
+      {
+        hint,
+      },
+    );
   } else if (failure.why === 'daemon') {
     const why = `daemonize yes moves ${failure.program} to the background`;
     addError(problems, at, `${subject} exits right after it starts, because ${why}`, {
@@ -170,7 +181,7 @@ export function reportFailedStart(
       { hint },
     );
   } else {
-    const reason = `its script runs too long, or never finishes${failure.message ? `: ${maskPasswordWords(failure.message)}` : ''}`;
+    const reason = withOutput('its script runs too long, or never finishes', failure.message);
     addLimit(problems, at, subject, reason, { hint: COPY_HINT });
   }
 }

@@ -134,7 +134,7 @@ export function readMounts(
         entry.at,
         `Kubernetes creates no pod of ${pod.workload.name}, because it has no volume ${name}`,
         {
-          found: name,
+          shown: name,
           expected: 'the name of an entry of volumes or volumeClaimTemplates',
           hint: typoSuggestion(name, names),
         },

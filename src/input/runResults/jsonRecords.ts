@@ -108,8 +108,8 @@ function isJsonLines(lines: readonly TextChunk[]): boolean {
 function addSyntaxError(chunk: TextChunk, problems: Problems): void {
   const { offset, expected } = findJsonSyntaxError(chunk.text)!;
   addError(problems, positionOf(chunk, offset), 'the file is not JSON', {
-    found: offset === chunk.text.length ? 'end of file' : '',
-    source: chunk.text.charAt(offset),
+    shown: offset === chunk.text.length ? 'end of file' : '',
+    found: chunk.text.charAt(offset),
     expected: chunk.text.trim() === '' ? EXPECTED_RUN_FILE : expected,
     hint: RUN_FILE_HINT,
   });

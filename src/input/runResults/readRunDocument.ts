@@ -40,7 +40,7 @@ function addNoSuchSeed(
   const seeds = records.map(({ value }) => seedOf(value)).filter((each) => each !== undefined);
   const more = seeds.length > SEEDS_SHOWN_MAX ? ' …' : '';
   addError(problems, fileStart(file), `no run with seed ${seed} in this file`, {
-    found: seeds.length === 0 ? 'no seeds' : `seeds ${seeds.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`,
+    shown: seeds.length === 0 ? 'no seeds' : `seeds ${seeds.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`,
     expected: 'a seed from the file, or no --seed',
   });
 }

@@ -90,7 +90,7 @@ function readServers(
   for (const [name, { keyAt }] of entriesOf(node))
     if (!names.includes(name))
       addError(problems, keyAt, `unknown node ${name}`, {
-        found: name,
+        shown: name,
         expected: `one of ${names.join(', ')}`,
         hint: typoSuggestion(name, names),
       });

@@ -1,6 +1,5 @@
 /** The `html` template tag. Interpolated values are escaped unless they are `Markup` themselves. */
 import { escapeTerminal } from '../text/escapes.ts';
-import { maskKnownPasswords } from '../text/knownPasswords.ts';
 
 export interface Markup {
   readonly markup: string;
@@ -37,7 +36,7 @@ const MAX_UNBROKEN_LENGTH = 28;
  * a directive name. Do not use it for shell commands: it inserts no-break spaces.
  */
 export function prose(text: string): Markup {
-  const joined = maskKnownPasswords(text)
+  const joined = text
     .replace(/(\d) (?=(?:ms|s|min|h|%|×)(?!\w))/g, '$1\u00a0')
     .replace(/([±<×]) (?=\d)/g, '$1\u00a0');
   const parts = joined.split(/(--[a-z][\w-]*(?: \d+)?|[a-z]+(?:-[a-z]+)+)/);

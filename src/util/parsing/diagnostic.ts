@@ -70,7 +70,7 @@ export interface Diagnostic {
   readonly at: Position;
   /** One sentence. If Redis itself would reject the input, this quotes its error message. */
   readonly message: string;
-  /** The text at the position, shortened. Empty if there is none to show. */
+  /** What may be shown of the text at the position. Empty if that is nothing. */
   readonly found: string;
   readonly expected: string;
   /**

@@ -1,8 +1,7 @@
 /** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 
 import { withoutFullStop } from '../text/format.ts';
-import { maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
-import { MASK } from '../text/shownWords.ts';
+import { isShownValue } from '../text/shownWords.ts';
 import { type Diagnostic, type DiagnosticCode, InputError, type Position } from './diagnostic.ts';
 import { findLookalike } from './lookalikes.ts';
 
@@ -11,15 +10,17 @@ export type Problems = Diagnostic[];
 
 /** The optional fields of a diagnostic. */
 export interface DiagnosticDetails {
+  /** The user's text at the position. It is shown only if it is a number with a unit, or nearly one of `keywords`. */
   readonly found?: string;
+  readonly keywords?: readonly string[];
+  /** What is shown in the place of `found`: our own words, or a parsed name. */
+  readonly shown?: string;
   readonly expected?: string;
   readonly hint?: string;
   readonly rule?: string;
   readonly code?: DiagnosticCode | undefined;
   readonly notChecked?: string;
   readonly quoted?: string | undefined;
-  /** The text to search for an invisible cause of an error, if not `found`. It is never shown. */
-  readonly source?: string;
 }
 
 /** Rule id for input that sentinelsim cannot interpret, which is not a defect of the deployment. */
@@ -52,12 +53,14 @@ const MAX_FOUND_LENGTH = 120;
 
 /** Collapses a text to one line and truncates it for display. */
 function shorten(text: string): string {
-  const line = maskPasswords(text).replace(/\s+/g, ' ').trim();
+  const line = text.replace(/\s+/g, ' ').trim();
   return line.length <= MAX_FOUND_LENGTH ? line : `${line.slice(0, MAX_FOUND_LENGTH - 3)}...`;
 }
 
-/** The name that a malformed text starts with. The rest may be a password that has lost its separator. */
-export const withoutValue = (text: string): string => text.replace(/([ \t=:]+)[^ \t=:].*/s, `$1${MASK}`);
+function shownTextOf({ found = '', keywords, shown }: DiagnosticDetails): string {
+  if (shown !== undefined) return shown;
+  return isShownValue(found, keywords) ? found : '';
+}
 
 function add(
   problems: Problems,
@@ -67,20 +70,19 @@ function add(
   details: DiagnosticDetails,
   hasLookalike?: true,
 ): void {
-  const { found = '', expected = '', hint = '', rule, code, notChecked, quoted } = details;
+  const { expected = '', hint = '', rule, code, notChecked, quoted } = details;
   const ruleField = rule === undefined ? {} : { rule };
-  const shortened = shorten(found);
   problems.push({
     severity,
     at,
-    message: maskKnownPasswords(message),
-    found: shortened,
+    message,
+    found: shorten(shownTextOf(details)),
     expected,
-    hint: maskKnownPasswords(hint),
+    hint,
     ...ruleField,
     ...(code && { code }),
     ...(notChecked && { notChecked }),
-    ...(quoted && { quoted: maskKnownPasswords(quoted) }),
+    ...(quoted && { quoted }),
     ...(hasLookalike && { hasLookalike }),
   });
 }
@@ -92,7 +94,7 @@ export function addError(
   message: string,
   details: DiagnosticDetails = {},
 ): void {
-  const cause = findLookalike(details.source ?? details.found ?? '');
+  const cause = findLookalike(details.found ?? details.shown ?? '');
   if (cause === null) add(problems, 'error', at, message, details);
   else {
     const { hint = '' } = details;

@@ -5,8 +5,9 @@
 
 import * as z from 'zod';
 import { pluralize } from '../text/format.ts';
+import { shownValue } from '../text/shownWords.ts';
 import type { Position } from './diagnostic.ts';
-import { addError, MAX_ERRORS, type Problems, withoutValue } from './problems.ts';
+import { addError, type DiagnosticDetails, MAX_ERRORS, type Problems } from './problems.ts';
 import { rangeHint } from './rangeHint.ts';
 import { typoSuggestion } from './typoSuggestion.ts';
 import { toPlain, type YamlNode } from './yamlTree.ts';
@@ -30,9 +31,9 @@ function locate(root: YamlNode, path: KeyPath): YamlNode {
   return node;
 }
 
-function textOf(node: YamlNode): string {
-  if (node.kind === 'scalar') return node.text;
-  return node.kind === 'list' ? 'a list' : 'a mapping';
+function foundIn(node: YamlNode): DiagnosticDetails {
+  if (node.kind === 'scalar') return { found: node.text };
+  return { shown: node.kind === 'list' ? 'a list' : 'a mapping' };
 }
 
 /** Follows wrappers, lists, records and unions to the schemas that a path may lead to. */
@@ -125,8 +126,9 @@ function reportUnknownKeys(
     const hint = /^[\w-]+:\S/.test(key)
       ? 'put a space after the colon'
       : typoSuggestion(key, known, 'these keys, or remove this one');
-    addError(problems, keyPosition(locate(root, path), key), `unknown key ${withoutValue(key)}`, {
-      found: withoutValue(key),
+    addError(problems, keyPosition(locate(root, path), key), `unknown key ${shownValue(key, known)}`, {
+      found: key,
+      keywords: known,
       expected,
       hint,
     });
@@ -178,7 +180,8 @@ function reportIssue(
   const custom = !/^Invalid |^Too |^Unrecognized/.test(issue.message);
   const message = custom ? issue.message : `invalid value${key === undefined ? '' : ` for ${String(key)}`}`;
   addError(problems, node.at, message, {
-    found: issue.code === 'invalid_type' ? withoutValue(textOf(node)) : textOf(node),
+    ...foundIn(node),
+    keywords: issue.code === 'invalid_value' ? issue.values.map(String) : ['true', 'false'],
     expected: expectedBy(issue),
     hint: hintFor(node, issue),
   });

@@ -15,7 +15,6 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { LIMITS } from '../limits.ts';
-import { rememberPasswordsInYaml } from '../text/knownPasswords.ts';
 import { type Position, positionAt } from './diagnostic.ts';
 import { addError, hasErrors, type Problems } from './problems.ts';
 import { parseYamlDocuments, tooDeepError, tooLargeError, YamlLimitError } from './yamlDocuments.ts';
@@ -189,7 +188,7 @@ function readAlias(context: YamlParseContext, alias: Alias, at: Position, depth:
     return target.node;
   }
   addError(context.problems, at, 'there is no anchor of this name before this alias', {
-    source: alias.source,
+    found: alias.source,
     expected: 'an anchor whose value ends earlier in the file',
     hint: 'define the anchor first, or put the value in quotes if it is text that starts with *',
   });
@@ -259,7 +258,6 @@ function readAll({ text, columns }: ReindentedYaml, file: string, problems: Prob
   try {
     const nodes: YamlNode[] = [];
     const documents = parseYamlDocuments(text, lines);
-    rememberPasswordsInYaml(text);
     for (const document of documents) {
       const node = readDocument(context, document);
       if (node === null) return [];

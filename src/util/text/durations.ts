@@ -2,7 +2,9 @@
  * Parses and formats durations such as `500us`, `20ms`, `1m30s` and `8 seconds`, the one syntax of all files and
  * options. Values are integer microseconds.
  */
+
 import type { Range } from '../../../models/random.ts';
+import { shownValue } from './shownWords.ts';
 
 const UNIT_US: Readonly<Record<string, number>> = {
   ns: 0.001,
@@ -89,7 +91,7 @@ export function parseDurationRange(text: string): Range | null {
 /** Returns an error message that says why a value is not a valid duration. */
 export function describeInvalidDuration(input: unknown, signed = false): string {
   const text = typeof input === 'string' ? input.trim() : String(input);
-  if (/^-?\d+(\.\d+)?$/.test(text)) {
+  if (/^-?\d{1,6}(\.\d+)?$/.test(text)) {
     const number = Number(text);
     const asMs = `${number}ms`;
     const asSeconds = number >= 1_000 && number % 1_000 === 0 ? `${number / 1_000}s` : `${number}s`;
@@ -100,9 +102,10 @@ export function describeInvalidDuration(input: unknown, signed = false): string 
   const meant = text.replace(/,(?=\d{1,2}\s*[a-z])/i, '.');
   if (meant !== text && magnitudeUs(meant) !== null) return `${text} is not a duration. Write ${meant}`;
   if (/^-?\d+(\.\d+)?\s*[a-zµ]+$/i.test(text)) {
-    return `${text} is not a duration. Write us, ms, s, m or h after the number`;
+    return `${shownValue(text)} is not a duration. Write us, ms, s, m or h after the number`;
   }
-  return `${text === '' || input === null ? 'an empty value' : text} is not a duration`;
+  if (text === '' || input === null) return 'an empty value is not a duration';
+  return `${shownValue(text)} is not a duration, such as 10s`;
 }
 
 /**

@@ -1,10 +1,4 @@
 /**
- * One escaper for each output format, so that users' text stays text. Each also masks the known passwords.
- * HTML has its own in `html/markup.ts`, and shell commands in `shellCommand.ts`.
- */
-import { maskKnownPasswords } from './knownPasswords.ts';
-
-/**
  * Control characters other than tab and line feed, the other line separators, the characters that reorder
  * bidirectional text, and halves of surrogate pairs.
  */
@@ -25,12 +19,12 @@ export function escapeControls(text: string): string {
 
 /** Escapes lines of text for a terminal or a CI log. */
 export function escapeTerminal(text: string): string {
-  return escapeControls(maskKnownPasswords(text).replaceAll('\r\n', '\n'));
+  return escapeControls(text.replaceAll('\r\n', '\n'));
 }
 
 /** Escapes a name or path that must stay on its line. */
 export function escapeLine(text: string): string {
-  return escapeControls(maskKnownPasswords(text).replaceAll('\n', '\\n'));
+  return escapeControls(text.replaceAll('\n', '\\n'));
 }
 
 const XML_ENTITIES: Readonly<Record<string, string>> = {
@@ -47,7 +41,7 @@ const isXmlCharacter = (char: string) => /[\r\x7f-\ud7ff]/.test(char);
 
 /** Escapes the content of an element. A character that XML cannot hold is written as `\u001b`. */
 export function escapeXml(text: string): string {
-  return maskKnownPasswords(text)
+  return text
     .replace(/[&<>"]/g, (char) => XML_ENTITIES[char]!)
     .replace(CI_COMMAND, characterReference)
     .replace(CONTROL, (char) => (isXmlCharacter(char) ? characterReference(char) : unicodeEscape(char)));
@@ -64,7 +58,7 @@ const FORMULA = /^'*(?:\s*[=+\-@＝＋－＠]|[\t\r\n])/;
 /** Formats a CSV cell. A text that a spreadsheet would take for a formula gets a leading apostrophe. */
 export function csvCell(value: string | number | null): string {
   if (typeof value !== 'string') return String(value ?? '');
-  const text = maskKnownPasswords(value).replace(FORMULA, "'$&");
+  const text = escapeControls(value.replace(FORMULA, "'$&"));
   return /[",;\t\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
@@ -73,9 +67,17 @@ const INLINE_MARKUP = /[\\`*[\]|~$]|<(?![\s\d=])|&(?=#?\w+;)|(?<![\p{L}\d])_|_(?
 /** The punctuation that would begin a heading, quotation, list or rule. */
 const BLOCK_MARKUP = /^[#>+=-]|(?<=^\d+)[.)](?= |$)/;
 
+/** GitHub notifies the account or team of this name, unless it is in a code span. A backslash does not help. */
+const MENTION = /(?<![a-z\d])((?:@[a-z\d][\w/-]*)+)/i;
+
 /** Escapes a text for one line or table cell of Markdown. */
 export function escapeMarkdown(text: string): string {
-  return escapeLine(text).trim().replace(INLINE_MARKUP, '\\$&').replace(BLOCK_MARKUP, '\\$&');
+  return escapeLine(text)
+    .trim()
+    .split(MENTION)
+    .map((part, index) => (index % 2 === 1 ? `\`${part}\`` : part.replace(INLINE_MARKUP, '\\$&')))
+    .join('')
+    .replace(BLOCK_MARKUP, '\\$&');
 }
 
 /** Formats a text as a Markdown code span, with more backticks around it than it contains in a row. */
@@ -88,9 +90,7 @@ export function markdownCode(text: string): string {
 
 /** Escapes the message or a property value of a workflow command. */
 function escapeWorkflowText(text: string, isProperty: boolean): string {
-  const message = escapeControls(
-    maskKnownPasswords(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'),
-  );
+  const message = escapeControls(text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'));
   return isProperty ? message.replaceAll(':', '%3A').replaceAll(',', '%2C') : message;
 }
 

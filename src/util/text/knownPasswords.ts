@@ -213,7 +213,7 @@ export function maskKnownPasswords(text: string): string {
 }
 
 /** Like {@link maskKnownPasswords}, but `maskOf` chooses what replaces a random token that is no password. */
-export function maskKnownSecrets(text: string, maskOf: (token: string) => string): string {
+export function maskKnownSecrets(text: string, _maskOf: (token: string) => string): string {
   return text;
 }
 

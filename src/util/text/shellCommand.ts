@@ -2,7 +2,6 @@
 
 import { hasControlCharacters } from './escapes.ts';
 import { exampleNameOf } from './exampleNames.ts';
-import { maskKnownPasswords } from './knownPasswords.ts';
 import { quoteRedisString } from './redisCliQuoting.ts';
 
 /** Quotes an argument for a script, if it needs quoting. The result is not fit to print. */
@@ -15,11 +14,11 @@ export function scriptCommand(args: readonly string[]): string {
 }
 
 /**
- * Quotes an argument for the user to paste, and masks its passwords. Control characters and CI commands are
+ * Quotes an argument for the user to paste. Control characters and CI commands are
  * spelled out in `$'…'`, which bash and zsh read back.
  */
 export function shellQuote(arg: string): string {
-  const text = maskKnownPasswords(exampleNameOf(arg) ?? arg);
+  const text = exampleNameOf(arg) ?? arg;
   if (!hasControlCharacters(text) && !/##(?:vso)?\[/i.test(text)) return scriptQuote(text);
   return `$'${quoteRedisString(text).slice(1, -1).replaceAll("'", "\\'").replaceAll('#', '\\x23')}'`;
 }

@@ -12,16 +12,18 @@ export const MASK = '******';
 export const OMITTED = '…';
 
 const MAX_EDITS = 2;
+const MIN_PART_LENGTH = 4;
 
 const NUMBER_WITH_UNIT =
-  /^-?\d{1,9}(?:[.,]\d{1,3})? ?(?:%|[kmgt]i?b?|b|bytes|[kmg]bit|[mu]?s|secs?|(?:milli)?seconds?|mins?|minutes?|h|hours?|d|days?)$/i;
+  /^-?(?:\d{1,9}(?:[.,]\d{1,3})? ?(?:%|(?:[kmgt]i?b?|b|bytes|[kmg]?bit|[kmg]bps)(?:\/s)?|[mu]?s|m?secs?|(?:milli)?seconds?|mins?|minutes?|h|hours?|d|days?)(?:-|\.\.)?){1,2}$/i;
 
 function isNear(word: string, keyword: string): boolean {
+  if (word.length >= MIN_PART_LENGTH && keyword.includes(word)) return true;
   if (Math.abs(word.length - keyword.length) > MAX_EDITS) return false;
   return editDistance(word.toLowerCase(), keyword.toLowerCase()) <= MAX_EDITS;
 }
 
-/** Whether a value that could not be parsed is a number with a unit, or within two edits of an allowed keyword. */
+/** Whether a value that could not be parsed is a number with a unit, a part of an allowed keyword, or within two edits of one. */
 export function isShownValue(value: string, keywords: readonly string[] = []): boolean {
   return NUMBER_WITH_UNIT.test(value) || keywords.some((keyword) => isNear(value, keyword));
 }

@@ -1,7 +1,7 @@
 /** Errors for logs that cannot be imported, and warnings for logs whose import is uncertain. */
 
 import { type Diagnostic, InputError } from '../../../util/parsing/diagnostic.ts';
-import { fileStart, withoutValue } from '../../../util/parsing/problems.ts';
+import { fileStart } from '../../../util/parsing/problems.ts';
 import { BY_LOG_NAME, type Identities, type Identity } from './identifySources.ts';
 import type { LogSource, ParsedLogs, UnrecognisedLine } from './logSources.ts';
 import type { LogNodeNames } from './nodeNames.ts';
@@ -18,7 +18,7 @@ function notALogError({ at, text }: UnrecognisedLine): Diagnostic {
     severity: 'error',
     at,
     message: 'this is not a Redis or Sentinel log',
-    found: withoutValue(text).slice(0, 120),
+    found: '',
     expected: EXAMPLE_LINE,
     hint: 'pass redis-sentinel or redis-server logs; prefixes, tables, CSV and JSON around the lines are fine',
   };

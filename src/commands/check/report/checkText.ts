@@ -8,6 +8,7 @@ import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { effectsOf } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { shownChange } from '../../../domain/deployment/shownOptions.ts';
 import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
@@ -135,10 +136,7 @@ function footerOf(report: CheckReport, commands: readonly string[] = []): string
   if (report.scope !== undefined) return singleFileFooter(report.scope, detail !== 'default', rows, next);
   if (assumptions === null) return [...rows, ...nextRow(next)];
   const seed = findings.find(({ played }) => played !== undefined)?.played?.seed;
-  const alsoAssumes = [
-    ...(seed === undefined ? [] : [`seed ${seed}`]),
-    ...changes.map(({ name, value }) => `${name}=${value}`),
-  ];
+  const alsoAssumes = [...(seed === undefined ? [] : [`seed ${seed}`]), ...changes.map(shownChange)];
   return [...rows, ...footerLines({ assumptions, alsoAssumes, dependence: report.dependence ?? null, next })];
 }
 

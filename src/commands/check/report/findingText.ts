@@ -4,14 +4,11 @@ import { dirname, relative } from 'node:path';
 import { uniqBy } from 'es-toolkit';
 import { positionText } from '../../../cli/positionText.ts';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
-import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
 import type { Severity } from '../../../lint/rule.ts';
 import type { LintFinding } from '../../../lint/runRules.ts';
-import { readLineAt } from '../../../lint/sourceLine.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
-import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
 import type { FindingGroup } from './facts.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
@@ -46,7 +43,7 @@ function headingLines({ at, severity, rule }: LintFinding, paint: Paint): string
 const paragraph = (text: string): string[] => wrapKeepingUnits(text, WIDTH);
 
 export interface FindingStyle {
-  /** `compact` names only the cost of a trade-off. `verbose` adds the source line. */
+  /** `compact` names only the cost of a trade-off. */
   readonly level: 'compact' | 'full' | 'verbose';
   readonly fixFlag: string | null;
   readonly targetArgs: TargetArgs;
@@ -68,13 +65,12 @@ export function findingLines(
   paint: Paint,
 ): string[] {
   const [finding, ...joined] = fact;
-  const { at, message, played, fix } = finding;
+  const { message, played, fix } = finding;
   const advice = uniqBy(
     fact.flatMap((each) => each.advice),
     describeTradeOff,
   );
   const isCompact = level === 'compact';
-  const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
   const again = finding.repeats.some((each) => each.fix !== fix) ? ' Do likewise at the other places.' : '';
   const fixText = `Fix: ${fixOf(fact)}${again}${fixFlag === null ? '' : ` (automatic with ${fixFlag})`}`;
   const fixLines = (): readonly string[] => {
@@ -94,7 +90,6 @@ export function findingLines(
     ];
   };
   const body = [
-    ...(source === '' ? [] : wrapAnywhere(`> ${source}`, WIDTH).map(paint.dim)),
     ...paragraph(message + repeatsText(finding)),
     ...(played === undefined ? [] : paragraph(`Simulated: ${played.text}.`)),
     ...joined.map(joinedText).flatMap(paragraph),

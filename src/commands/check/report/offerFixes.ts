@@ -116,6 +116,7 @@ export async function offerFixes(
       };
     })
     .filter(({ before, after }) => before !== after);
+  const masters = context.draft.sentinels.flatMap(({ node }) => node.config.masters.map(({ name }) => name));
   print(
     files.length === 0
       ? [
@@ -123,7 +124,7 @@ export async function offerFixes(
             ? 'No fix is left to write.'
             : `No ${request.errorsOnly ? 'error' : 'finding'} has an automatic fix.`,
         ]
-      : [diffText(files, [base, revision], createPaint(output.colour))],
+      : [diffText(files, masters, createPaint(output.colour))],
   );
   print(summary);
   if (hasMoreIfUnsafe)

@@ -3,13 +3,7 @@
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
-import {
-  printConfigWarnings,
-  printCsv,
-  printText,
-  printToStderr,
-  startProgress,
-} from '../../../cli/printing.ts';
+import { printConfigWarnings, printText, printToStderr, startProgress } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
@@ -92,7 +86,7 @@ export function reportFaultStudy(
   if (request.csv)
     for (const text of remarkTexts(answer)) printToStderr(output, `warning: ${escapeLine(text)}`);
   if (request.json) printText(output, JSON.stringify(answer));
-  else if (request.csv) printCsv(output, faultStudyCsv(answer));
+  else if (request.csv) printText(output, faultStudyCsv(answer));
   else if (request.md) printText(output, faultStudyMarkdown(answer));
   else
     printText(

@@ -2,13 +2,7 @@
 
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
-import {
-  type Output,
-  printConfigWarnings,
-  printCsv,
-  printText,
-  printToStderr,
-} from '../../../cli/printing.ts';
+import { type Output, printConfigWarnings, printText, printToStderr } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -108,8 +102,7 @@ async function reportAnswer(
   if (request.csv)
     for (const text of remarkTexts(answer.timelines ?? answer))
       printToStderr(output, `warning: ${escapeLine(text)}`);
-  const print = request.csv && !request.json ? printCsv : printText;
-  print(
+  printText(
     output,
     formatAnswer(
       answer,

@@ -46,12 +46,12 @@ export function loadDrill(
     problems.push(isInvalidForAll ? each : { ...each, message: `${invalid[0]!.name}: ${each.message}` });
   if (invalid.length === 0 && timeline.length === 0)
     addError(problems, scenarioAt, 'the scenario has no timeline actions', {
-      found: scenario,
+      shown: scenario,
       expected: 'a scenario file with a timeline',
     });
   if (timeline.some(({ after }) => after !== undefined))
     addError(problems, scenarioAt, 'the timeline of a yearly fault cannot wait for an event', {
-      found: scenario,
+      shown: scenario,
       hint: 'replace after by a time in at',
     });
   const forMs = durationUs / 1000;

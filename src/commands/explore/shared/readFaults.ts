@@ -113,7 +113,7 @@ function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Prob
   const scenarioAt = child(node, 'scenario')!.at;
   if (pathKind(scenario) !== 'file')
     addError(problems, scenarioAt, 'cannot read the scenario: No such file or directory', {
-      found: scenario,
+      shown: scenario,
       expected: 'a scenario file, relative to this file',
     });
   return { name, about, scenario, scenarioAt, perYear, ...USER_DEFINED };
@@ -156,7 +156,7 @@ function reportUnknownFault(
 ): void {
   const names = presetFaults.map((fault) => fault.label ?? fault.name);
   addError(problems, at, `unknown fault ${name}`, {
-    found: name,
+    shown: name,
     expected: `one of ${names.join(', ')}; a custom fault needs does, perYear and length, or scenario and perYear`,
     hint: typoSuggestion(name, [...names, ...FAULT_BY_WORD.keys()]),
   });

@@ -92,7 +92,7 @@ function readSource(node: YamlNode, file: string, problems: Problems): Deploymen
   if (pathKind(path) === 'missing') {
     const at = child(node, 'path')?.at ?? node.at;
     addError(problems, at, 'cannot read the deployment: No such file or directory', {
-      found: path,
+      shown: path,
       expected: 'a docker-compose.yml or its folder, relative to this file',
     });
   }

@@ -37,7 +37,7 @@ export function requirementsOf(texts: readonly string[], { deployment }: Scenari
     const refusal = refusalOf(requirement);
     if (refusal !== null)
       addError(problems, fileStart(requireOption(requirement.text)), refusal, {
-        found: requirement.text,
+        shown: requirement.text,
         expected: 'a threshold such as "failover within 10s" or "false failovers atMost 2 a year"',
       });
   }

@@ -31,14 +31,14 @@ export function assertStudySize(
       at,
       `the study has ${formatNumber(count)} variants, one for each combination of values`,
       {
-        found: request.dimensions.map((values) => values.length).join(' × '),
+        shown: request.dimensions.map((values) => values.length).join(' × '),
         expected: `at most ${formatNumber(LIMITS.variants)} variants (the limit of sentinelsim)`,
         hint: 'vary fewer settings at once, or give fewer values',
       },
     );
   else if (isEveryRunPossible && count * runs > LIMITS.studyRuns)
     addError(problems, at, `the study has ${formatNumber(count * runs)} runs`, {
-      found: `${formatNumber(count)} variants × ${formatNumber(runs)} runs`,
+      shown: `${formatNumber(count)} variants × ${formatNumber(runs)} runs`,
       expected: `at most ${formatNumber(LIMITS.studyRuns)} runs (the limit of sentinelsim)`,
       hint: 'use fewer runs or fewer values',
     });

@@ -18,7 +18,6 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
-import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 import { narrowedTo, nodesInScope, scopeOf, withoutScope } from '../changeScope.ts';
 import { splitWords } from '../config/confFile.ts';
 import type { MasterSettingName } from '../config/masterSettings.ts';
@@ -32,6 +31,7 @@ import {
 } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import type { Change } from '../loadOptions.ts';
+import { shownChange } from '../shownOptions.ts';
 import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
@@ -42,12 +42,7 @@ import { SETTINGS } from './settingTable.ts';
 
 export type { Change };
 
-/** The value as a message may quote it. Any word of a malformed `user` line can be a password. */
-export const quotedValueOf = ({ name, value }: Change): string =>
-  canonicalDirective(withoutScope(name)) === 'user' ? '…' : value;
-
-export const placeOfChange = (change: Change): Position =>
-  fileStart(`--change ${change.name}=${quotedValueOf(change)}`);
+export const placeOfChange = (change: Change): Position => fileStart(`--change ${shownChange(change)}`);
 
 /** The unit of a bare number. Undefined if the setting is no duration. */
 function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {
@@ -241,7 +236,6 @@ function applyScopedChange(
 
 /** Applies an override to the nodes that it names, or else to all. The name must satisfy {@link isChangeableIn}. */
 export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
-  rememberPasswordsIn(`${withoutScope(requested.name)}=${requested.value}`);
   const nodes = nodesInScope(requested.name, deployment);
   if (nodes !== null) return applyScopedChange(deployment, nodes, requested);
   const unit = timeUnitOf(requested.name);

@@ -1,8 +1,10 @@
 /** Reports a name of `--change` or `--vary` that is no setting, with the nearest one that works. */
 
+import { directiveNames } from '../../../../models/redis/config/directives.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord } from '../../../util/parsing/typoSuggestion.ts';
+import { isShownValue, OMITTED } from '../../../util/text/shownWords.ts';
 import { nodesInScope, scopeOf, scopesOf, withoutScope } from '../changeScope.ts';
 import type { Deployment } from '../deployment.ts';
 import { intendedSetting, isChangeable, isSettingOfNode, settingSuggestion } from './changes.ts';
@@ -33,7 +35,7 @@ export function reportUnknownSetting(
   const hint = nearest === null ? settingSuggestion(name, known) : `did you mean ${nearest}?`;
   if (scope !== '' && isChangeable(setting)) {
     addError(problems, at, `unknown setting ${name}: ${scope} is no node or role`, {
-      found: scope,
+      shown: scope,
       expected: `one of ${[...scopesOf(deployment).keys()].join(', ')}`,
       hint: hint || `name one of these, or write ${setting} for all nodes`,
     });
@@ -43,5 +45,7 @@ export function reportUnknownSetting(
     addError(problems, at, `${setting} is a setting of the whole deployment, not of ${scope}`, { hint });
     return;
   }
-  addError(problems, at, `unknown setting ${name}`, { found: name, expected: expectedSettings(), hint });
+  const keywords = known ?? [...Object.keys(SETTINGS), ...directiveNames()];
+  const shown = isShownValue(setting, keywords) ? name : OMITTED;
+  addError(problems, at, `unknown setting ${shown}`, { found: name, expected: expectedSettings(), hint });
 }

@@ -7,13 +7,15 @@ import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
-import { MASK } from '../../../util/text/shownWords.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
+import { isRedisWord } from '../../secrets/commandSyntax.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import { supportsName } from '../versions/versionSupport.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { type AclSyntax, isRoleLine, mayAccept, simulatedRulesOf } from './newerAclRules.ts';
+import { shownConfLine } from './shownConfLine.ts';
 
 const USERS_AND_ACLFILE_ERROR =
   'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.';
@@ -84,7 +86,7 @@ function addUser(
     'Redis refuses the line:',
     error,
     {
-      source: line.words[wordIndex]!.text,
+      found: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
       hint: line.words[wordIndex]!.text.includes('\t')
         ? ONE_SPACE_HINT
@@ -96,7 +98,13 @@ function addUser(
 }
 
 /** A password that has lost its `>` may look like a rule for an unknown command. */
-const quotedRule = (rule: string): string => (/^[+-]@?(?:[a-z|._-]+|[A-Z|._-]+)$/.test(rule) ? rule : MASK);
+function quotedRule(rule: string): string {
+  const [, name] = /^[+-](.*)/.exec(rule) ?? [];
+  if (name === undefined) return isRedisWord(rule) ? rule : OMITTED;
+  const isKnown =
+    supportsName(undefined, 'acl', name.toLowerCase()) !== null || name.split('|').every(isRedisWord);
+  return isKnown ? rule : OMITTED;
+}
 
 /**
  * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
@@ -109,7 +117,7 @@ function configDeclaration(line: ConfLine): UserDeclaration {
     formatError: (error, word) =>
       error === UNKNOWN_COMMAND
         ? `Error loading ACL rule '${quotedRule(words[word + 2]!)}' for the user named '${words[1]}': ${error}`
-        : `Error in user declaration '${words[word]!.replace(/(?<=^[><#!]).+/, MASK)}': ${error}`,
+        : `Error in user declaration '${word === 1 ? words[1] : quotedRule(words[word]!)}': ${error}`,
     duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
   };
 }
@@ -169,7 +177,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: AclParseContext
   if ('error' in opened) {
     const reason = `Error loading ACLs, opening file '${path}': ${opened.error}`;
     addRefusal(problems, { ...aclfile.at, column: word.column }, 'Redis does not start:', reason, {
-      found: word.text,
+      shown: word.text,
       expected: 'an ACL file with one line for each user',
       hint: opened.hint,
     });
@@ -194,7 +202,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: AclParseContext
         'Redis refuses the line:',
         `${path}:${number} ${MISSING_USER_KEYWORD_ERROR}`,
         {
-          source: line.text,
+          found: line.text,
           expected: 'user <name> <rules> (only Redis 8.8 and later allow comments)',
           hint: line.text.startsWith('user\t') ? ONE_SPACE_HINT : 'remove the line',
         },
@@ -248,7 +256,7 @@ export function applyUsers(
   const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
   if (hasFile && lines.length > 0) {
     addRefusal(problems, lines[0]!.at, 'Redis does not start:', USERS_AND_ACLFILE_ERROR, {
-      found: lines[0]!.text,
+      shown: shownConfLine(lines[0]!),
       expected: 'either user lines or an aclfile',
       hint: `remove the aclfile line, or move the user lines to ${config.unmodelled.aclfile}`,
     });

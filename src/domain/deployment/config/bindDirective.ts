@@ -5,8 +5,9 @@
 
 import { isLoopback } from '../../../../models/network/address.ts';
 import { addRefusal, type Problems } from '../../../util/parsing/problems.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
-import { quotedArgument, withoutValues } from './refusedLine.ts';
+import { shownConfLine } from './shownConfLine.ts';
 
 /** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
 export function bindAddressOf(line: ConfLine | undefined): string | null {
@@ -22,6 +23,10 @@ export function requiredBindAddresses(line: ConfLine | undefined): readonly Conf
 /** Matches an IP address, a hostname or `*`. */
 const BIND_ADDRESS = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
 
+/** The usual mistakes are a comment, a port, a netmask and commas. */
+const shownAddress = (word: string): string =>
+  /^(?:#|(?:\d{1,3}(?:\.\d{1,3}){3}(?:[:/]\d{1,5})?(?:,|$))+)$/.test(word) ? word : OMITTED;
+
 export function checkBind(line: ConfLine | undefined, problems: Problems): void {
   const word = requiredBindAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
   if (line === undefined || word === undefined) return;
@@ -29,10 +34,10 @@ export function checkBind(line: ConfLine | undefined, problems: Problems): void 
     problems,
     { ...line.at, column: word.column },
     'Redis does not start: it cannot bind to',
-    quotedArgument(word.text),
+    shownAddress(word.text),
     {
-      found: withoutValues(line),
-      source: line.text,
+      shown: shownConfLine(line),
+      found: line.text,
       expected: 'space-separated addresses without a port or netmask',
       hint: word.text.startsWith('#')
         ? TRAILING_COMMENT_HINT

@@ -16,9 +16,7 @@ import {
   UNSUPPORTED_RULE,
 } from '../../../util/parsing/problems.ts';
 import { type FileReadResult, readVerbatim } from '../../../util/parsing/readFiles.ts';
-import { findPasswordsInConfLine } from '../../../util/text/findPasswords.ts';
 import { formatNumber } from '../../../util/text/format.ts';
-import { rememberPasswords } from '../../../util/text/knownPasswords.ts';
 import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
 import { INCLUDE_ITEM } from '../coverage.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
@@ -129,10 +127,9 @@ export function parseLine(text: string, at: Position, problems: Problems): ConfL
   const column = at.column + text.indexOf(trimmed);
   const position: Position = { file: at.file, line: at.line, column };
   const words = splitWords(trimmed, column);
-  rememberPasswords(findPasswordsInConfLine(trimmed));
   if (words === null) {
     addRefusal(problems, position, 'Redis refuses the line:', 'Unbalanced quotes in configuration line', {
-      source: trimmed,
+      found: trimmed,
       expected: 'a closing quote, followed by a space or the end of the line',
     });
     return null;
@@ -172,7 +169,7 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
   if (!('error' in opened)) return;
   const { error, reason = error, hint, isFolder, isRefused, isSpecialFile } = opened;
   if (opened.isUnknown) {
-    addLimit(problems, at, 'the configuration', error, { found: path, hint });
+    addLimit(problems, at, 'the configuration', error, { shown: path, hint });
     return;
   }
   if (isRefused || isSpecialFile) {
@@ -183,7 +180,7 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
     });
     return;
   }
-  const details = { found: path, expected: 'a config file', hint };
+  const details = { shown: path, expected: 'a config file', hint };
   const fatal = `Fatal error, can't open config file '${path}': ${reason}`;
   // Redis opens a directory without an error and reads no settings from it.
   if (isFolder) addError(problems, at, `Redis finds no settings at ${path}: ${reason}`, details);
@@ -223,7 +220,7 @@ function mayInclude(path: string, at: Position, inclusion: Inclusion): boolean {
   if (isStopped) return false;
   if (stack.includes(path)) {
     addError(problems, at, 'Redis does not start: the include lines form a cycle', {
-      found: [...stack, path].join(' -> '),
+      shown: [...stack, path].join(' -> '),
       expected: 'includes without a cycle',
       hint: 'remove one of these include lines',
     });

@@ -30,8 +30,8 @@ import { checkBind } from './bindDirective.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { isRoleLine } from './newerAclRules.ts';
-import { withoutValues } from './refusedLine.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
+import { itemOfDirective, shownConfLine, shownDirective } from './shownConfLine.ts';
 
 /**
  * Maps a directive's canonical name to the last line that set it. Also has the keys `user <name>` and
@@ -74,8 +74,8 @@ function errorPosition(line: ConfLine, error: string): Position {
 /** Reports that Redis would not start with this line, quoting Redis's error message. */
 function reportRefused(line: ConfLine, error: string, problems: Problems): void {
   addRefusal(problems, errorPosition(line, error), 'Redis refuses the line:', error, {
-    found: withoutValues(line),
-    source: line.text,
+    shown: shownConfLine(line),
+    found: line.text,
     expected: describeDirective(line.words[0]!.text),
     hint: hintFor(line, error),
     rule: 'bad-directive',
@@ -165,8 +165,8 @@ function reportIfUnknown(
     return false;
   reportUnknownName(problems, version, {
     at: line.at,
-    item,
-    subject: isNewValue ? `this value of ${item}` : `the directive ${item}`,
+    item: itemOfDirective(item),
+    subject: `${isNewValue ? 'this value of' : 'the directive'} ${shownDirective(item)}`,
     hint: isNewValue
       ? `known values: ${error.slice(NOT_ONE_OF.length)}`
       : typoSuggestion(item, directiveNames()),
@@ -184,9 +184,8 @@ function reportForModule(
   hasModules: boolean,
   problems: Problems,
 ): void {
-  const found = withoutValues(line);
-  const name = found.split(/[ \t]/)[0]!;
-  const details = { found, source: line.text, hint: hintFor(line, BAD_DIRECTIVE) };
+  const name = shownDirective(line.words[0]!.text);
+  const details = { shown: shownConfLine(line), found: line.text, hint: hintFor(line, BAD_DIRECTIVE) };
   if (isSentinel) {
     const isOwn = SENTINEL_DIRECTIVES.includes(name.toLowerCase());
     const hint = isOwn ? `add the prefix: sentinel ${name}` : details.hint;

@@ -20,7 +20,6 @@ import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { reportUncheckedSentinelLines } from './directiveRisks.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
 import { applyRedisLines } from './redisConf.ts';
-import { withoutValues } from './refusedLine.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
   applyMonitor,
@@ -33,6 +32,7 @@ import {
   UNRESOLVED,
   wrapText,
 } from './sentinelMasters.ts';
+import { itemOfDirective, shownConfLine, shownDirective } from './shownConfLine.ts';
 
 /**
  * Maps each setting to its line. The key is the master name for `monitor`, the directive and master name for
@@ -99,10 +99,9 @@ function reportRefusal(
   const at: Position = { ...line.at, column: word.column };
   const message = sentinelErrorForVersion(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
   const masters = draft.masters.map(({ name }) => name);
-  if (passOf(line) === 'monitor') masters.push(line.words[2]?.text ?? '');
   addRefusal(problems, at, 'Sentinel refuses the line:', message, {
-    found: refusal.error === UNRESOLVED ? line.text : withoutValues(line, masters),
-    source: line.text,
+    shown: shownConfLine(line, masters),
+    found: line.text,
     expected: refusal.expected ?? '',
     hint:
       wrapText(word.text) === ''
@@ -236,7 +235,8 @@ function supportedLines(
     const isKnown = isSupported ?? (SENTINEL_DIRECTIVES.includes(name) || name === REMOVED_DIRECTIVE);
     if (!isKnown && mayHaveDirective(version, name)) {
       const hint = typoSuggestion(name, SENTINEL_DIRECTIVES);
-      reportUnknownName(problems, version, { at: line.at, item: name, subject: `sentinel ${name}`, hint });
+      const subject = `sentinel ${shownDirective(name)}`;
+      reportUnknownName(problems, version, { at: line.at, item: itemOfDirective(name), subject, hint });
       return [];
     }
     if (isSupported !== false) {
@@ -253,7 +253,7 @@ function supportedLines(
       'Sentinel refuses the line:',
       UNKNOWN_STATEMENT,
       {
-        found: withoutValues(line),
+        shown: shownConfLine(line),
         expected: `${introducedIn('sentinel.conf', name)} or later, which supports ${name}`,
         hint: 'remove the line, or use a newer image',
         rule: 'bad-directive',

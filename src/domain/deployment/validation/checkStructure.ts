@@ -18,6 +18,7 @@ import { formatList } from '../../../util/text/format.ts';
 import { nodesOnSameMachine, resolveNode } from '../addressResolution.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from '../config/hostPlaceholders.ts';
 import { suggestMonitorLine } from '../config/monitorLine.ts';
+import { shownConfLine } from '../config/shownConfLine.ts';
 import {
   type DeploymentDraft,
   findNodeName,
@@ -43,7 +44,8 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   const isMonitored = draft.sentinels.some(({ node }) =>
     node.config.masters.some((master) => nodes.includes(findRedisDraft(draft, master, node.name)!)),
   );
-  const { at, text } = first.places.get('cluster-enabled') ?? { at: first.node.at, text: '' };
+  const at = first.places.get('cluster-enabled')?.at ?? first.node.at;
+  const shown = 'cluster-enabled yes';
   const redis = draft.redis.filter((server) => !nodes.includes(server));
   if (isMonitored || redis.length === 0) {
     addError(
@@ -53,13 +55,13 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
         ? `${why}. Sentinel cannot fail over cluster nodes, because they refuse REPLICAOF`
         : `${why}, which is not simulated`,
       {
-        found: text,
+        shown,
         expected: 'Redis servers that are not in cluster mode',
         hint: 'set cluster-enabled no to use Sentinel (a Redis Cluster fails over without Sentinel)',
         rule: UNSUPPORTED_RULE,
       },
     );
-  } else addNote(draft.problems, at, `${why}, which is not simulated`, { found: text });
+  } else addNote(draft.problems, at, `${why}, which is not simulated`, { shown });
   return { ...draft, redis };
 }
 
@@ -85,7 +87,7 @@ function resolveMaster(draft: DeploymentDraft, { node, places }: RedisDraft): st
   const hasMaster = draft.redis.some((other) => other.node.config.replicaof === null);
   const add = hasMaster ? addWarning : addError;
   add(draft.problems, reference.hostAt, `${problem.why}, so ${node.name} never syncs`, {
-    found: reference.line,
+    shown: reference.line,
     expected: 'the hostname of a Redis node',
     hint: problem.hint,
     rule: 'replica-unusable',
@@ -116,7 +118,7 @@ function reportCycles(draft: DeploymentDraft, masterByReplica: MasterByReplica):
       line?.at ?? node.at,
       `the replicaof lines form a cycle: ${[...cycle, cycle[0]].join(' -> ')}`,
       {
-        found: line?.text ?? '',
+        shown: shownConfLine(line),
         expected: 'one node without a replicaof line',
         hint: 'remove the replicaof line from the intended master',
         rule: 'replica-unusable',
@@ -187,7 +189,7 @@ function resolveMonitoredNode(
     reference.hostAt,
     starts || !noneStarts ? `${why}, so ${node.name} ${consequence}` : why,
     {
-      found: reference.line,
+      shown: reference.line,
       expected: 'the hostname or IP address of a Redis node',
       hint,
       code: starts ? code : 'never-starts',
@@ -248,7 +250,7 @@ function reportPortConflicts({ redis, sentinels, wiring, unread = [], problems }
       );
     if (first === undefined) continue;
     addError(problems, at, `${name} does not start: port ${config.port} is already used by ${first.name}`, {
-      found: `port ${config.port}`,
+      shown: `port ${config.port}`,
       expected: 'a different port for each node on the same host',
       hint: `give ${name} another port`,
     });

@@ -16,7 +16,7 @@ export function checkFixedAddresses(draft: DeploymentDraft): void {
     if (at !== undefined && (isIP(address) !== 4 || other !== undefined)) {
       const reason = other === undefined ? 'is not an IPv4 address' : `is already the address of ${other}`;
       addError(draft.problems, at, `${address} ${reason}`, {
-        found: address,
+        shown: address,
         expected: 'a unique IPv4 address',
       });
     }

@@ -4,9 +4,11 @@
  * Sentinels fail over to the original one. The simulator warns about this and starts from that end state, as
  * if the files named the original master.
  */
+
 import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import { addWarning } from '../../../util/parsing/problems.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
+import { shownConfLine } from '../config/shownConfLine.ts';
 import {
   type DeploymentDraft,
   findKnownReplica,
@@ -83,7 +85,7 @@ export function withOriginalMasters<Draft extends DeploymentDraft>(draft: Draft)
     line?.at ?? sentinel.node.at,
     `the Sentinel config files were saved after a failover and list ${monitored.node.name} as master, but it starts as a replica of ${original.node.name}, so clients find no master for the first ${downtime}, until the Sentinels fail over`,
     {
-      found: line?.text ?? '',
+      shown: shownConfLine(line),
       hint: `point sentinel monitor at ${original.node.name}, and remove the lines that Sentinel added`,
       rule: 'roles-outdated',
     },

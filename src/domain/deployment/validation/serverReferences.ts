@@ -8,6 +8,8 @@ import { listensOn, servicePortOf } from '../../../../models/tls.ts';
 import type { DiagnosticCode, Position } from '../../../util/parsing/diagnostic.ts';
 import { addWarning } from '../../../util/parsing/problems.ts';
 import { isPublished, machineOf } from '../addressResolution.ts';
+import type { ConfLine } from '../config/confFile.ts';
+import { shownConfLine } from '../config/shownConfLine.ts';
 import { FLAT_NETWORK, type RedisNode } from '../deployment.ts';
 import { type DeploymentDraft, findNodeName } from '../deploymentDraft.ts';
 import { withoutInvented } from '../inventedValues.ts';
@@ -25,7 +27,7 @@ export interface ServerReference {
 export function serverReferenceOf(
   from: string,
   endpoint: HostPort,
-  line: { at: Position; text: string; words: readonly { column: number }[] } | undefined,
+  line: ConfLine | undefined,
   hostWordIndex: number,
   defaultPosition: Position,
 ): ServerReference {
@@ -34,7 +36,7 @@ export function serverReferenceOf(
     return line === undefined || column === undefined ? fallback : { ...line.at, column };
   };
   const hostAt = at(hostWordIndex, defaultPosition);
-  return { from, endpoint, hostAt, portAt: at(hostWordIndex + 1, hostAt), line: line?.text ?? '' };
+  return { from, endpoint, hostAt, portAt: at(hostWordIndex + 1, hostAt), line: shownConfLine(line) };
 }
 
 /** The Redis node that a line refers to, or null. Warns if that node listens on a different port. */
@@ -48,7 +50,7 @@ export function findReferencedServer(
   const port = servicePortOf(server.config);
   if (!listensOn(server.config, endpoint.port) && !isPublished(server.name, endpoint.port, draft.wiring)) {
     addWarning(draft.problems, portAt, `${server.name} listens on port ${port}, not on ${endpoint.port}`, {
-      found: line,
+      shown: line,
       hint: withoutInvented(`use ${endpoint.host} ${port}`, draft.wiring),
       rule: draft.sentinels.some(({ node }) => node.name === from) ? 'master-not-found' : 'replica-unusable',
     });

@@ -88,7 +88,7 @@ function readLine(node: YamlScalar, { problems, serviceProblems }: ProblemLists)
   const folded = node.folded === true;
   if (split === null) {
     addError(problems, node.at, 'the command cannot be split into arguments', {
-      source: node.text,
+      found: node.text,
       expected: 'balanced quotes, and no parentheses outside quotes',
     });
     return { words: [], at: node.at, folded };

@@ -2,9 +2,10 @@
 
 import { dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, addWarning, type Problems, withoutValue } from '../../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { child, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../../util/text/shownWords.ts';
 import { listRedisComposeFiles } from './findFiles.ts';
 import { isNull } from './yamlNodes.ts';
 
@@ -145,7 +146,7 @@ function checkValue(
       hint: `remove the line ${key}:`,
     });
   } else {
-    const found = value.kind === 'scalar' ? withoutValue(value.text) : '';
+    const found = value.kind === 'scalar' ? value.text : '';
     addError(problems, value.at, `${key} cannot be a ${nameOfKind(kind)}`, { found, expected });
   }
 }
@@ -161,9 +162,10 @@ function checkKeys(node: YamlNode | undefined, where: string, known: Schema, pro
     if (allowed !== undefined) checkValue(key, entry, allowed, problems);
     else if (!key.startsWith('x-')) {
       const intended = known === SERVICE ? intendedWord(key, [...known.keys()]) : null;
-      addError(problems, entry.keyAt, `unknown key ${withoutValue(key)} in ${where}`, {
+      addError(problems, entry.keyAt, `unknown key ${shownValue(key, [...known.keys()])} in ${where}`, {
         code: intended === null || DECISIVE_KEY.test(intended) ? undefined : 'stray-key',
-        found: withoutValue(key),
+        found: key,
+        keywords: [...known.keys()],
         expected: `a key that Docker Compose allows in ${where}`,
         hint: typoSuggestion(key, [...known.keys()]),
       });
@@ -173,7 +175,6 @@ function checkKeys(node: YamlNode | undefined, where: string, known: Schema, pro
 
 export function reportNonScalarItem(item: YamlNode, problems: Problems): void {
   addError(problems, item.at, `a ${item.kind} is not allowed in this list`, {
-    found: item.kind === 'mapping' ? `${[...item.entries.keys()][0] ?? ''}: ...` : '',
     expected: 'a string',
     hint: 'quote the item, or remove the space after the colon',
   });

@@ -19,7 +19,7 @@ export function readComposeText(file: string, namedAt: Position | null, problems
   if ('error' in opened) {
     addError(problems, namedAt ?? fileStart(file), opened.error, {
       code: 'no-deployment',
-      found: file,
+      shown: file,
       hint: opened.hint,
     });
     return null;
@@ -35,7 +35,7 @@ export function readComposeText(file: string, namedAt: Position | null, problems
     problems,
     positionAt(file, text, refused.index),
     `Docker Compose refuses ${isEncoding ? 'a file that is not UTF-8' : 'control characters'}, even in a comment`,
-    { code: 'refused-by-docker', source: refused[0], hint: isEncoding ? 'save the file as UTF-8' : '' },
+    { code: 'refused-by-docker', found: refused[0], hint: isEncoding ? 'save the file as UTF-8' : '' },
   );
   return null;
 }

@@ -25,7 +25,7 @@ export function checkCycles(services: readonly ComposeService[], problems: Probl
   const cycle = [...path.slice(path.indexOf(last)), last];
   const { at } = services.find(({ name }) => name === last)!;
   addError(problems, at, 'the depends_on entries form a cycle', {
-    found: cycle.join(' -> '),
+    shown: cycle.join(' -> '),
     hint: `remove one of these dependencies`,
   });
 }

@@ -13,8 +13,6 @@ import {
   warnOfLookalike,
 } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
-import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
-import { rememberTokensIn } from '../../../util/text/randomTokens.ts';
 import { replaceVariables, type Variables } from './variableSubstitution.ts';
 
 /**
@@ -64,7 +62,7 @@ function withVariables(parser: DotEnvParserState, start: number, text: string): 
   if ('text' in replaced) return replaced.text;
   const hint = replaced.missing === null ? '' : `set ${replaced.missing}=... above this line`;
   const code = replaced.missing === null ? undefined : 'refused-by-docker';
-  addError(problems, positionOf(parser, start), replaced.refusal, { source: text, hint, code });
+  addError(problems, positionOf(parser, start), replaced.refusal, { found: text, hint, code });
   return '';
 }
 
@@ -129,7 +127,7 @@ function readStatement(parser: DotEnvParserState, isRaw: boolean): boolean {
   if (match === null) {
     const line = restOfLine(parser, start);
     addError(parser.problems, positionOf(parser, start), 'this line is not a variable assignment', {
-      source: line,
+      found: line,
       expected: 'NAME=value',
     });
     return false;
@@ -152,7 +150,7 @@ function readStatement(parser: DotEnvParserState, isRaw: boolean): boolean {
     );
   } else {
     addError(parser.problems, positionOf(parser, start), 'the closing quote is missing', {
-      source: restOfLine(parser, start),
+      found: restOfLine(parser, start),
       hint: 'end the value with the quote that starts it',
     });
   }
@@ -170,8 +168,6 @@ export function parseDotEnv(
   problems: Problems,
   isRaw = false,
 ): ReadonlyMap<string, string> {
-  rememberPasswordsIn(text);
-  rememberTokensIn(text);
   const result = new Map<string, string>();
   const parser: DotEnvParserState = {
     file,

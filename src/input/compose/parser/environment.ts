@@ -8,7 +8,6 @@ import {
   type YamlMapping,
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
-import { rememberPasswordsIn, rememberValue } from '../../../util/text/knownPasswords.ts';
 import { copyEnvFileHint, findDotEnvExample, parseDotEnv, warnOfExample } from './dotEnv.ts';
 import type { ServiceContext } from './serviceContext.ts';
 import type { Variables } from './variableSubstitution.ts';
@@ -46,7 +45,7 @@ function readEnvFile(
   if (isRequired || pathKind(file) === 'file') {
     addError(serviceProblems, path?.at ?? node.at, `env_file: ${opened.error}`, {
       code: opened.isRefused ? 'no-deployment' : 'missing-env-file',
-      found: file,
+      shown: file,
       hint: copyEnvFileHint(file) || opened.hint,
     });
   }
@@ -80,9 +79,5 @@ export function readEnvironment(service: YamlMapping, context: ServiceContext): 
     for (const [name, value] of readEnvFile(file, known, context)) environment.set(name, value);
   }
   for (const [name, value] of declared) environment.set(name, value);
-  for (const [name, value] of environment) {
-    rememberPasswordsIn(`${name}=${value}`);
-    rememberValue(value);
-  }
   return environment;
 }

@@ -57,7 +57,7 @@ function baseOf(
   const path = [...from.path, step];
   if (from.path.includes(step) || path.length > CHAIN_LENGTH_MAX) {
     const cycle = path.slice(Math.max(0, from.path.indexOf(step))).join(' -> ');
-    addError(problems, extend.at, 'the extends entries form a cycle', { found: cycle });
+    addError(problems, extend.at, 'the extends entries form a cycle', { shown: cycle });
     return null;
   }
   if (base?.kind === 'mapping') return { base, found: { ...from, path } };
@@ -67,7 +67,7 @@ function baseOf(
     extend.at,
     `the service ${name} cannot be extended, because ${from.file} does not define it`,
     {
-      found: name,
+      shown: name,
       hint: suggestName(name, names),
     },
   );

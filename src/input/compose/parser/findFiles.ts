@@ -39,7 +39,7 @@ function firstOf(files: readonly string[], problems: Problems): readonly string[
   const [first, ...others] = files;
   if (first !== undefined && others.length > 0) {
     addNote(problems, fileStart(first), `the folder has several Compose files. This one is used`, {
-      found: files.map((file) => basename(file)).join(', '),
+      shown: files.map((file) => basename(file)).join(', '),
     });
   }
   return files.slice(0, 1);
@@ -105,7 +105,7 @@ function filesIn(folder: string, problems: Problems): readonly string[] {
   const others = listComposeFiles(folder);
   if (others.length === 1) return others;
   addError(problems, fileStart(folder), 'the folder has no Compose file with a default name', {
-    found: others.map((file) => basename(file)).join(', '),
+    shown: others.map((file) => basename(file)).join(', '),
     expected: DEFAULT_NAMES.join(', '),
     hint: hintFor(folder, others),
   });

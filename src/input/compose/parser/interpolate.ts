@@ -1,7 +1,8 @@
 /** Substitutes variables throughout a YAML tree. */
+
 import { addError, addNote, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
-import { knownPasswords } from '../../../util/text/knownPasswords.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { setVariableHint } from './dotEnv.ts';
 import { replaceVariables, type Variables } from './variableSubstitution.ts';
 import { list, mapEntries } from './yamlNodes.ts';
@@ -19,10 +20,10 @@ export interface Interpolation {
   readonly problems: Problems;
 }
 
-/** As in `ab$CD` or `$ecret1`, where the supposed name is the rest of a password. */
-function isPartOfPassword(name: string): boolean {
-  const firstIndex = /[a-z]/.test(name) ? 0 : 1;
-  return knownPasswords().some((password) => password.includes(`$${name}`, firstIndex));
+/** A literal dollar sign, as in `ab$CD` or `$ecret1`, makes a variable of the rest of a password. */
+function isPlainlyVariable(name: string, text: string): boolean {
+  if (text.includes(`\${${name}`)) return true;
+  return /^(?:[A-Z_][A-Z\d_]*|[a-z_]+)$/.test(name) && !new RegExp(String.raw`\w\$${name}`).test(text);
 }
 
 function interpolateScalar(node: YamlScalar, interpolation: Interpolation): YamlNode {
@@ -33,11 +34,10 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
     if (name === null || !missing.has(name)) {
       const details: DiagnosticDetails =
         name === null
-          ? { source: node.text }
+          ? { found: node.text }
           : {
               code: /PASS|SECRET|AUTH/i.test(name) ? 'missing-password' : 'missing-variable',
               quoted: name,
-              found: node.text,
               hint: setVariableHint(name, folder),
             };
       addError(problems, node.at, result.refusal, details);
@@ -51,23 +51,19 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
   for (const name of result.unset) {
     if (unset.has(name)) continue;
     unset.add(name);
-    if (isPartOfPassword(name)) {
-      addNote(
-        problems,
-        node.at,
-        'a $ in this password starts a variable that is not set, so a part is lost',
-        {
-          hint: 'set the variable in .env, or write $$ for a literal dollar sign',
-        },
-      );
+    if (!isPlainlyVariable(name, node.text)) {
+      addNote(problems, node.at, 'a $ in this value starts a variable that is not set, so a part is lost', {
+        hint: 'set the variable in .env, or write $$ for a literal dollar sign',
+      });
       continue;
     }
     addNote(problems, node.at, `the variable ${name} is not set, so it expands to an empty string`, {
-      found: node.text,
       hint: setVariableHint(name, folder),
     });
   }
-  const valueless = [...result.unset, ...result.empty];
+  const valueless = [...result.unset, ...result.empty].map((name) =>
+    isPlainlyVariable(name, node.text) ? name : OMITTED,
+  );
   const names = valueless.length === 0 ? {} : { unset: valueless };
   return { ...node, value: result.text, text: result.text, ...names };
 }

@@ -21,11 +21,10 @@ function checkPaths(
   const remote = paths.find((path) => isRemote(textOf(path)));
   const cyclic = paths.find((path) => ancestors.includes(textOf(path)));
   if (remote !== undefined) {
-    const found = textOf(remote);
-    addWarning(problems, remote.at, 'this remote include is skipped', { found, notChecked: 'include' });
+    addWarning(problems, remote.at, 'this remote include is skipped', { notChecked: 'include' });
   } else if (cyclic !== undefined) {
     const found = [...ancestors, textOf(cyclic)].join(' -> ');
-    addError(problems, item.at, 'the include entries form a cycle', { found });
+    addError(problems, item.at, 'the include entries form a cycle', { shown: found });
   } else if (paths.length === 0) {
     addError(problems, item.at, 'the include entry has no path', { expected: 'the path of a Compose file' });
   } else return true;

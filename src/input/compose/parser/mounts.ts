@@ -12,7 +12,6 @@ import {
   type YamlMapping,
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
-import { rememberValue } from '../../../util/text/knownPasswords.ts';
 import { setVariableHint } from './dotEnv.ts';
 import { parseSizeBytes } from './memoryLimit.ts';
 import type { ServiceContext } from './serviceContext.ts';
@@ -33,7 +32,7 @@ function definitionOf(
   if (definition !== undefined) return definition;
   addError(problems, node.at, `${name} is not defined in the top-level ${section} section`, {
     code: 'undefined-reference',
-    found: name,
+    shown: name,
     hint: `add ${name}: to the top-level ${section} section`,
   });
   return null;
@@ -50,7 +49,7 @@ function deviceOf(node: YamlNode, name: string, context: ServiceContext): string
       device.at,
       `the folder of the volume ${name} does not exist, and Docker does not create it`,
       {
-        found: textOf(device),
+        shown: textOf(device),
         hint: 'create the folder before you start the containers',
       },
     );
@@ -63,7 +62,7 @@ function checkSource(node: YamlNode, source: string, { serviceProblems }: Servic
   const creates = textOf(child(child(node, 'bind'), 'create_host_path')) !== 'false';
   if (creates || pathKind(source) !== 'missing') return;
   addError(serviceProblems, node.at, 'the mount source does not exist, and create_host_path is false', {
-    found: source,
+    shown: source,
   });
 }
 
@@ -92,7 +91,7 @@ function volumeMount(node: YamlNode, context: ServiceContext): Mount {
   const target = normalizeTarget(textOf(child(node, 'target')));
   if (!target.startsWith('/')) {
     addError(context.serviceProblems, node.at, 'the mount target must be an absolute path', {
-      found: target,
+      shown: target,
       expected: '/...',
     });
   }
@@ -129,7 +128,7 @@ function contentOf(
   const value = variables.get(name);
   if (value === undefined) {
     addError(serviceProblems, node.at, `the variable ${name} is not set`, {
-      found: name,
+      shown: name,
       hint: setVariableHint(name, folder),
     });
   }
@@ -190,7 +189,7 @@ function fileMount(
       node.at,
       `Docker Compose cannot mount ${name}, because it has no local source`,
       {
-        found: name,
+        shown: name,
         expected: `${name} with file, content or environment`,
         code: 'refused-by-docker',
       },
@@ -198,10 +197,9 @@ function fileMount(
   } else if (source !== null && pathKind(source) === 'missing') {
     const at = child(definition, 'file')!.at;
     addError(context.serviceProblems, at, `${name} cannot be mounted, because its file does not exist`, {
-      found: source,
+      shown: source,
     });
   }
-  rememberValue(content ?? '');
   return { target, source, content, readOnly: content === null, at: node.at };
 }
 

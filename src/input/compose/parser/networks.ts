@@ -81,7 +81,7 @@ export function readAttachments(service: YamlMapping, context: ServiceContext): 
     ) {
       addError(problems, keyAt, message, {
         code: 'undefined-reference',
-        found: network,
+        shown: network,
         hint: `add ${network}: to the top-level networks section, or pass the file that defines it before this one`,
       });
     }

@@ -67,7 +67,7 @@ function readDependsOn(
       const text = `unknown service ${name}: that is the container_name of ${owner}, but ${key} takes service names`;
       addError(problems, at, text, {
         code: 'undefined-reference',
-        found: name,
+        shown: name,
         hint: `write ${owner}`,
       });
       continue;
@@ -80,7 +80,7 @@ function readDependsOn(
         : `the dependency ${name} does not start, because its profile is not active`,
       {
         code: inactive === undefined ? 'undefined-reference' : undefined,
-        found: name,
+        shown: name,
         expected: 'an active service',
         hint:
           inactive === undefined
@@ -105,7 +105,7 @@ function checkImage(
     const [unset] = unsetIn(image);
     if (unset !== undefined) {
       addError(problems, image!.at, `the service ${name} has no image, because ${unset} is not set`, {
-        found: `\${${unset}}`,
+        shown: `\${${unset}}`,
         hint: setVariableHint(unset, folder),
       });
       return;
@@ -114,7 +114,7 @@ function checkImage(
     const mayBeOverride = defaultFile !== undefined && basename(defaultFile) !== basename(at.file);
     addError(problems, at, `the service ${name} has neither image nor build`, {
       code: 'undefined-reference',
-      found: name,
+      shown: name,
       hint: mayBeOverride
         ? `pass both files if this one is an override: -f ${defaultFile} -f ${at.file}`
         : '',

@@ -43,7 +43,7 @@ export function checkSubnet(name: string, model: YamlMapping, problems: Problems
   const dockerMessage = `invalid subnet ${subnet}: it should be ${corrected}`;
   addError(problems, node!.at, `Docker refuses to create the network ${name}: '${dockerMessage}'`, {
     code: 'refused-by-docker',
-    found: subnet,
+    shown: subnet,
     expected: 'a subnet without host bits, which Docker Engine 25 and later requires',
     hint: `use subnet: ${corrected}`,
   });

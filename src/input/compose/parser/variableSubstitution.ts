@@ -72,8 +72,7 @@ function evaluate(body: string, state: SubstitutionState, depth: number): string
   if (isSet) return value;
   const operand = expand(rest, state, depth + 1);
   if (operator.endsWith('-')) return operand;
-  const reason = operand === '' ? '' : `: ${operand}`;
-  throw new SubstitutionError(`Docker Compose does not start without a value for ${name}${reason}`, name);
+  throw new SubstitutionError(`Docker Compose does not start without a value for ${name}`, name);
 }
 
 function expand(text: string, state: SubstitutionState, depth: number): string {

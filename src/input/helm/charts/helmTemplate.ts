@@ -7,12 +7,11 @@ import { basename, join, resolve } from 'node:path';
 import type { ChartRelease } from '../../../domain/deployment/chartRelease.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
-import { currentFileOverrides, listFolder, readText } from '../../../util/parsing/readFiles.ts';
+import { currentFileOverrides, readText } from '../../../util/parsing/readFiles.ts';
 import { markAsUnrepeatable } from '../../../util/recordedReads.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { BUSY_HINT } from '../../waysOut.ts';
 import { CLUSTER_APIS } from './clusterApis.ts';
-import { quotedHelmMessage } from './helmMessage.ts';
 
 const TIME_LIMIT_SEC = 10;
 const OUTPUT_LIMIT_MIB = 16;
@@ -77,8 +76,28 @@ function hintAtChoice(release: ChartRelease, text: string, at: Position): string
   return `it was rendered as with --set release=${release.name} --set namespace=${release.namespace}; give the names of your release`;
 }
 
-function refuseForMessage(release: ChartRelease, stderr: string, templates: string): never {
-  const { chart, valuesFiles, name, namespace } = release;
+/** Helm's message may quote any value, so the user has Helm print it. */
+function helmCommandOf({
+  chart,
+  name,
+  namespace,
+  valuesFiles,
+  apiVersions = [],
+  kubeVersion,
+  isUpgrade,
+}: ChartRelease): string {
+  return shellCommand([
+    ...['helm', 'template', name, chart],
+    ...(namespace === 'default' ? [] : ['-n', namespace]),
+    ...valuesFiles.flatMap((file) => ['-f', file]),
+    ...apiVersions.flatMap((version) => ['-a', version]),
+    ...(kubeVersion === undefined ? [] : ['--kube-version', kubeVersion]),
+    ...(isUpgrade ? ['--is-upgrade'] : []),
+  ]);
+}
+
+function refuseForMessage(release: ChartRelease, stderr: string): never {
+  const { chart, valuesFiles } = release;
   const start = fileStart(join(chart, 'Chart.yaml'));
   if (stderr.includes('unknown flag'))
     refuseChart(start, 'this helm is too old', 'install Helm 3.16 or newer');
@@ -106,20 +125,16 @@ function refuseForMessage(release: ChartRelease, stderr: string, templates: stri
   if (text.includes('UTF-16')) hint = 'save the file as UTF-8';
   const place = at || (values === undefined ? start : fileStart(values));
   const yamlLine = isOwnSyntax ? Number(/yaml: line (\d+)/.exec(text)?.[1] ?? 1) : place.line;
-  const files = [...valuesFiles.map((file) => resolve(file)), ...listFolder(join(chart, 'charts'))];
-  const names = [name, namespace, ...files, ...listFolder(chart)];
+  const advice = hintAtChoice(release, text, place) ?? hint;
   refuseChart(
     { ...place, line: yamlLine },
-    `helm template fails: ${quotedHelmMessage(text, templates, names)}`,
-    hintAtChoice(release, text, place) ?? hint,
+    'helm template fails',
+    `${advice}; for Helm's message, run ${helmCommandOf(release)}`,
   );
 }
 
-/**
- * `templates` gives their text, for an error's message.
- * @throws InputError if Helm is missing, fails or exceeds a limit.
- */
-export function helmTemplate(release: ChartRelease, templates: () => string): string {
+/** @throws InputError if Helm is missing, fails or exceeds a limit. */
+export function helmTemplate(release: ChartRelease): string {
   const { status, stdout, stderr, error } = runHelm(release);
   if (status === 0 && error === undefined) return stdout;
   const at = fileStart(join(release.chart, 'Chart.yaml'));
@@ -135,5 +150,5 @@ export function helmTemplate(release: ChartRelease, templates: () => string): st
   if (code === 'ENOBUFS') refuseChart(at, `helm template writes over ${OUTPUT_LIMIT_MIB} MiB`, hint);
   if (/^(?:fatal error|runtime).*(?:memory|stack|pthread_create)/m.test(stderr))
     refuseChart(at, 'helm template runs out of memory', hint);
-  return refuseForMessage(release, stderr || 'unknown error', templates());
+  return refuseForMessage(release, stderr || 'unknown error');
 }

@@ -8,7 +8,7 @@ import { readText } from '../../../util/parsing/readFiles.ts';
 import { createReadCache } from '../../../util/readCache.ts';
 import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
 import { filesOf } from './chartFiles.ts';
-import { bytesOf, templateTextOf } from './chartTemplates.ts';
+import { bytesOf } from './chartTemplates.ts';
 import { helmTemplate, templatePathOf } from './helmTemplate.ts';
 import { withFixedValues } from './randomValues.ts';
 import { templateLinesOf } from './templateLines.ts';
@@ -32,7 +32,7 @@ export function renderingOf(
   return renderings(release, () => {
     // Read what Helm reads, so that the cache, `--watch` and `--baseline` see an edit.
     for (const file of [...filesOf(release.chart), ...release.valuesFiles]) bytesOf(file);
-    const render = (): string => helmTemplate(release, () => templateTextOf(release));
+    const render = (): string => helmTemplate(release);
     const first = render();
     const second = mayBeRandom(first) ? render() : first;
     const fixed = withFixedValues(first, second);

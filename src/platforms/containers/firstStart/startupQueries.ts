@@ -6,6 +6,8 @@ import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { applyConfigChanges } from '../../../domain/deployment/config/configChanges.ts';
 import { outcomeOfCall } from '../../../domain/redis-cli/redisCli.ts';
 import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
+import { shownOutput } from '../../../domain/secrets/shownOutput.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import type { Container, SkippedCall } from '../container.ts';
 import type { QueryOutcome, ScriptQuery } from '../shell/scriptHost.ts';
 import { type RunningServer, rewriteConfigFile } from './runningServer.ts';
@@ -85,6 +87,12 @@ function exchange(server: RunningServer, query: ScriptQuery, client: ScriptClien
   return { replies, failure: exchanges.length === 0 ? 'refused' : 'closed' };
 }
 
+/** The start of a reply, as far as it is a known error or a word of the protocol. */
+function shownReply(reply: string): string {
+  const [status = OMITTED] = /^(?:PONG|OK|ERR|DENIED|LOADING|master|slave)\b/.exec(reply.trim()) ?? [];
+  return shownOutput(reply) || status;
+}
+
 /** A host outside the simulation is assumed to be up, so that a script which waits for it goes on. */
 function answerOutside({ host, port, commands }: ScriptQuery, { skip }: ScriptClient): QueryOutcome {
   const isPing = ([name = '']: readonly string[]) => /^ping$/i.test(name);
@@ -113,7 +121,7 @@ export function answerStartupQuery(query: ScriptQuery, client: ScriptClient): Qu
   const last = outcome.replies.at(-1);
   if (last !== undefined) {
     const words = commands[outcome.replies.length - 1] ?? [];
-    const [detail = ''] = formatCliReply(last, words).trim().split('\n');
+    const detail = shownReply(formatCliReply(last, words));
     const name = target?.container.placement.name ?? null;
     state.lastQuery = { host, port, container: name, why: 'answers', detail };
   }

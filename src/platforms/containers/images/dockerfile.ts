@@ -130,7 +130,7 @@ function resolveSource(
   );
   if (paths.length === 0) {
     addError(problems, instruction.at, `the image cannot be built: ${source} is not in the build context`, {
-      found: `${instruction.name} ${instruction.text}`,
+      shown: `${instruction.name} ${source}`,
       expected: `a file under ${relative(dirname(build.at.file), context) || '.'}`,
       hint: `write ${instruction.name} paths relative to the build context, not to the Dockerfile`,
     });
@@ -300,7 +300,7 @@ function readDockerfile(build: BuildConfig, problems: Problems): { text: string;
   if (pathKind(context) === 'missing') {
     const folder = relative(dirname(at.file), context);
     addError(problems, at, `the image cannot be built: the folder ${folder} does not exist`, {
-      found: folder,
+      shown: folder,
       hint: MISSING_CONTEXT_HINT,
     });
     return null;
@@ -308,7 +308,7 @@ function readDockerfile(build: BuildConfig, problems: Problems): { text: string;
   const name = relative(dirname(at.file), dockerfile.file);
   const others = listFolder(context).filter((entry) => /dockerfile/i.test(entry));
   addError(problems, at, `the image cannot be built: ${name}: ${opened.error}`, {
-    found: name,
+    shown: name,
     expected: 'a Dockerfile',
     hint:
       others.length > 0
@@ -346,7 +346,7 @@ export function readBuild(build: BuildConfig, problems: Problems): Image | null 
   }
   addError(problems, start, 'the image cannot be built: the Dockerfile has no FROM', {
     expected: 'FROM redis:7.2',
-    source: /\r(?!\n)|\0/.test(source.text) ? source.text : '',
+    found: /\r(?!\n)|\0/.test(source.text) ? source.text : '',
   });
   return null;
 }

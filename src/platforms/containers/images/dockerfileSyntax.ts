@@ -67,8 +67,8 @@ export const INSTRUCTIONS =
 export function reportUnknownInstruction({ name, at }: DockerfileInstruction, problems: Problems): void {
   const isTypo = intendedWord(name, INSTRUCTIONS) !== null;
   addError(problems, at, 'the image cannot be built: unknown instruction', {
-    found: isTypo ? name : '',
-    source: name,
+    keywords: INSTRUCTIONS,
+    found: name,
     expected: 'an instruction such as FROM, COPY or RUN',
     hint: isTypo
       ? typoSuggestion(name, INSTRUCTIONS)

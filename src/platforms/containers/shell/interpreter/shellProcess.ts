@@ -1,6 +1,7 @@
 /** The processes of a container, each with a shell of its own. */
 
 import type { IFileSystem } from 'just-bash/browser';
+import { programText } from '../../../../domain/secrets/shownPrograms.ts';
 import { scriptCommand } from '../../../../util/text/shellCommand.ts';
 import type { Invocation } from '../../container.ts';
 import { DEFAULT_PATH } from '../../images/image.ts';
@@ -219,7 +220,7 @@ class BashProcess implements ShellProcess {
   ): Promise<ExecResult> {
     const result = call && (await this.host.runMissing?.(this, call));
     if (result) return result;
-    const reason = `it calls ${program}, which is not simulated`;
+    const reason = `it calls ${programText(program)}, which is not simulated`;
     const { container, skipsCommands } = this.host;
     const name = baseName(program);
     const isFile =
@@ -228,10 +229,11 @@ class BashProcess implements ShellProcess {
       // A script that keeps the output and handles a failure has a value to fall back on.
       const { isSubstitution, isDiscarded, path } = this.streams[1] ?? {};
       const status = this.use.isCondition && (isSubstitution || (path && !isDiscarded)) ? 1 : 0;
-      if (status === 0 && onlyPrints(name, args)) return execResult(`${unknownText(PROGRAM_CAUSE + name)}\n`);
+      if (status === 0 && onlyPrints(name, args))
+        return execResult(`${unknownText(PROGRAM_CAUSE + programText(name))}\n`);
       await this.host.unsimulated(reason, { program: name, isInstalled: true });
-      this.#reported.add(name);
-      this.unknownStatus = name;
+      this.#reported.add(programText(name));
+      this.unknownStatus = programText(name);
       return execResult('', status);
     }
     const isLacking =

@@ -1,0 +1,51 @@
+/** The values of `--set`, `--change` and `--fault`, as an output may repeat them. */
+
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
+import { maskPasswordsIn } from '../clients/maskPasswords.ts';
+import { isSecretName } from '../secrets/redactCommands.ts';
+import { shownCliArgs, shownCommand, shownLine } from '../secrets/shownCommand.ts';
+import { shownSetting } from '../secrets/shownSetting.ts';
+import { withoutScope } from './changeScope.ts';
+
+type NamedValue = Readonly<Record<'name' | 'value', string>>;
+
+/** The keys of `--set` that are ours, and take names, ids or thresholds. Any other is a variable, or holds a command. */
+const OWN_KEYS = ['allow', 'require', 'release', 'namespace', 'workload', 'api-versions', 'kube-version'];
+
+export function shownSetValue(key: string, value: string): string {
+  return OWN_KEYS.includes(key) || (key.startsWith('run.') && value === 'off') ? value : OMITTED;
+}
+
+/** For a change that has been accepted, so that the value of one of our own settings has its type. */
+export function shownChangeValue({ name, value }: NamedValue): string {
+  const setting = withoutScope(name);
+  if (canonicalDirective(setting) === 'user')
+    return shownLine(shownCommand(['ACL', 'SETUSER', ...(splitRedisArgs(value) ?? [OMITTED])]).slice(2));
+  if (canonicalDirective(setting) !== null || isSecretName(setting)) return shownSetting(setting, value);
+  return maskPasswordsIn(value);
+}
+
+export const shownChange = (change: NamedValue): string => `${change.name}=${shownChangeValue(change)}`;
+
+/** A word of a fault, in its short form or in YAML. */
+export const FAULT_WORD = /"(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^\s,[\]{}]+/g;
+
+/** For a fault that has been accepted, in which only a command can have free text. */
+export function shownFault(fault: string): string {
+  const text = fault.replace(/\s#[^"']*$/, '');
+  const matches = [...text.matchAll(FAULT_WORD)];
+  const words = matches.map(([word]) => word.replace(/^(["'])(.*)\1$/s, '$2'));
+  const action = words.findIndex((word) => /^(?:command|redis-cli):?$/.test(word));
+  if (action < 0) return text;
+  const start = action + 2;
+  const time = words.findIndex((word, index) => index > start && /^(?:at|for):?$/.test(word));
+  const args = words.slice(start, time < 0 ? undefined : time);
+  const shown = words[action]!.startsWith('command') ? shownCommand(args) : shownCliArgs(args);
+  let index = -1;
+  return text.replace(FAULT_WORD, (word) => {
+    const place = ++index - start;
+    return shown[place] === undefined || shown[place] === args[place] ? word : shown[place];
+  });
+}
