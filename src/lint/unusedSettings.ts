@@ -13,6 +13,7 @@ import { fileStart, type Problems } from '../util/parsing/problems.ts';
 import { pathKind, readText, readVerbatim } from '../util/parsing/readFiles.ts';
 import { child, entriesOf } from '../util/parsing/yamlTree.ts';
 import { formatList } from '../util/text/format.ts';
+import { shownKey } from '../util/text/shownWords.ts';
 import { findRedisCliHealthCheck } from './healthChecks.ts';
 import { oncePerLine } from './hits.ts';
 import type { ComposeContext } from './lintContext.ts';
@@ -50,7 +51,7 @@ export function findUnusedVariables({ origins }: ComposeContext): readonly Hit[]
       (name) => declared.has(name) && !check.includes(name) && !isUsed(name),
     );
     if (names.length === 0) continue;
-    const variablesText = formatList(names);
+    const variablesText = formatList(names.map(shownKey));
     const isHarmless = names.every((name) => HARMLESS_VARIABLES.test(name));
     const first = byVariables.get(variablesText) ?? {
       at: declared.get(names[0]!)!.keyAt,

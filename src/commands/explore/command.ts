@@ -21,6 +21,7 @@ import { startProgressTable } from '../../cli/tableProgress.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
+import { isHiddenValue } from '../../domain/deployment/shownOptions.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
@@ -28,8 +29,8 @@ import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_OUT, type ExploreRequest } from './arguments.ts';
 import { exploreFaults } from './faults/command.ts';
@@ -108,13 +109,19 @@ const isSharded = ({ shard, from }: ExploreRequest) => shard !== undefined || fr
 const needsYear = ({ json, csv, lab, labSite, on, out }: ExploreRequest): boolean =>
   Boolean(json || csv || lab || labSite || on) || out !== DEFAULT_OUT;
 
+function shownDimension(text: string): string {
+  const [name = '', values = ''] = text.split(/=(.*)/s);
+  const isFreeText = values.split(',').some((value) => isHiddenValue(name, value));
+  return isFreeText ? `${name}=${OMITTED}` : maskPasswordsIn(text);
+}
+
 function reproduceCommand(request: ExploreRequest): string {
   const { targets, vary, require, faults, runs, seed } = request;
   return sentinelsimCommand('explore', [
     ...targets,
     ...loadOptionsToArgs(request),
     ...clientArgs(request),
-    ...vary.flatMap((text) => ['--vary', maskPasswordsIn(maskPasswords(text))]),
+    ...vary.flatMap((text) => ['--vary', shownDimension(text)]),
     ...requireArgs({ require }),
     ...(faults === undefined ? [] : ['--faults', faults]),
     ...(request.hasOwnRuns ? ['--runs', String(runs)] : []),

@@ -2,7 +2,7 @@
 
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
-import { OMITTED } from '../../util/text/shownWords.ts';
+import { MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { maskPasswordsIn } from '../clients/maskPasswords.ts';
 import { isSecretName } from '../secrets/redactCommands.ts';
 import { shownCliArgs, shownCommand, shownLine } from '../secrets/shownCommand.ts';
@@ -26,6 +26,10 @@ export function shownChangeValue({ name, value }: NamedValue): string {
   if (canonicalDirective(setting) !== null || isSecretName(setting)) return shownSetting(setting, value);
   return maskPasswordsIn(value);
 }
+
+/** Whether it is a password, or other free text. */
+export const isHiddenValue = (name: string, value: string): boolean =>
+  /[^"']/.test(value) && [MASK, OMITTED].includes(shownChangeValue({ name, value }));
 
 export const shownChange = (change: NamedValue): string => `${change.name}=${shownChangeValue(change)}`;
 

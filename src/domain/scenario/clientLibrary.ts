@@ -7,7 +7,7 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, toPlain, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
-import { shownValue } from '../../util/text/shownWords.ts';
+import { isShownValue, OMITTED, shownValue } from '../../util/text/shownWords.ts';
 import {
   chooseLibrary,
   clientNames,
@@ -103,11 +103,16 @@ function readLike(like: YamlScalar, problems: Problems, origin: NameOrigin): Lib
       expected: `${name}, or a name with a version, such as ${current}`,
     });
   } else if (choice === null) {
-    addError(problems, like.at, `the client library ${like.text} is not simulated`, {
-      found: like.text,
-      expected: clientNames().join(', '),
-      hint: typoSuggestion(name, clientNames()),
-    });
+    addError(
+      problems,
+      like.at,
+      `the client library ${isShownValue(name, clientNames()) ? name : OMITTED} is not simulated`,
+      {
+        found: like.text,
+        expected: clientNames().join(', '),
+        hint: typoSuggestion(name, clientNames()),
+      },
+    );
   } else {
     const { library, version, isExact } = findLibrary(choice.like)!;
     const message = `${choice.like.replace('@', ' ')} is not modelled; the run uses the nearest version, ${library} ${version}`;

@@ -8,6 +8,7 @@ import {
   parseDuration,
   parseDurationRange,
 } from '../../util/text/durations.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { WORKLOAD_SETTINGS, type WorkloadKey } from './workloadSettings.ts';
 
 /** An optional key with the description and default that editors and docs/reference/scenarios.md show. */
@@ -51,7 +52,7 @@ export const signedDurationSchema = z
 const durationRangeError = (issue: { input?: unknown }) => {
   const text = String(issue.input);
   return text.includes('..')
-    ? `${text} is not a valid range of durations, such as 15s..25s`
+    ? `${shownValue(text)} is not a valid range of durations, such as 15s..25s`
     : describeInvalidDuration(issue.input);
 };
 

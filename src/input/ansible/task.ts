@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve as resolvePath } from 'node:
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathFrom, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownKey } from '../../util/text/shownWords.ts';
 import {
   type AnsibleHost,
   type PlaybookWalk,
@@ -119,7 +120,7 @@ function sequence(term: string): JinjaValue[] {
 }
 
 function unknownLookup(name: string, terms: JinjaValue[], { project }: PlaybookWalk): Unknown {
-  const subject = `the lookup ${name}, which is not run`;
+  const subject = `the lookup ${shownKey(name)}, which is not run`;
   const call = attempt(() => [name, ...terms].map(toText).join(' '));
   if (call instanceof Unknown || DRAWS_ANEW.test(call)) return new Unknown(subject);
   return storedValue(subject, call.replaceAll(resolvePath(project.root), ''));

@@ -82,7 +82,6 @@ function reportMissingProgram(
   const suggested = `${server?.product ?? 'redis'}-${/sentin/i.test(program) ? 'sentinel' : 'server'}`;
   const text = `${name} does not start: the image ${imageName} has no program ${program}`;
   addError(problems, (command ?? entrypoint)?.at ?? at, text, {
-    found: commandArgs.join(' '),
     expected: 'a program that the image contains',
     hint: `use ${suggested}`,
   });

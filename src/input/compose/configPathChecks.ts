@@ -6,6 +6,7 @@
 import { posix } from 'node:path';
 import { lookUp } from '../../../models/lookUp.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
+import { shownConfLine } from '../../domain/deployment/config/shownConfLine.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { StartedServer } from '../../platforms/containers/container.ts';
 import {
@@ -69,10 +70,11 @@ const SCRIPT_ERRORS: Readonly<Record<string, string>> = {
   'client-reconfig-script': 'Client reconfiguration script seems non existing or non executable',
 };
 
-function reportRejectedLine({ at, text }: ConfLine, reason: string, hint: string, problems: Problems): void {
+function reportRejectedLine(line: ConfLine, reason: string, hint: string, problems: Problems): void {
+  const { at, text } = line;
   const program = text.toLowerCase().startsWith('sentinel') ? 'Sentinel' : 'Redis';
   addError(problems, at, `${program} refuses the line: '${reason}'`, {
-    found: text,
+    shown: shownConfLine(line),
     hint,
     rule: 'bad-directive',
   });

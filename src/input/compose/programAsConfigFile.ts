@@ -8,7 +8,6 @@ import { parseServerCommandLine } from '../../platforms/containers/serverCommand
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, fileStart } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './composeProject.ts';
-import { serviceArgs } from './serviceArgs.ts';
 
 const PROGRAM = /^(?:\S*\/)?(?:(?:ba|da|a)?sh|(?:redis|valkey)-(?:server|sentinel))$/;
 
@@ -36,7 +35,6 @@ export function withProgramAsConfigError(
   const problems: Diagnostic[] = [];
   const text = `${name} does not start: its entrypoint ${entry} receives the command as arguments, and reads ${program} as its config file`;
   addError(problems, (command ?? entrypoint)?.at ?? at, text, {
-    found: serviceArgs(service).join(' '),
     hint:
       entrypoint === null
         ? 'add entrypoint: [] so that the command runs directly'

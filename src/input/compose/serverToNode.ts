@@ -10,6 +10,7 @@ import { expandIncludes, readConfLines } from '../../domain/deployment/config/co
 import { type AnyConfig, applyConfigChanges } from '../../domain/deployment/config/configChanges.ts';
 import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
+import { shownDirective } from '../../domain/deployment/config/shownConfLine.ts';
 import type { FileMount, RedisNode, ServerResources } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { BUNDLED } from '../../domain/deployment/versions/addedModules.ts';
@@ -161,18 +162,17 @@ function redisOf(
 function reportOptionWithoutValue({ options }: ServerCommandLine, problems: Problems): void {
   const option = options.find(({ words }) => words.length === 2 && words[1]!.text.startsWith('--'));
   if (option === undefined) return;
-  const [name, value] = option.words.map(({ text }) => text);
-  addError(problems, option.at, `--${name} has no value, so Redis reads ${value} as its value`, {
-    found: `--${name} ${value}`,
-    expected: `a value for --${name}`,
+  const [name, value] = option.words.map(({ text }) => `--${shownDirective(text.replace(/^--/, ''))}`);
+  addError(problems, option.at, `${name} has no value, so Redis reads ${value} as its value`, {
+    shown: `${name} ${value}`,
+    expected: `a value for ${name}`,
   });
 }
 
 /** S-PERSIST-8: a Sentinel needs a configuration file. */
-function reportNoFile({ server, positions }: ServerSource, problems: Problems): void {
+function reportNoFile({ positions }: ServerSource, problems: Problems): void {
   const text = 'Sentinel needs config file on disk to save state. Exiting...';
   addError(problems, positions.commandAt, `Sentinel does not start: '${text}'`, {
-    found: server.words.join(' '),
     expected: 'redis-sentinel <file>',
     hint: 'mount a config file and add its path to the command',
   });
@@ -217,7 +217,7 @@ function reportUnknownFile(
     positions.commandAt,
     `${path} cannot be read, because it exists only inside the image of ${service.name}`,
     {
-      found: image.name,
+      shown: image.name,
       expected: 'an image that the project builds, or a file that it mounts',
       hint: `mount a copy with volumes: [./${posix.basename(path)}:${path}]`,
       rule: UNSUPPORTED_RULE,

@@ -8,6 +8,7 @@ import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
 import { bindAddressOf } from '../../domain/deployment/config/bindDirective.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
+import { shownConfLine } from '../../domain/deployment/config/shownConfLine.ts';
 import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
@@ -31,7 +32,7 @@ function referenceTo(
   line: ConfLine,
 ): HostReference {
   const word = line.words.find(({ text }) => text === host) ?? line.words[0]!;
-  return { host, port, isMaster, at: { ...line.at, column: word.column }, line: line.text };
+  return { host, port, isMaster, at: { ...line.at, column: word.column }, line: shownConfLine(line) };
 }
 
 function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): DescribedNode {

@@ -24,6 +24,7 @@ import {
   type YamlNode,
 } from '../../util/parsing/yamlTree.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
+import { shownKey } from '../../util/text/shownWords.ts';
 import { textOf } from '../compose/parser/yamlNodes.ts';
 import { type ChartValues, isSet, nodeAt, RELEASE, valueAt } from './chartValues.ts';
 import { chartInVersion } from './chartVersions.ts';
@@ -231,10 +232,11 @@ export function identifyChart(
   const foreign =
     FOREIGN_VALUES.find((path) => nodeAt(values, path) !== undefined) ??
     (isCertain ? undefined : unknown[0]?.[0]);
-  if (foreign !== undefined) refuse(nodeAt(values, foreign)!.at, `${title} has no value ${foreign}`);
+  if (foreign !== undefined)
+    refuse(nodeAt(values, foreign)!.at, `${title} has no value ${shownKey(foreign)}`);
   const hint = `for another chart, run ${renderCommand(file)}`;
   for (const [name, { keyAt }] of unknown)
-    addWarning(problems, keyAt, `${title} ignores the value ${name}`, { hint });
+    addWarning(problems, keyAt, `${title} ignores the value ${shownKey(name)}`, { hint });
   if (!isCertain)
     addWarning(problems, fileStart(file), `the values name no chart, so ${title} is assumed`, { hint });
   else if (declared?.version === undefined)

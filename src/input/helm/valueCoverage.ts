@@ -3,6 +3,7 @@
 import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownKey } from '../../util/text/shownWords.ts';
 import { isNull, textOf } from '../compose/parser/yamlNodes.ts';
 import { scalarsBelow } from '../kubernetes/fields.ts';
 import { LIKE_ZONE_LABEL } from '../kubernetes/spreadTerms.ts';
@@ -193,7 +194,7 @@ export function reportUnsimulatedValues(values: ChartValues, problems: Problems)
       .sort((a, b) => b.length - a.length);
     const own = whyByValue(values, changed);
     const reason = own === undefined ? whyNotChecked(VALUE_COVERAGE, key) : own;
-    const name = own ? changed.path : keyIn(chart, key);
+    const name = shownKey(own ? changed.path : keyIn(chart, key));
     if (reason === null || reported.has(name)) continue;
     reported.add(name);
     addNotChecked(problems, changed.value.at, name, `${name}: ${reason}`);

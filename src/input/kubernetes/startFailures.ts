@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
-import { programText, shownProgram } from '../../domain/secrets/shownPrograms.ts';
+import { isFileName, programText, shownProgram } from '../../domain/secrets/shownPrograms.ts';
 import type {
   AwaitedServer,
   StartedServer,
@@ -14,6 +14,7 @@ import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { NO_BASH } from '../../platforms/containers/programs.ts';
 import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
 import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 import { baseImageMayHave } from '../compose/imageContents.ts';
 import { findCompatibleServer } from '../compose/serverHeuristics.ts';
 import { describeObstacle } from '../compose/startupFailures.ts';
@@ -63,13 +64,14 @@ export function reportMissingConfig(
   const files = Object.keys(
     container.volumes.find(({ volume }) => volume.name === mount?.volume)?.volume.files ?? {},
   );
+  const shown = kind === 'folder' || isFileName(posix.basename(path)) ? path : OMITTED;
   const why = kind === 'folder' ? 'is a folder' : 'does not exist';
   addError(
     problems,
     commandAt,
-    `${subjectOf(container)} exits, because its configuration file ${path} ${why}`,
+    `${subjectOf(container)} exits, because its configuration file ${shown} ${why}`,
     {
-      shown: path,
+      shown,
       expected: files.length === 0 ? '' : `a file of the volume: ${files.join(', ')}`,
       hint:
         mount?.target === path

@@ -1,11 +1,12 @@
 /** Words a change of settings in the notation of the deployment. */
 
-import { type NodeSetting, placeKeyOf } from '../../domain/deployment/config/nodeSettings.ts';
+import { isShownSetting, type NodeSetting, placeKeyOf } from '../../domain/deployment/config/nodeSettings.ts';
 import type { NodeOrigin } from '../../input/compose/containerNodes.ts';
 import { chartValueFor } from '../../input/helm/chartConfig.ts';
 import { bitnamiVariableFor } from '../../platforms/containers/images/bitnami/directiveVariables.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import { readLineAt } from '../sourceLine.ts';
 
@@ -25,8 +26,11 @@ export function nodesText({ draft }: LintContext, settings: readonly NodeSetting
 
 /** The settings of one node: as a Helm value, a variable of Bitnami's image, or lines of the config. */
 function clauseFor({ draft, compose }: LintContext, settings: readonly NodeSetting[]): string {
-  const { node, name, value } = settings[0]!;
-  const lines = settings.map((each) => `${each.name} ${each.value}`);
+  const shownValueOf = (each: NodeSetting): string | null =>
+    isShownSetting(each.name, each.value) ? each.value : MASK;
+  const { node, name } = settings[0]!;
+  const value = shownValueOf(settings[0]!);
+  const lines = settings.map((each) => `${each.name} ${shownValueOf(each)}`);
   const key = draft.chart && chartValueFor(name);
   if (key) return `Set ${key}: ${value}`;
   const origin = compose?.origins.get(node);

@@ -4,7 +4,11 @@ import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { isReachableAsAnnounced } from '../../domain/deployment/addressResolution.ts';
 import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
-import { settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
+import {
+  isShownSetting,
+  settingsOfNode,
+  withNodeSettings,
+} from '../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
 import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { groupBy } from '../../util/sorted.ts';
@@ -22,7 +26,6 @@ export const PER_NODE_SETTING =
 const MASTER_SETTING = /^(?:replicaof|sentinel monitor)/;
 /** Without these, a node logs in as the default user, which usually has every permission. */
 const LOGIN_USER = /^(?:masteruser|sentinel (?:auth|sentinel)-user)/;
-const SECRET = /pass|masterauth|^user |rename-command|loadmodule/;
 /** Timing, buffers and the nodes' own logins. Any other setting may concern data or access. */
 const HARMLESS =
   /^(?:timeout|hz|tcp-|maxclients|client-output|masterauth|repl-(?:timeout|ping|backlog|diskless-sync)|sentinel (?:down-after|failover-timeout|parallel|master-reboot|resolve|auth-pass|sentinel-pass|rename|myid|known-|\w+-epoch))/;
@@ -68,9 +71,9 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
   // The default of protected-mode depends on the image.
   const value = model !== null ? valueOn(model)! : name === 'protected-mode' ? 'no' : null;
   const [present, other] = new Set(nodes.map(valueOn));
-  const state =
-    present === undefined ? 'missing' : SECRET.test(name) || other !== undefined ? 'set' : present;
-  const target = SECRET.test(name) && model !== null ? `as on ${nameOf(model)}` : `to ${value}`;
+  const isHidden = !isShownSetting(name, value) || !isShownSetting(name, present ?? null);
+  const state = present === undefined ? 'missing' : isHidden || other !== undefined ? 'set' : present;
+  const target = isHidden && model !== null ? `as on ${nameOf(model)}` : `to ${value}`;
   const risk =
     name === 'protected-mode' && value === 'no'
       ? ' (without a password, anyone on the network can then connect)'
@@ -142,7 +145,7 @@ export function outlierRepairs(
       if (odd.length !== 1 || peers.length < 2 || third || PER_NODE_SETTING.test(setting)) return [];
       const value = valueOn(peers[0]!);
       if (setting === 'replicaof' || (value === undefined && NEVER_REMOVED.test(setting))) return [];
-      const contrast = `${value === undefined || SECRET.test(setting) ? 'unlike' : `but ${value}`} on its peers`;
+      const contrast = `${value === undefined || !isShownSetting(setting, value) ? 'unlike' : `but ${value}`} on its peers`;
       return { setting, contrast, candidate: revertOf(setting, odd, value === undefined ? null : peers[0]!) };
     }),
   );

@@ -19,6 +19,7 @@ import { isOperation, OPERATION_NAMES } from '../../domain/scenario/operations.t
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { parseDuration, withShortUnits } from '../../util/text/durations.ts';
 import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { initialNodesOf, otherNodesOf } from './faultTargets.ts';
 import { listOf, rejectFault, splitTimes } from './faultWords.ts';
 
@@ -152,7 +153,7 @@ function readNetwork(fault: FaultPhrase): RawEntry {
     .replace(/,(?=\w+=)/g, ' ');
   for (const word of text.match(/\S+/g) ?? []) {
     const [name = '', value] = word.replace(/^(?=[^=]+%$)/, 'loss=').split(/=(.*)/);
-    if (/^\d*\.?\d+$/.test(word)) rejectFault(`${word} has no unit`);
+    if (/^\d*\.?\d+$/.test(word)) rejectFault('a number has no unit');
     if (value === undefined) words.push(word);
     else if (Object.hasOwn(conditions, name)) rejectFault(`${name} is given twice`);
     else conditions[name] = value;
@@ -220,7 +221,7 @@ export function readWords(text: string, deployment: Deployment, firstActionUs: n
   } = splitTimes(text);
   const action = actionOf(kind);
   if (action === undefined)
-    rejectFault(`unknown fault ${kind}`, {
+    rejectFault(`unknown fault ${shownValue(kind, FAULT_KINDS)}`, {
       expected: `one of ${[...STANDARD_FAULT_WORDS, 'command', ...OPERATION_NAMES, ...MEMBERSHIP_ACTIONS].join(', ')}`,
       hint: typoSuggestion(kind, FAULT_KINDS),
     });

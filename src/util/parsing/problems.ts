@@ -12,7 +12,7 @@ export type Problems = Diagnostic[];
 export interface DiagnosticDetails {
   /** The user's text at the position. It is shown only if it is a number with a unit, or nearly one of `keywords`. */
   readonly found?: string;
-  readonly keywords?: readonly string[];
+  readonly keywords?: readonly string[] | undefined;
   /** What is shown in the place of `found`: our own words, or a parsed name. */
   readonly shown?: string;
   readonly expected?: string;

@@ -32,6 +32,10 @@ export function shownValue(value: string, keywords: readonly string[] = []): str
   return isShownValue(value, keywords) ? value : OMITTED;
 }
 
+/** For a key that the user has chosen. Without the space after its colon, a value is a part of the key. */
+export const shownKey = (key: string): string =>
+  /^[A-Za-z_][\w./-]*$/.test(key) && !key.includes('./') ? key : OMITTED;
+
 /** Joins words, of which several omitted ones in a row become one. */
 export function joinShown(words: readonly string[]): string {
   return words.filter((word, index) => word !== OMITTED || words[index - 1] !== OMITTED).join(' ');

@@ -101,9 +101,9 @@ const SCRIPTS = {
   'image/Dockerfile': `FROM redis:7.2
 ARG KEY=value
 ENV LEVEL=notice
-COPY --chmod=755 start.sh /start.sh
+COPY start.sh /start.sh
 RUN echo "hz 10" > /etc/base.conf
-ENTRYPOINT ["/start.sh", "first"]
+ENTRYPOINT ["sh", "/start.sh", "first"]
 `,
   'image/start.sh': `#!/bin/sh
 set -eu
@@ -211,7 +211,8 @@ tls-key-file-pass {{ lookup("pipe", "vault read first") }}
 replicaof 10.0.0.1 6379
 {% endif %}
 `,
-  'templates/sentinel.conf.j2': 'sentinel monitor shop 10.0.0.1 6379 2\nsentinel auth-pass shop {{ login }}\n',
+  'templates/sentinel.conf.j2':
+    'sentinel monitor shop 10.0.0.1 6379 2\nsentinel auth-pass shop {{ login }}\n',
 };
 
 const PROXY = {
@@ -267,7 +268,8 @@ duration: 9s
 `,
 };
 
-const NAMES = 'shop one two watch watcher web back kv server front proxy base redis TAG LOGIN KEY URL LEVEL MASTER';
+const NAMES =
+  'shop one two watch watcher web back kv server front proxy base redis latest TAG LOGIN KEY URL LEVEL MASTER';
 
 /** `planted` are the files that get markers, if not all. */
 export const INPUTS = [
@@ -278,7 +280,12 @@ export const INPUTS = [
   { kind: 'HAProxy', files: PROXY, planted: ['haproxy.cfg'] },
   { kind: 'manifests', files: MANIFESTS, names: 'login app kv-0 HOSTNAME' },
   { kind: 'chart values', files: CHART_VALUES, target: 'values.yaml' },
-  { kind: 'chart', files: CHART, planted: ['Chart.yaml', 'values.yaml', 'templates/check.yaml'], program: 'helm' },
+  {
+    kind: 'chart',
+    files: CHART,
+    planted: ['Chart.yaml', 'values.yaml', 'templates/check.yaml'],
+    program: 'helm',
+  },
   { kind: 'Ansible', files: ANSIBLE, names: 'login level item inventory_hostname' },
   { kind: 'scenario', files: SCENARIO, target: 'scenario.yaml' },
 ].map(({ names = '', ...input }) => ({ target: '.', ...input, names: `${NAMES} ${names}`.split(' ') }));

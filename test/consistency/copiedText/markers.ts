@@ -15,7 +15,7 @@ export const MARKER = /.{0,70}(?:qvz|7391\d{3}|7,391,\d{3}|cXZ6).{0,30}/gi;
 
 /**
  * Each text with one marker: in the place of a word, or as a further word after it. None stands in a name or beside
- * one, and no number in the place of a number or after one, where it would be a valid value.
+ * one, and no number in the place of a number or beside one, where it would be a valid value.
  */
 export function withMarkers(text, names) {
   const isName = (word = '') => names.includes(word) || PATH_OR_ADDRESS.test(word);
@@ -25,7 +25,9 @@ export function withMarkers(text, names) {
     const end = start + word.length;
     const next = words[index + 1];
     const isBeforeName = next !== undefined && isName(next[0]) && !text.slice(end, next.index).includes('\n');
-    const shapes = Object.keys(SHAPES).filter((shape) => shape !== 'number' || !/^\d/.test(word));
+    const shapes = Object.keys(SHAPES).filter(
+      (shape) => shape !== 'number' || ![word, next?.[0]].some((each) => /^\d/.test(each)),
+    );
     const heads = [text.slice(0, start), ...(isBeforeName ? [] : [`${text.slice(0, end)} `])];
     return heads.flatMap((head) =>
       shapes.map((shape) => {

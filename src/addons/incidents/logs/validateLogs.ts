@@ -13,7 +13,7 @@ export function validateLogs({ notLogs }: ParsedLogs): void {
 
 const EXAMPLE_LINE = '1:X 23 Nov 2026 21:10:07.352 # +sdown master mymaster 10.0.0.2 6379';
 
-function notALogError({ at, text }: UnrecognisedLine): Diagnostic {
+function notALogError({ at }: UnrecognisedLine): Diagnostic {
   return {
     severity: 'error',
     at,

@@ -2,7 +2,7 @@
 
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import { shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
@@ -72,7 +72,7 @@ function failureOf({ results, unmetFindings: [finding] }: Trial): string | null 
 function maskedSettingsOf({ configuration }: Trial): RequestedSetting[] {
   return configuration.settings.map((each) => ({
     ...each,
-    value: each.placeholder ?? maskPasswordsIn(each.value),
+    value: each.placeholder ?? shownChangeValue(each),
   }));
 }
 

@@ -3,7 +3,6 @@
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
 import { directiveNames } from '../../../../models/redis/config/directives.ts';
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import type { ChangeRefusal } from '../../../domain/deployment/changes/changeResult.ts';
 import {
@@ -13,11 +12,11 @@ import {
   isChangeableIn,
 } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
+import { isHiddenValue, shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import { readCondition } from '../../../domain/scenario/conditionSettings.ts';
 import { inConfigUnits } from '../../../domain/scenario/configUnits.ts';
 import { withConditions } from '../../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
 import { originIn } from '../../../experiment/runner/applications.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
@@ -90,13 +89,11 @@ const COUNT_NOUNS: Readonly<Record<string, string>> = {
 
 export const isCountSetting = (name: string) => Object.hasOwn(COUNT_NOUNS, name);
 
-const isPassword = (name: string, value: string) => isSecretName(name) && /[^"']/.test(value);
-
 /** Returns a function for the settings of one study. A mask would give all variants of a password the same name. */
 export function passwordNumbering(): (setting: RequestedSetting) => RequestedSetting {
   const numbers = new Map<string, number>();
   return (setting) => {
-    if (!isPassword(setting.name, setting.value)) return setting;
+    if (!isHiddenValue(setting.name, setting.value)) return setting;
     if (!numbers.has(setting.value)) numbers.set(setting.value, numbers.size + 1);
     return { ...setting, placeholder: `secret-${numbers.get(setting.value)}` };
   };
@@ -107,14 +104,14 @@ export function settingOf({
   value,
   placeholder = '******',
 }: Pick<RequestedSetting, 'name' | 'value' | 'placeholder'>): StudySetting {
-  if (isPassword(name, value)) return { name, value, text: placeholder };
+  if (isHiddenValue(name, value)) return { name, value, text: placeholder };
   const configValue = toConfigValue(name, value);
   const noun = lookUp(COUNT_NOUNS, name);
   const isMs = takesMs(name) && /^\d+$/.test(configValue);
   const text = isMs
     ? formatExactMs(Number(configValue))
     : noun === undefined
-      ? maskPasswordsIn(configValue)
+      ? shownChangeValue({ name, value: configValue })
       : pluralize(Number(configValue), noun);
   return { name, value: configValue, text };
 }

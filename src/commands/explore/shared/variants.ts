@@ -1,6 +1,5 @@
 /** Builds the variants of a study: every combination of the varied values, and the named variants. */
 
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { nodesInScope } from '../../../domain/deployment/changeScope.ts';
 import {
   inOrderOfApplication,
@@ -9,10 +8,11 @@ import {
 } from '../../../domain/deployment/changes/changes.ts';
 import { reportUnknownSetting } from '../../../domain/deployment/changes/unknownSetting.ts';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
+import { isHiddenValue, shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts';
-import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
+import { keywordsOfSetting } from '../../../domain/secrets/shownSetting.ts';
 import { assignMachines } from '../../../experiment/faults/machines.ts';
 import { prepare } from '../../../load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
@@ -62,7 +62,8 @@ function applySetting(scenario: Scenario, requested: RequestedSetting, problems:
   if ('scenario' in result) return result.scenario;
   const { message, expected } = result.refusal;
   addError(problems, valueAt, message, {
-    found: `${name} ${setting.value}`,
+    found: setting.value,
+    keywords: keywordsOfSetting(name),
     expected,
     hint: rangeHint(setting.value),
   });
@@ -116,7 +117,7 @@ export function buildVariant(
     isNamed: false,
     settings: settings.map((each) => ({
       ...each,
-      value: isSecretName(each.name) ? each.text : maskPasswordsIn(each.value),
+      value: isHiddenValue(each.name, each.value) ? each.text : shownChangeValue(each),
     })),
     isCurrent: false,
     scenario,

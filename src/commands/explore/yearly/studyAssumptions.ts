@@ -3,6 +3,7 @@
 import { snapshotIntervalMs } from '../../../../models/redis/longRunning.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { unmetChanges } from '../../../domain/deployment/changes/unmetChanges.ts';
+import { shownChange } from '../../../domain/deployment/shownOptions.ts';
 import { assumptionsOf, declaredPlacementOf, podTimingsOf } from '../../../experiment/assumptions.ts';
 import { MANUAL_RECOVERY_MS } from '../../../experiment/runner/faultMeasurement.ts';
 import { rdbOnlyServers } from '../../../experiment/runner/rdbSnapshots.ts';
@@ -142,7 +143,7 @@ export function caveatTexts(variants: readonly Variant[]): string[] {
     ...new Set(
       variants.flatMap(({ scenario, settings }) =>
         unmetChanges(scenario.deployment, settings).map(
-          ({ change, message }) => `With ${change.name}=${change.value}, ${message}.`,
+          ({ change, message }) => `With ${shownChange(change)}, ${message}.`,
         ),
       ),
     ),

@@ -3,7 +3,11 @@
 import { join, relative, resolve } from 'node:path';
 import { uniqBy } from 'es-toolkit';
 import { linesText } from '../../../cli/positionText.ts';
-import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
+import {
+  isShownSetting,
+  type NodeSetting,
+  settingChangesOf,
+} from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
 import { textAt } from '../../../input/kubernetes/fields.ts';
@@ -27,9 +31,6 @@ export const UNNAMED = { edited: 'new or edited lines', removed: 'removed lines'
 export const changedText = ({ text, at }: ChangedLines): string =>
   at.length === 0 ? text : `${text} (${linesText(at)})`;
 
-/** The values of these settings, and the text of other lines, may be secret. */
-const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
-
 /** The file that has the same place in the baseline as `file` has in the target. */
 export function counterpartOf(file: string, target: string, baseline: string): string {
   if (resolve(file) === resolve(target) && pathKind(baseline) !== 'folder') return baseline;
@@ -44,6 +45,15 @@ function versionChangesOf(
   return before === after ? [] : [{ name: kind === 'redis' ? 'server' : 'Sentinel', before, after, at }];
 }
 
+const VERSION_NAMES = ['server', 'Sentinel'];
+
+function changeText(name: string, before: string | null, after: string | null): string {
+  if (VERSION_NAMES.includes(name) || [before, after].every((value) => isShownSetting(name, value)))
+    return `${name}: ${before ?? 'default'} → ${after ?? 'default'}`;
+  if (before === null) return `${name}: added`;
+  return `${name}: ${after === null ? 'removed' : 'changed'}`;
+}
+
 /** Nodes pair by name, and renamed ones in their order. */
 function nodeChanges<Node extends RedisNode | SentinelNode>(
   noun: string,
@@ -55,11 +65,9 @@ function nodeChanges<Node extends RedisNode | SentinelNode>(
     const old = olds.find(({ name }) => name === node.name) ?? gone.shift();
     return (old ? [...versionChangesOf(old, node), ...settingChangesOf(old, node)] : []).map(
       ({ name, before, after, at }) => ({
-        text: HIDDEN.test(name)
-          ? `${name}: ${before === null ? 'added' : after === null ? 'removed' : 'changed'}`
-          : `${name}: ${before ?? 'default'} → ${after ?? 'default'}`,
+        text: changeText(name, before, after),
         at,
-        undo: ['server', 'Sentinel'].includes(name) ? [] : [{ node: node.name, name, value: before }],
+        undo: VERSION_NAMES.includes(name) ? [] : [{ node: node.name, name, value: before }],
       }),
     );
   });

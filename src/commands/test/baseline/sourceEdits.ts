@@ -6,7 +6,7 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { textOrEmpty } from '../../../util/parsing/readFiles.ts';
 import { entriesOf, readGoYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { looksRandom, wordsOf } from '../../../util/text/randomTokens.ts';
+import { shownKey } from '../../../util/text/shownWords.ts';
 import { type ChangedLines, UNNAMED } from './changedLines.ts';
 
 interface EditedLine {
@@ -26,8 +26,7 @@ const MAX_EDITS = 2000;
 function addKeys(node: YamlNode, path: string, names: Map<number, string>): void {
   if (node.kind === 'list') for (const item of node.items) addKeys(item, path, names);
   for (const [key, { keyAt, value }] of entriesOf(node)) {
-    // Without the space after its colon, a value is part of the key.
-    if (!/^[\w./-]+$/.test(key) || wordsOf(key).some(looksRandom)) continue;
+    if (shownKey(key) !== key) continue;
     if (value.kind === 'scalar' && value.value === null) continue;
     const name = path === '' ? key : `${path}.${key}`;
     if (!names.has(keyAt.line)) names.set(keyAt.line, name);

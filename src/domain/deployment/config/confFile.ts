@@ -18,6 +18,8 @@ import {
 import { type FileReadResult, readVerbatim } from '../../../util/parsing/readFiles.ts';
 import { formatNumber } from '../../../util/text/format.ts';
 import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
+import { isFileName } from '../../secrets/shownPrograms.ts';
 import { INCLUDE_ITEM } from '../coverage.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
 
@@ -180,8 +182,10 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
     });
     return;
   }
-  const details = { shown: path, expected: 'a config file', hint };
-  const fatal = `Fatal error, can't open config file '${path}': ${reason}`;
+  // The first argument of a server may be a password whose option is missing.
+  const shown = isFileName(path) ? path : OMITTED;
+  const details = { shown, expected: 'a config file', hint };
+  const fatal = `Fatal error, can't open config file '${shown}': ${reason}`;
   // Redis opens a directory without an error and reads no settings from it.
   if (isFolder) addError(problems, at, `Redis finds no settings at ${path}: ${reason}`, details);
   else addRefusal(problems, at, 'Redis does not start:', fatal, details);

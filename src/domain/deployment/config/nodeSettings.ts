@@ -2,6 +2,8 @@
 
 import { defaultRedisConfig } from '../../../../models/redis/config/config.ts';
 import { memoize } from '../../../util/memoize.ts';
+import { splitRedisArgs } from '../../../util/text/redisCliQuoting.ts';
+import { shownSetting } from '../../secrets/shownSetting.ts';
 import type { DeploymentNode } from '../deployment.ts';
 import { withCompatibleDirectiveNames } from '../versions/versions.ts';
 import { parseLines, splitWords } from './confFile.ts';
@@ -40,6 +42,18 @@ export const settingsOfNode = memoize(
   (node: DeploymentNode): ReadonlyMap<string, string> =>
     new Map(linesOf(node).map((line) => [settingNameOf(line), line.slice(settingNameOf(line).length + 1)])),
 );
+
+/** The lines that a Sentinel writes with only names and numbers, and that SENTINEL SET does not take. */
+const SENTINEL_STATE = /^sentinel (?:monitor|known-\w+|\w+-epoch|myid|deny-scripts-reconfig)\b/;
+
+/** Whether an output may show the value of a setting: it has a type, and is no password or free text. */
+export function isShownSetting(name: string, value: string | null): boolean {
+  if (value === null || SENTINEL_STATE.test(name)) return true;
+  const [directive = '', ...rest] = name.replace(/^sentinel /, '').split(' ');
+  const own = name.startsWith('sentinel ') ? [] : rest;
+  const text = [...own, ...(splitRedisArgs(value) ?? [value])].join(' ');
+  return !/^(?:user|rename-command)$/.test(directive) && shownSetting(directive, text) === text;
+}
 
 /** The key of a setting among the lines of a node. */
 export const placeKeyOf = (name: string): string =>

@@ -2,10 +2,12 @@
  * Warns of values that Docker Compose rejects although their meaning is clear; the project is still read as
  * intended. `scripts/verify/compose.ts` verifies these checks against a real Docker Compose.
  */
+
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { addWarning, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { shownKey, shownValue } from '../../../util/text/shownWords.ts';
 import { isNull, textOf, unsetIn } from './yamlNodes.ts';
 
 /** The reason why a value is rejected. `at` optionally points to a position inside the value. */
@@ -15,7 +17,7 @@ type RejectionCheck = (node: YamlNode) => Rejection | null;
 const isText: RejectionCheck = (node) =>
   node.kind !== 'scalar' || typeof node.value === 'string' || node.value === null
     ? null
-    : { why: `${node.text} must be quoted to be a string`, hint: `write "${node.text}"` };
+    : { why: 'this value must be quoted to be a string', hint: 'put it in quotes' };
 
 const isSingle: RejectionCheck = (node) =>
   node.kind === 'scalar'
@@ -28,11 +30,16 @@ const isList: RejectionCheck = (node) =>
 /**
  * Builds a check for scalar values. Values with unset variables pass, because their real content is unknown.
  */
-function matches(isValid: (text: string) => boolean, what: string, expected: string): RejectionCheck {
+function matches(
+  isValid: (text: string) => boolean,
+  what: string,
+  expected: string,
+  keywords?: readonly string[],
+): RejectionCheck {
   return (node) =>
     node.kind !== 'scalar' || node.value === null || unsetIn(node).length > 0 || isValid(node.text)
       ? null
-      : { why: `${node.text} is not a valid ${what}`, expected };
+      : { why: `this is not a valid ${what}`, found: node.text, keywords, expected };
 }
 
 const isDuration = matches(
@@ -48,7 +55,12 @@ const isSize = matches(
 const isAddress = matches((text) => /^[\d.]+$|:/.test(text), 'address', 'an IP address, such as 127.0.0.1');
 
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
-const isCondition = matches((text) => CONDITIONS.includes(text), 'condition', CONDITIONS.join(', '));
+const isCondition = matches(
+  (text) => CONDITIONS.includes(text),
+  'condition',
+  CONDITIONS.join(', '),
+  CONDITIONS,
+);
 
 /**
  * Checks that a `depends_on` entry has a `condition`. Null entries pass: they come from the short list
@@ -64,7 +76,7 @@ const hasBareNames: RejectionCheck = (node) => {
   return entry === undefined
     ? null
     : {
-        why: `the variable name ${name!.trim()} ends with a space`,
+        why: `the variable name ${shownKey(name!.trim())} ends with a space`,
         hint: 'remove the spaces around =',
         at: entry.keyAt,
       };
@@ -77,7 +89,12 @@ function hasKeys(keys: string): RejectionCheck {
       entriesOf(node).find(([each]) => !known.includes(each) && !each.startsWith('x-')) ?? [];
     if (entry === undefined) return null;
     const hint = typoSuggestion(key!, known);
-    return { why: `the key ${key} is not allowed here`, expected: known.join(', '), hint, at: entry.keyAt };
+    return {
+      why: `the key ${shownValue(key!, known)} is not allowed here`,
+      expected: known.join(', '),
+      hint,
+      at: entry.keyAt,
+    };
   };
 }
 

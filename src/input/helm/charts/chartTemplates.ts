@@ -84,14 +84,6 @@ export function templatesOf({ chart, valuesFiles }: ChartRelease): Template[] {
     .flatMap((each) => partsOf(...each));
 }
 
-/** Without the values and other files, which may be secret. */
-export function templateTextOf(release: ChartRelease): string {
-  const templates = templatesOf({ ...release, valuesFiles: [] });
-  return templates
-    .flatMap(({ file, text }) => (TEMPLATE.test(relative(release.chart, file)) ? text : []))
-    .join('\n');
-}
-
 export function linesMatching(templates: readonly Template[], pattern: RegExp): TemplateLine[] {
   return templates.flatMap(({ file, firstLine, text: whole }) =>
     whole

@@ -1,5 +1,6 @@
 /** `trap` and `kill`. */
 
+import { shownValue } from '../../../../util/text/shownWords.ts';
 import { readOptions } from '../common/optionTable.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
@@ -18,7 +19,7 @@ export const trap: Builtin = (args, { traps, dialect, isSubshell, process }) => 
         signalName(word),
       )
     )
-      refuse(`a trap for ${word}`);
+      refuse(`a trap for ${shownValue(word, ['DEBUG', 'RETURN', 'ERR'])}`);
     // At some exits, ash undoes the parent's redirections before it runs the trap.
     if (dialect === 'ash' && isSubshell && process.streams[1]?.path)
       refuse('a trap in a redirected subshell of ash');

@@ -1,0 +1,53 @@
+/** A marker at any position of an option reaches no screen, error or result. */
+import { expect, test } from 'vitest';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { shareOf } from '../../support/share.ts';
+import { INPUTS } from './inputs.ts';
+import { MARKER, withMarkers } from './markers.ts';
+
+const FAULT = ['--fault', 'pause one for 1s'];
+
+/** The last argument gets the markers. */
+const CALLS = [
+  ['run', ...FAULT, '--change', 'requirepass=first'],
+  ['run', ...FAULT, '--change', 'one.appendonly=yes'],
+  ['run', ...FAULT, '--change', 'syslog-ident=text'],
+  ['run', ...FAULT, '--change', 'user=watcher on >first +@all'],
+  ['run', ...FAULT, '--change', 'down-after-milliseconds=2s'],
+  ['run', ...FAULT, '--change', 'latency=5ms'],
+  ['run', ...FAULT, '--change', 'server=valkey:8'],
+  ['run', ...FAULT, '--client', 'ioredis { sentinelPassword: first, socketTimeout: 2000 }'],
+  ['run', ...FAULT, '--set', 'run.web=serve --token first'],
+  ['run', ...FAULT, '--seed', '3'],
+  ['run', ...FAULT, '--fail-on=never'],
+  ['run', '--fault', 'pause one at 1s for 1s'],
+  ['run', '--fault', 'network latency 5ms for 1s'],
+  ['run', '--fault', 'command one CONFIG SET masterauth first at 1s'],
+  ['run', '--fault', 'command one AUTH watcher first at 1s'],
+  ['run', '--fault', 'command one SET one first at 1s'],
+  ['run', '--fault', '{ at: 1s, command: [one, CONFIG, SET, requirepass, first] }'],
+  ['explore', ...FAULT, '--runs', '1', '--workers', '1', '--vary', 'masterauth=first,second'],
+  ['explore', ...FAULT, '--runs', '1', '--workers', '1', '--vary', 'appendonly=yes,no'],
+];
+
+const { files, names } = INPUTS.find(({ kind }) => kind === 'Compose');
+
+test.each(CALLS.map((call) => [call.join(' '), call]))(
+  '%s',
+  async (_, [command, ...args]) => {
+    const cwd = writeFiles(files);
+    const call = (last, format) => runCli([command, '.', ...args.slice(0, -1), last, format], { cwd });
+    expect((await call(args.at(-1), '--quiet')).status).toBeLessThan(2);
+    const leaks = [];
+    for (const { text } of shareOf(withMarkers(args.at(-1), names), 7)) {
+      const screen = await call(text, '--verbose');
+      const json = screen.status === 2 ? screen : await call(text, '--json');
+      const found = [screen.out, screen.err, json.out, json.err].join('\n').match(MARKER);
+      leaks.push(...[...new Set(found)].map((each) => `${text}  =>  ${each}`));
+    }
+    if (process.env.LEAKS) require('node:fs').appendFileSync(process.env.LEAKS, leaks.map((each) => `${each}\n`).join(''));
+    expect(leaks).toEqual([]);
+  },
+  0,
+);
