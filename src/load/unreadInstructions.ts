@@ -16,6 +16,7 @@ import {
   type YamlEntry,
   type YamlNode,
 } from '../util/parsing/yamlTree.ts';
+import { shownValue } from '../util/text/shownWords.ts';
 
 const SECTION = 'x-sentinelsim';
 const NAME = 'sentinelsim';
@@ -89,7 +90,8 @@ function* unreadIn(file: string, text: string, read: ReadFiles): Generator<reado
     for (const [key, { keyAt, value }, depth] of sectionsIn(root)) {
       const isRead = key === SECTION && depth === 0 && read.withSection.includes(file);
       if (isEmpty(value) && isRead) yield [keyAt, `${key} is empty. Indent its keys below it`];
-      else if (!isRead && !isPartOf(read.section, value)) yield [keyAt, `${key} is not read ${wayOut}`];
+      else if (!isRead && !isPartOf(read.section, value))
+        yield [keyAt, `${shownValue(key, [SECTION])} is not read ${wayOut}`];
       else if (isRead && value.kind !== 'mapping')
         yield [
           keyAt,

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
-import { maskPasswordsIn } from '../domain/clients/maskPasswords.ts';
+import { shownClientText } from '../domain/clients/shownClient.ts';
 import { APPLICATION_RULE } from '../domain/deployment/applicationWiring.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
@@ -47,7 +47,7 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
 function libraryFailure(application: ApplicationUnderTest, failure: Clauses): KnownFailure {
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
-  const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
+  const flag = `--client ${shellQuote(shownClientText(application.text))}`;
   const { service, library } = application;
   const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
   const main = `With ${label}${service === undefined ? '' : ' (assumed)'} and ${options} options (${flag}), ${failure.main}`;

@@ -1,7 +1,7 @@
 /** Options shared by all commands that take a deployment. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
+import { shownClientText } from '../../domain/clients/shownClient.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -95,7 +95,7 @@ export function addClientOption(command: Command): Command {
 
 /** Converts the client libraries back to `--client` arguments, for a report. */
 export function clientArgs({ client = [] }: ClientOption): readonly string[] {
-  return client.flatMap((each) => ['--client', maskPasswordsIn(each)]);
+  return client.flatMap((each) => ['--client', shownClientText(each)]);
 }
 
 /**

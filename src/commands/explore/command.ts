@@ -18,10 +18,10 @@ import {
 } from '../../cli/printing.ts';
 import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
-import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
+import { shownClientText } from '../../domain/clients/shownClient.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { isHiddenValue } from '../../domain/deployment/shownOptions.ts';
+import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
@@ -112,7 +112,7 @@ const needsYear = ({ json, csv, lab, labSite, on, out }: ExploreRequest): boolea
 function shownDimension(text: string): string {
   const [name = '', values = ''] = text.split(/=(.*)/s);
   const isFreeText = values.split(',').some((value) => isHiddenValue(name, value));
-  return isFreeText ? `${name}=${OMITTED}` : maskPasswordsIn(text);
+  return isFreeText ? `${name}=${OMITTED}` : shownClientText(text);
 }
 
 function reproduceCommand(request: ExploreRequest): string {

@@ -3,19 +3,24 @@
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { MASK, OMITTED } from '../../util/text/shownWords.ts';
-import { maskPasswordsIn } from '../clients/maskPasswords.ts';
+import { isHiddenOption, shownClientText } from '../clients/shownClient.ts';
 import { isSecretName } from '../secrets/redactCommands.ts';
 import { shownCliArgs, shownCommand, shownLine } from '../secrets/shownCommand.ts';
 import { shownSetting } from '../secrets/shownSetting.ts';
 import { withoutScope } from './changeScope.ts';
+import { WORKLOAD_KEYS } from './workloadKeys.ts';
 
 type NamedValue = Readonly<Record<'name' | 'value', string>>;
 
-/** The keys of `--set` that are ours, and take names, ids or thresholds. Any other is a variable, or holds a command. */
-const OWN_KEYS = ['allow', 'require', 'release', 'namespace', 'workload', 'api-versions', 'kube-version'];
+/** The keys of `--set` whose values are names or typed settings. Any other is a variable, or has a command or options. */
+const TYPED_KEYS: readonly string[] = [
+  ...['allow', 'boxes', 'hosts', 'promise', 'require', 'siteLatency', 'sites', ...WORKLOAD_KEYS],
+  ...['release', 'namespace', 'workload', 'api-versions', 'kube-version', 'upgrade'],
+];
 
 export function shownSetValue(key: string, value: string): string {
-  return OWN_KEYS.includes(key) || (key.startsWith('run.') && value === 'off') ? value : OMITTED;
+  const [section = ''] = key.split('.');
+  return TYPED_KEYS.includes(section) || (section === 'run' && value === 'off') ? value : OMITTED;
 }
 
 /** For a change that has been accepted, so that the value of one of our own settings has its type. */
@@ -24,7 +29,7 @@ export function shownChangeValue({ name, value }: NamedValue): string {
   if (canonicalDirective(setting) === 'user')
     return shownLine(shownCommand(['ACL', 'SETUSER', ...(splitRedisArgs(value) ?? [OMITTED])]).slice(2));
   if (canonicalDirective(setting) !== null || isSecretName(setting)) return shownSetting(setting, value);
-  return maskPasswordsIn(value);
+  return isHiddenOption(setting, value) ? OMITTED : shownClientText(value);
 }
 
 /** Whether it is a password, or other free text. */

@@ -10,6 +10,7 @@ import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { expectedSettings } from '../deployment/changes/settingTable.ts';
 import { DEFAULT_KUBERNETES_TIMING, OLD_ADDRESS_VALUES } from '../deployment/platforms/kubernetes.ts';
+import { WORKLOAD_KEYS } from '../deployment/workloadKeys.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
 import { DEFAULT_CONDITIONS, DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
@@ -26,7 +27,6 @@ import {
   wholeNumberSchema,
   workloadField,
 } from './valueSchemas.ts';
-import { WORKLOAD_KEYS } from './workloadSettings.ts';
 
 const overrideSchema = lazy(() => z.strictObject({ between: groupPairSchema, ...conditionFields }));
 

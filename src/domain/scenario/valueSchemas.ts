@@ -9,7 +9,8 @@ import {
   parseDurationRange,
 } from '../../util/text/durations.ts';
 import { shownValue } from '../../util/text/shownWords.ts';
-import { WORKLOAD_SETTINGS, type WorkloadKey } from './workloadSettings.ts';
+import type { WorkloadKey } from '../deployment/workloadKeys.ts';
+import { WORKLOAD_SETTINGS } from './workloadSettings.ts';
 
 /** An optional key with the description and default that editors and docs/reference/scenarios.md show. */
 export function optionalKey<Schema extends z.ZodType>(

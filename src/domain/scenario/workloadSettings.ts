@@ -5,6 +5,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { SettingName } from '../deployment/changes/settingTable.ts';
 import type { DataWorkload, RunConditions } from '../deployment/deployment.ts';
+import type { WorkloadKey } from '../deployment/workloadKeys.ts';
 import { EXPECTED_SPEED, parseRate, parseSize, parseSpeed, rateText } from './byteRates.ts';
 
 interface WorkloadSetting {
@@ -104,11 +105,9 @@ export const WORKLOAD_SETTINGS = {
     field: 'bandwidthBytesPerSecond',
     noun: 'bandwidth',
   },
-} as const satisfies Record<string, WorkloadSetting>;
+} as const satisfies Record<WorkloadKey, WorkloadSetting>;
 
-export type WorkloadKey = keyof typeof WORKLOAD_SETTINGS;
 export type WorkloadName = (typeof WORKLOAD_SETTINGS)[WorkloadKey]['name'];
-export const WORKLOAD_KEYS = Object.keys(WORKLOAD_SETTINGS) as WorkloadKey[];
 
 export function workloadSettingNamed(name: string): WorkloadSetting | undefined {
   return Object.values(WORKLOAD_SETTINGS).find((setting) => setting.name === name);

@@ -1,27 +1,15 @@
 /** What is stored of the options with which a deployment was loaded. A replay asks for each value that is left out. */
 
 import { OMITTED } from '../../util/text/shownWords.ts';
-import { withoutScope } from '../deployment/changeScope.ts';
 import { type Change, isChangeableIn } from '../deployment/changes/changes.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions, Setting } from '../deployment/loadOptions.ts';
-import { WORKLOAD_KEYS } from '../scenario/workloadSettings.ts';
-import { isFreeText } from './freeText.ts';
-import { secretsOf } from './secretFields.ts';
+import { shownChangeValue, shownSetValue } from '../deployment/shownOptions.ts';
 
-/** The keys of `--set` whose values are names or typed settings. Any other is a variable or a client's option. */
-const TYPED_KEYS: readonly string[] = [
-  ...['allow', 'boxes', 'hosts', 'promise', 'require', 'run', 'siteLatency', 'sites', ...WORKLOAD_KEYS],
-  ...['release', 'namespace', 'workload', 'api-versions', 'kube-version', 'upgrade'],
-];
-
-function storedSetting(setting: Setting): Setting {
-  return TYPED_KEYS.includes(setting.key.split('.')[0]!) ? setting : { key: setting.key, value: OMITTED };
-}
+const storedSetting = ({ key, value }: Setting): Setting => ({ key, value: shownSetValue(key, value) });
 
 function storedChange(change: Change): Change {
-  const isStored = secretsOf(change).length === 0 && !isFreeText(withoutScope(change.name), change.value);
-  return isStored ? change : { name: change.name, value: OMITTED };
+  return shownChangeValue(change) === change.value ? change : { name: change.name, value: OMITTED };
 }
 
 /** The faults, and the changes of the network, the data and the clients, are in the scenario itself. */

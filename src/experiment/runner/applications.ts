@@ -11,7 +11,7 @@ import {
   type NameOrigin,
   planOfUsed,
 } from '../../domain/clients/libraryChoice.ts';
-import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
+import { shownClientText } from '../../domain/clients/shownClient.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseLibrary } from '../../domain/scenario/conditionSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -33,7 +33,7 @@ export interface ApplicationUnderTest {
 export function parseApplication(text: string, origin: NameOrigin): ApplicationUnderTest {
   const { library, optionsText } = parseLibrary(text, origin);
   return {
-    name: `${libraryLabel(library)} ${maskPasswordsIn(optionsText)}`.trim(),
+    name: `${libraryLabel(library)} ${shownClientText(optionsText)}`.trim(),
     text,
     library,
     isOwn: true,

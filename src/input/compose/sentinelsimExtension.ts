@@ -4,7 +4,7 @@
  */
 
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
-import { WORKLOAD_KEYS } from '../../domain/scenario/workloadSettings.ts';
+import { WORKLOAD_KEYS } from '../../domain/deployment/workloadKeys.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';

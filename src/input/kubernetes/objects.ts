@@ -147,7 +147,7 @@ export function parseManifests(
   });
   const inferred = inferNames(roots);
   const objects = roots.map((root) => ({
-    kind: textAt(root, 'kind')!,
+    kind: /^[A-Z][A-Za-z\d]*$/.exec(textAt(root, 'kind')!)?.[0] ?? 'object',
     name: textAt(root, 'metadata', 'name') ?? '',
     namespace: textAt(root, 'metadata', 'namespace') || (namespace ?? inferred.namespace),
     root,

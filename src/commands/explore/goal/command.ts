@@ -7,8 +7,8 @@ import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { MAX_REPAIR_RUNS } from '../../../diagnosis/repair/trials.ts';
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import { shownChange } from '../../../domain/deployment/shownOptions.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
@@ -50,7 +50,7 @@ export async function findGoalSettings(
   const progress = startProgress(output, MAX_REPAIR_RUNS, timeMs ?? null, 'up to ');
   let [steps, note] = [0, ''];
   const onCandidate = (changes: readonly Change[]): void => {
-    const settings = changes.map(({ name, value }) => `${name}=${maskPasswordsIn(value)}`);
+    const settings = changes.map(shownChange);
     const line = `Best so far, now in a whole test: ${settings.join(', ') || 'no change'}`;
     note = `${pluralize(changes.length, 'change')} so far`;
     if (quiet || performance.now() - startedAt < LONG_SEARCH_MS) return;

@@ -5,7 +5,6 @@ import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { repairCostsOf } from '../../../diagnosis/repair/repairCosts.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
 import { PROFILES } from '../../../domain/clients/profiles.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
@@ -13,6 +12,7 @@ import { moveBetween } from '../../../domain/deployment/changes/settingMoves.ts'
 import { describeTradeOff, type SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { lineOfSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
@@ -219,13 +219,13 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     verdict: verdictOf(result, end),
     sentences: sentencesOf(result, changes, end).toSpliced(1, 0, ...replacedUnknownTexts(result)),
     knownFailures: knownFailures.map((each) => (isOfFiles(each) ? failureOfFiles(each) : each)),
-    changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
+    changes: result.changes.map(({ name, value }) => ({ name, value: shownChangeValue({ name, value }) })),
     edits: edits.map(({ text, at }) => ({ text, at })),
     ...(repaired.repairs.length > 0 && { needsRepairs: true }),
     commandLacks: [
       ...repaired.repairs.map(({ text }) => text),
       ...result.changes.flatMap(({ name, value }) =>
-        maskPasswordsIn(value) === value ? [] : `Put the password into ${name}`,
+        shownChangeValue({ name, value }) === value ? [] : `Put the password into ${name}`,
       ),
     ],
     checks: end === 'firm' ? checksOf(result) : [],

@@ -9,6 +9,7 @@ import {
   applyChange,
   CHANGEABLE_NAMES,
   type Change,
+  isChangeable,
   isChangeableIn,
 } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
@@ -59,7 +60,10 @@ export const changeOf = ({ name, value }: Change): Change => ({
 export function parseDimension(text: string, problems: Problems): Dimension | null {
   const equals = text.indexOf('=');
   const values = text.slice(equals + 1).split(',');
-  const nameAt = fileStart(`--vary ${text}`);
+  const name = text.slice(0, Math.max(equals, 0)).trim();
+  const nameAt = fileStart(
+    isChangeable(withoutScope(name)) || Object.hasOwn(SETTINGS, name) ? `--vary ${name}` : '--vary',
+  );
   if (equals < 1 || values.some((value) => value.trim() === '')) {
     addError(problems, nameAt, '--vary needs a setting and its values', {
       found: text,
@@ -67,7 +71,6 @@ export function parseDimension(text: string, problems: Problems): Dimension | nu
     });
     return null;
   }
-  const name = text.slice(0, equals).trim();
   return [...new Set(values.map((value) => value.trim()))].map((value) => {
     const column = text.indexOf(value, equals) + 1;
     return { name, value, nameAt, valueAt: { ...nameAt, column } };

@@ -1,7 +1,7 @@
 /** What a study assumes besides its fault rates: as data for the footer, and as sentences. */
 
 import { snapshotIntervalMs } from '../../../../models/redis/longRunning.ts';
-import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import { shownClientText } from '../../../domain/clients/shownClient.ts';
 import { unmetChanges } from '../../../domain/deployment/changes/unmetChanges.ts';
 import { shownChange } from '../../../domain/deployment/shownOptions.ts';
 import { assumptionsOf, declaredPlacementOf, podTimingsOf } from '../../../experiment/assumptions.ts';
@@ -69,7 +69,7 @@ export function setupOf(
     dataMegabytes: distinctAscending(variants.map(megabytesOf)),
     ...podTimingsOf(scenarios.map(({ deployment }) => deployment)),
     faultPreset: presetNameOf(request, variants),
-    unusedLibrary: (isGeneric && maskPasswordsIn(ownApplicationOf(bases[0]!.scenario)?.text ?? '')) || null,
+    unusedLibrary: (isGeneric && shownClientText(ownApplicationOf(bases[0]!.scenario)?.text ?? '')) || null,
   };
 }
 

@@ -2,8 +2,8 @@
 
 import type { Footer } from '../../../cli/footer.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
-import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
+import { shownLibrary } from '../../../domain/clients/shownClient.ts';
 import { howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { colocatedNodeOf } from '../../../simulation/run/machineLayout.ts';
@@ -196,9 +196,7 @@ export function survivalLabel(survival: Survival, all: readonly Survival[]): str
     const { library } = scenario.clients[0]!;
     return library === undefined
       ? ''
-      : [libraryLabel(library), ...formatLibraryOptions(library, withMaskedPasswords(library).options)].join(
-          ', ',
-        );
+      : [libraryLabel(library), ...formatLibraryOptions(library, shownLibrary(library).options)].join(', ');
   };
   return [masterOf, clientOf]
     .filter((labelOf) => new Set(all.map(labelOf)).size > 1)

@@ -1,7 +1,7 @@
 /** Formats the result of `sentinelsim survive` as one JSON document. */
 
 import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
-import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
+import { shownLibrary } from '../../../domain/clients/shownClient.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import type { SurvivalRow } from '../survivalRows.ts';
@@ -26,7 +26,7 @@ function survivalJson({ topology, scenario, one, two, doubleRuns, lines, change 
   const { library } = scenario.clients[0]!;
   return {
     master: group?.name ?? null,
-    client: library === undefined ? null : withMaskedPasswords(library),
+    client: library === undefined ? null : shownLibrary(library),
     machines: [...topology.deployment.boxes.values()],
     one,
     two,
