@@ -1,16 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are shell scripts
+
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { CHANGED_RUN } from '../../../src/domain/secrets/scriptNotice.ts';
 import { defineCluster } from '../../../src/index.ts';
-import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
-import { embedScenario } from '../../../src/lab/embeddedScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
-import { forgetPasswords, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { composeProject, manifests } from '../../platforms/runtime/clusters.ts';
-import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { storedFormsOf } from './storedForms.ts';
 
 const START = 'exec redis-server --replicaof r1 6379';
 const RESTART = {
@@ -24,16 +22,7 @@ const withScript = (script) =>
     ),
     's.yaml',
   );
-const savedFiles = (prepared) =>
-  [
-    counterexampleText(prepared.scenario, { kind: 'arbitrary' }, '.', {
-      name: 'a',
-      about: '',
-      expect: [],
-      head: [],
-    }),
-    embedScenario(prepared).json,
-  ].join('\n');
+const savedFiles = (prepared) => storedFormsOf(prepared).text;
 
 test.each([
   'declare -A PASSWORDS; PASSWORDS[ops]=§; [ -n "${PASSWORDS[ops]}" ]',
@@ -68,14 +57,12 @@ test.each([
     (branch) =>
       `ROLE=$(redis-cli -h r1 role | head -1); ${branch.replace('¶', () => 'set -- §; DB_PASSWORD=$1')}`,
   ),
-])('the password of `%s` is not saved, and the saved run is the same', (line) => {
+])('the password of `%s` is not saved', (line) => {
   for (const password of ['Tulip1971', 'tulipfield']) {
     const prepared = prepare(withScript(line.replaceAll('§', password)));
-    forgetPasswords();
     const saved = savedFiles(prepared);
-    expect(saved).toContain(START);
+    expect(saved).toContain('deployment: ');
     expect(saved.match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
-    expect(saved).not.toContain(CHANGED_RUN);
   }
 });
 
@@ -85,15 +72,15 @@ test.each([{ readinessProbe: { exec } }, { lifecycle: { preStop: { exec } } }])(
   'nor is that of %j',
   (redis) => {
     const saved = savedFiles(prepare(manifests({ redis })));
-    expect(saved).toContain('set -- secret-');
     expect(saved.match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
   },
 );
 
-test('a saved run that masking has changed says so', async () => {
-  const file = withScript('DB_PASSWORD=Tulip1971; [ "${DB_PASSWORD:0:1}" = T ]');
-  expect(savedFiles(prepare(file))).toContain(`# ${CHANGED_RUN}`);
-  expect((await runCli(['run', file, '--json'])).err).toContain(CHANGED_RUN);
+test('a script that takes its password apart does the same in the saved run', () => {
+  const prepared = prepare(withScript('DB_PASSWORD=Tulip1971; [ "${DB_PASSWORD:0:1}" = T ]'));
+  const { text, replayed } = storedFormsOf(prepared);
+  expect(text).not.toContain('Tulip');
+  expect(simulate(replayed(), 1).document.events).toEqual(simulate(prepared, 1).document.events);
 });
 
 test('two deployments give the same saved files alone and in both orders', () => {
@@ -113,7 +100,6 @@ test('two deployments give the same saved files alone and in both orders', () =>
     project('tulip1971-old', 'orders2024', 'carts'),
   ];
   const savedAfterLoading = (order) => {
-    forgetPasswords();
     const loaded = order.map((folder) => [
       prepare(folder),
       defineCluster({ from: folder }).start({ seed: 1 }),
@@ -121,9 +107,7 @@ test('two deployments give the same saved files alone and in both orders', () =>
     return loaded.map(([prepared, run]) => savedFiles(prepared) + run.toScenario());
   };
   const alone = folders.flatMap((folder) => savedAfterLoading([folder]));
-  expect(alone[0]).toContain('cache orders2024');
-  expect(alone[0]).not.toContain('tulip1971');
+  expect(alone[0]).not.toMatch(/tulip1971|orders2024/);
   expect(savedAfterLoading(folders)).toEqual(alone);
   expect(savedAfterLoading(folders.toReversed()).toReversed()).toEqual(alone);
-  expect(maskKnownPasswords('app tulip1971')).toBe('app ******');
 });

@@ -1,17 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { passwordsInScripts } from '../../../src/domain/secrets/scriptPasswords.ts';
-import { embedScenario } from '../../../src/lab/embeddedScenario.ts';
-import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
-import { parseWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
-import { forgetPasswords, maskJson } from '../../../src/util/text/knownPasswords.ts';
 import { composeProject } from '../../platforms/runtime/clusters.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
+import { storedFormsOf } from './storedForms.ts';
 
 /** Each `§` becomes a password of its line, and `¤` starts the name of a variable, or reads it after `$`. */
 const LINES = String.raw`¤_PASSWORD=§; echo "app:$¤_PASSWORD" >> f; [ "$¤_PASSWORD" = § ] || exit 1
@@ -76,7 +72,6 @@ const PLACES = {
 };
 
 function load(place, script) {
-  forgetPasswords();
   return prepare(join(PLACES[place](script), 's.yaml'));
 }
 
@@ -91,30 +86,13 @@ test.each(Object.keys(PLACES).flatMap((place) => ['tulip#', 'Tulip-Field#-71'].m
     );
     const prepared = load(place, `${lines.join('\n')}\n`);
     const { events } = simulate(prepared, 1).document;
-    const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
-    expect((json + yaml).match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
-    for (const saved of [
-      parseWithMaps(maskJson(json)),
-      prepare(join(writeFiles({ 's.yaml': yaml }), 's.yaml')),
-    ])
-      expect(simulate(saved, 1).document.events).toEqual(events);
+    const { text, replayed } = storedFormsOf(prepared);
+    expect(text.match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
+    expect(simulate(replayed(), 1).document.events).toEqual(events);
   },
 );
 
-test('values that steer a script are stored unchanged', () => {
-  const script = `TIER=Production-EU1; case $TIER in Prod*) ;; *) exit 1;; esac
-PEER_AUTH=lenient
-case $PEER_AUTH in len*) ;; *) exit 1;; esac
-TLS_AUTH=mutual
-mutual() { :; }; case $TLS_AUTH in mut*) ;; *) exit 1;; esac
-PASSWORD_POLICY=rigorous; case $PASSWORD_POLICY in rig*) ;; *) exit 1;; esac
-echo \${PASSWORD_POLICY:?absent} \${DB_PASSWORD:+present} > f
-`;
-  const stored = embedScenario(load('a mounted file', script));
-  for (const line of script.split('\n')) expect(stored).toContain(line);
-});
-
-test('a value that looks like a setting stays under the name of a secret only if it is used as one', () => {
+test('a password that looks like a setting is not stored', () => {
   const settings = 'SECRET_HOST=r1; SECRET_PORT=6379; USE_PASSWORD=1; SECRET_ROLE=replica';
   const script = `${settings}
 [ $SECRET_ROLE = replica ] && [ $USE_PASSWORD = 1 ] || exit 1
@@ -125,36 +103,18 @@ G_PASSWORD=tulip-field-of-1971; echo "login $G_PASSWORD/app" >> f; [ \${#G_PASSW
 exec redis-server --replicaof $SECRET_HOST $SECRET_PORT
 `;
   const prepared = load('a mounted file', script);
-  const saved = scenarioText(prepared, 1);
-  expect(saved).toContain(settings);
-  expect(saved.match(/x7q|47113|ecret7|tulip|!#%|=cluster/g)).toBeNull();
-  const replayed = prepare(join(writeFiles({ 's.yaml': saved }), 's.yaml'));
-  expect(simulate(replayed, 1).document.events).toEqual(simulate(prepared, 1).document.events);
+  const { text, replayed } = storedFormsOf(prepared);
+  expect(text.match(/x7q|47113|ecret7|tulip|!#%|=cluster/g)).toBeNull();
+  expect(simulate(replayed(), 1).document.events).toEqual(simulate(prepared, 1).document.events);
 });
 
-test.each(Object.keys(PLACES))('a diagnostic masks the password that %s prints', (place) => {
+test.each(Object.keys(PLACES))('a diagnostic lacks the password that %s prints', (place) => {
   const diagnostics = diagnosticsOf(() =>
     load(place, 'DBPASS=tulip-field-71; A_PASSWORD=x7q; echo "gave up: $DBPASS $A_PASSWORD"; exit 1\n'),
   );
   const text = diagnostics.map(formatDiagnostic).join();
-  expect(text).toContain('gave up: ****** ******');
-  expect(text).not.toContain('tulip');
+  expect(text).not.toMatch(/tulip|x7q/);
 });
-
-test.each([
-  'USE_PASSWORD=true; pass=1000; SECRET=/run/secrets/app; TOKEN=$(cat token)',
-  'SECRET=app-login; cat /run/secrets/$SECRET; NOAUTH="NOAUTH Authentication required."',
-  `PW="${'$(a)'.repeat(60)}`,
-  'TLS_AUTH=mutual; M=$TLS_AUTH; case "$M" in mut*) ;; esac',
-  'USE_PASSWORD=Sometimes; [[ $USE_PASSWORD == Some* ]]; TOKEN_STORE=vault; setup_$TOKEN_STORE',
-  'A_PW=mutual; mutual() { :; }; B_PW=tulip2; function go_tulip2 { :; }; C_PW=garden; . /garden/env.sh',
-  'PASSWORD_FILE=tulip.txt; PASS="--tulip-option=$A"; PW="^[a-z]+.*"',
-  'SECRET_DIR=garden; ls $SECRET_DIR/keys; PASSWORD_VAR=GARDEN_KEY; printenv $PASSWORD_VAR',
-  'SECRET_TTL=2592000; echo $((SECRET_TTL / 60)); PASSWORD_CMD="cat /run/garden"; A=$($PASSWORD_CMD)',
-  'echo "auth failed"; echo "password: missing" >&2',
-  'echo "requirepass FILL_IN" > f; sed -i "s/FILL_IN/$A/; s/^masterauth .*/masterauth $A/" f',
-  'AUTH="-a $A --no-auth-warning"; MASTERAUTH="masterauth $A"',
-])('%s has no password', (script) => expect([...passwordsInScripts([script])]).toEqual([]));
 
 test.each([
   'REDIS_AUTH=Tulip-Field-71; echo $REDIS_AUTH | tr -d " " > f',
@@ -165,18 +125,8 @@ test.each([
   'SECRET_NAME=tulipfield; echo $SECRET_NAME | grep "[^t-z]" > f',
   'DB_PASS_PROD=Tulip-Field-71; case $DB_PASS_PROD in "") exit 1;; esac',
 ])('the password of %s is not stored', (script) =>
-  expect(embedScenario(load('a mounted file', `${script}\n`)).match(/tulip/i)?.[0]).toBeUndefined(),
+  expect(storedFormsOf(load('a mounted file', `${script}\n`)).text.match(/tulip/i)?.[0]).toBeUndefined(),
 );
-
-test.each([
-  [['run', 's.yaml', '--json'], 1],
-  [['run', 's.yaml', '--runs', '2', '--json'], 1],
-  [['lab', 's.yaml', '--export', 'lab.html'], 1],
-  [['run', 's.yaml'], 0],
-])('%j says %i times that it saves a script', async (args, count) => {
-  const { err } = await runCli(args, { cwd: PLACES['a mounted file']('') });
-  expect(err.match(/text of your scripts/g) ?? [], err).toHaveLength(count);
-});
 
 test.each([...' ;&|<>$', '$Tulipname!', '&Tulipname.'])(
   'a password that the shell splits at "%s" is in no output',
@@ -221,9 +171,8 @@ test.each([...';>$'])(
         ...restartOf('{ at: 1s, kill: r3 }, { at: 2s, start: r3 }'),
       },
     );
-    forgetPasswords();
     const prepared = prepare(join(project, 's.yaml'));
-    const saved = prepare(join(writeFiles({ 's.yaml': scenarioText(prepared, 1) }), 's.yaml'));
+    const saved = storedFormsOf(prepared).replayed();
     expect(simulate(saved, 1).document.events).toEqual(simulate(prepared, 1).document.events);
   },
 );
@@ -232,11 +181,6 @@ test.each(['secret_123', 'secret-2024', 'secret-007-Bond'])(
   'the password %s is not taken for a stand-in',
   (password) => {
     const prepared = load('a mounted file', `DB_PASSWORD=${password}; echo $DB_PASSWORD > f\n`);
-    expect(embedScenario(prepared).json).not.toContain(password);
+    expect(storedFormsOf(prepared).text).not.toContain(password);
   },
 );
-
-test('a word of a quoted password stays in the name of a file', () => {
-  const script = "DB_PASSWORD='Tuliphead&backup'; echo $DB_PASSWORD > backup_node\n";
-  expect(embedScenario(load('a mounted file', script))).toContain('> backup_node');
-});

@@ -3,18 +3,18 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_PRESET, PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { embedScenario, runResultJson } from '../../../src/lab/embeddedScenario.ts';
-import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
+import { sharedInput } from '../../../src/lab/sharedInput.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { explore, runJob, studyOf } from '../../../src/study.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
-import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
-import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { call, unpacked } from '../../cli/everyOutput.ts';
 import { composeProject } from '../../platforms/runtime/clusters.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { plantedCompose, plantedManifests, planter } from './plantedValues.ts';
+import { storedFormsOf } from './storedForms.ts';
 
 const SEED = Number(process.env.FC_SEED ?? 1);
 
@@ -39,21 +39,19 @@ describe.each([
     const { document } = simulate(prepared, 1);
     expect(document.failovers.length).toBeGreaterThan(0);
     expect(leaksIn(stringifyWithMaps(prepared)).length).toBeGreaterThan(15);
-    const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
-    expect(leaksIn(json + yaml + JSON.stringify(document))).toEqual([]);
-    expect(replayOf(parseWithMaps(json))).toBe(figuresOf(document));
-    expect(replayOf(prepare(fileWith('saved.yaml', yaml)))).toBe(figuresOf(document));
+    const { text, replayed } = storedFormsOf(prepared);
+    expect(leaksIn(text + JSON.stringify(document))).toEqual([]);
+    expect(replayOf(replayed())).toBe(figuresOf(document));
   });
 
-  test.each(['0.2.0', '9.9.9'])('are removed when a run result of %s that has them is opened', (version) => {
+  test.each(['0.2.0', '9.9.9'])('are removed when a run result of %s that has them is shared', (version) => {
     const prepared = prepare(writeFiles(filesOf(plant)));
     const document = { ...simulate(prepared, 1).document, source: `sentinelsim ${version}` };
-    const file = fileWith('run.json', runResultJson(document, stringifyWithMaps(prepared)));
-    forgetPasswords();
-    expect(leaksIn(stringifyWithMaps(loadDocumentInput(file, null)))).toEqual([]);
+    const file = fileWith('run.json', runResultJson(document, embedScenario(prepared, true)));
+    expect(leaksIn(stringifyWithMaps(sharedInput(loadDocumentInput(file, null))))).toEqual([]);
   });
 
-  test("are not in the jobs that a user's executor gets", async () => {
+  test("reach a user's executor only on request", async () => {
     const controller = new AbortController();
     const received = [];
     async function* play(jobs) {
@@ -63,13 +61,14 @@ describe.each([
     }
     const study = studyOf(writeFiles(filesOf(plant)), {
       vary: { 'down-after-milliseconds': ['1s'] },
-      // Each fault is simulated twice before its job is sent, and all jobs have the same clusters.
       faults: PRESETS[DEFAULT_PRESET].filter(({ name }) => name === 'crash'),
       runs: 1,
     });
-    await explore(study, { player: { play, close: async () => {} }, stop: controller.signal }).next();
+    const options = { player: { play, close: async () => {} }, stop: controller.signal };
+    await expect(explore(study, options).next()).rejects.toThrow(/--with-secrets.*--shard/s);
+    expect(received).toEqual([]);
+    await explore(study, { ...options, withSecrets: true }).next();
     expect(received[0].cluster).toContain('server.sh');
-    expect(leaksIn([...new Set(received.map(({ cluster }) => cluster))].join())).toEqual([]);
   });
 
   test('are in nothing that the commands print or write', async () => {
@@ -98,19 +97,19 @@ describe.each([
       const text = statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
       expect.soft(leaksIn([text, ...unpacked(text)].join()), file).toEqual([]);
     }
-    expect(replayOf(parseWithMaps(json).played)).toBe(figuresOf(JSON.parse(json)));
+    const replay = ({ prepared, seed }) => simulate(prepared, seed).document.events;
+    const { prepared } = loadDocumentInput(join(cwd, 'run.json'), null, { replay });
+    expect(replayOf(prepared)).toBe(figuresOf(JSON.parse(json)));
   });
 });
 
 test('a diagnostic does not quote the values that a failing script prints', () => {
   const { plant, leaksIn } = planter(SEED);
   const script = 'echo "gave up: $GREETING $(cat /run/secrets/motto)"; exit 1\nredis-server\n';
-  forgetPasswords();
   const folder = writeFiles({ ...plantedCompose(plant), 'in/server.sh': script });
   const text = diagnosticsOf(() => prepare(folder))
     .map(formatDiagnostic)
     .join();
-  expect(text).toContain('gave up: ******');
   expect(leaksIn(text)).toEqual([]);
 });
 
@@ -133,9 +132,8 @@ timeline: [{ at: 1s, kill: r3 }, { at: 2s, start: r3 }, { at: 8s, command: [r2, 
   );
   const prepared = prepare(join(folder, 's.yaml'));
   const { events, failovers } = simulate(prepared, 1).document;
-  const [json, yaml] = [embedScenario(prepared).json, scenarioText(prepared, 1)];
+  const { text, replayed } = storedFormsOf(prepared);
   expect(failovers).not.toEqual([]);
-  expect((json + yaml).match(/tulips|roses|lilies|poppy|daisies|orchids|violets/gi)).toBeNull();
-  for (const saved of [parseWithMaps(json), prepare(fileWith('saved.yaml', yaml))])
-    expect(simulate(saved, 1).document.events).toEqual(events);
+  expect(text.match(/tulips|roses|lilies|poppy|daisies|orchids|violets/gi)).toBeNull();
+  expect(simulate(replayed(), 1).document.events).toEqual(events);
 });

@@ -9,12 +9,13 @@ import { createLabInput } from '../../../src/lab/createLabInput.ts';
 import { embedScenario, runResultJson } from '../../../src/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/lab/filesBundle.ts';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
+import { sharedInput } from '../../../src/lab/sharedInput.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const SECRET = /hunter/;
+const SECRET = /hunter|7f2/;
 
 /** Returns a scenario with a password in every place that can hold one. */
 function scenarioWithSecrets(): PreparedRun {
@@ -51,10 +52,10 @@ timeline:
   return prepare(file);
 }
 
-test('no password appears in a lab input, an exported scenario or a loaded run result', () => {
+test('no password appears in a shared lab input, an exported scenario or a loaded run result', () => {
   const run = scenarioWithSecrets();
   expect(stringifyWithMaps(run)).toMatch(SECRET);
-  const input = createLabInput(run, 1);
+  const input = sharedInput(createLabInput(run, 1));
   expect(stringifyWithMaps(input)).not.toMatch(SECRET);
   expect(scenarioText(input.prepared, 1)).not.toMatch(SECRET);
   const text = runResultJson(simulate(run, 1).document, embedScenario(run));
@@ -62,7 +63,7 @@ test('no password appears in a lab input, an exported scenario or a loaded run r
   const file = join(temporaryFolder(), 'run.json');
   for (const document of [text, old]) {
     writeFileSync(file, document);
-    expect(stringifyWithMaps(loadDocumentInput(file, null))).not.toMatch(SECRET);
+    expect(stringifyWithMaps(sharedInput(loadDocumentInput(file, null)))).not.toMatch(SECRET);
   }
 });
 
