@@ -23,8 +23,9 @@ interface ScenarioExport {
   readonly hasEditedNodes?: boolean;
 }
 
-const LOST_EDITS =
-  'Your edits of the nodes are missing, because this file refers to the deployment for its scripts.';
+const REFERS_TO_FILES =
+  'Your scripts are not stored. The paths under deployment must lead from this file to them.';
+const LOST_EDITS = 'The nodes are those of the files, without your edits in the lab.';
 
 /** Formats the run as a scenario file: nodes with their configuration lines, faults and clients. */
 export function scenarioText(
@@ -42,8 +43,9 @@ export function scenarioText(
       head: [sentinelsimCommand('run', [file, '--seed', String(seed)])],
     });
   const origin: CounterexampleOrigin = { kind: 'arbitrary' };
-  const losesEdits = hasEditedNodes && savedSourcesOf(saved, origin).length > 0;
-  const head = [savedRunCommand(file, seed, saved, origin), ...(losesEdits ? [LOST_EDITS] : [])];
+  const head = [savedRunCommand(file, seed, saved, origin)];
+  if (savedSourcesOf(saved, origin).length > 0)
+    head.push(REFERS_TO_FILES, ...(hasEditedNodes ? [LOST_EDITS] : []));
   return counterexampleText(saved, origin, '.', { ...metadata, head });
 }
 

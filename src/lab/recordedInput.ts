@@ -1,7 +1,6 @@
 /** Makes a lab input of a run that can only be displayed. */
 
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
-import { withStandIns } from '../domain/secrets/withoutSecrets.ts';
 import { diagnose } from '../explain/incidents/diagnose.ts';
 import { isImported } from '../explain/incidents/logs/logView.ts';
 import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
@@ -28,9 +27,7 @@ export function recordedInputOf({ played: _, ...recording }: ExplainableRun, rea
     ask: `${reason} ${RECORDED_RUN_INTRO}${clientsNote}${sourceNote}`.trimStart(),
     prediction: null,
     prepared: null,
-    told: withStandIns(
-      isImported(recording) ? { ...recording, explanation: diagnose(recording) } : recording,
-    ),
+    told: isImported(recording) ? { ...recording, explanation: diagnose(recording) } : recording,
     seed: recording.seed ?? 0,
     view: null,
     at: null,

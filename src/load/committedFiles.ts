@@ -1,7 +1,7 @@
 /** Loads a deployment as a git commit has it: the baseline of a saved rollout. */
 
 import { dirname, join, relative, resolve } from 'node:path';
-import type { Deployment, DeploymentSource } from '../domain/deployment/deployment.ts';
+import type { Deployment, DeploymentReference } from '../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { type Checkout, checkOutCommit } from '../util/files/gitRevision.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
@@ -9,7 +9,7 @@ import { addError, type Problems, toInputError } from '../util/parsing/problems.
 import { pathKind } from '../util/parsing/readFiles.ts';
 import { isWithin, realPathOf } from '../util/paths.ts';
 
-function movedSource(source: DeploymentSource, from: string, to: string): DeploymentSource {
+function movedSource(source: DeploymentReference, from: string, to: string): DeploymentReference {
   const move = (path: string): string => (isWithin(path, from) ? join(to, relative(from, path)) : path);
   const { path, reading } = source;
   return { path: move(path), reading: { ...reading, file: (reading.file ?? []).map(move) } };
@@ -17,9 +17,9 @@ function movedSource(source: DeploymentSource, from: string, to: string): Deploy
 
 /** The source of a deployment that was loaded from the checkout, with the paths of the working tree. */
 export function committedSourceOf(
-  source: DeploymentSource,
+  source: DeploymentReference,
   { root, top, commit }: Checkout,
-): DeploymentSource {
+): DeploymentReference {
   return { ...movedSource(source, root, top), commit };
 }
 
@@ -28,7 +28,7 @@ function existingFolderOf(path: string): string {
 }
 
 export function loadFromCommit(
-  source: Required<DeploymentSource>,
+  source: Required<DeploymentReference>,
   at: Position,
   load: (path: string, options: LoadOptions) => Deployment,
 ): Deployment {

@@ -17,12 +17,14 @@ function writeRunFile(text: string): string {
 
 test('a run result embeds its scenario without passwords, and reruns to identical bytes', () => {
   const prepared = prepare('examples/redis-ha');
-  const text = runResultJson(simulate(prepared, 3).document, embedScenario(prepared));
+  // The notes of loading are not stored.
+  const resultOf = (run) =>
+    runResultJson({ ...simulate(run, 3).document, unmodelled: [] }, embedScenario(run));
+  const text = resultOf(prepared);
   expect(text).not.toContain(prepared.scenario.deployment.redis[0].config.requirepass);
   const input = loadDocumentInput(writeRunFile(text), null);
   expect(input.seed).toBe(3);
-  const embedded = input.prepared!;
-  expect(runResultJson(simulate(embedded, 3).document, embedScenario(embedded))).toBe(text);
+  expect(resultOf(input.prepared)).toBe(text);
 });
 
 test('a run result from another version is shown as recorded, not simulated again', () => {

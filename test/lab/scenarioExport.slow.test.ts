@@ -1,12 +1,12 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
+import { type PreparedRun, prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
 import { createLabInput } from '../../src/lab/createLabInput.ts';
 import { scenarioText } from '../../src/lab/filesBundle.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
-import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const FOLDER = 'test/deployments';
 /** Excludes deployments that are expected to fail or that need a subfolder as the target. */
@@ -16,11 +16,9 @@ const deployments = readdirSync(FOLDER)
   .map((name) => join(FOLDER, name))
   .filter(isLoadable);
 
-/** Exports the run as a scenario file and loads that file again. */
+/** Exports the run as a scenario file of the working folder, and loads that again. */
 function exportAndReload(run: PreparedRun): PreparedRun {
-  const file = join(temporaryFolder(), 'saved.yaml');
-  writeFileSync(file, scenarioText(run, 1));
-  return prepare(file);
+  return prepareScenario(parseScenario(scenarioText(run, 1), 'saved.yaml'));
 }
 
 /**
@@ -44,6 +42,6 @@ test('an exported scenario lists the nodes with their directives and their conta
   expect(text).toContain('- replicaof redis-master 6379\n');
   expect(text).toContain('- sentinel down-after-milliseconds mymaster 5000\n');
   expect(text).toMatch(/containers:\n(.*\n)+?.*image: redis:7[,\n ]/);
-  expect(text).toContain('# Passwords are replaced by placeholders such as secret-1.');
+  expect(text).toContain('- requirepass secret-1\n');
   expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThan(140);
 });

@@ -7,8 +7,10 @@ import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { withoutSecrets } from '../../src/domain/secrets/withoutSecrets.ts';
 import { counterexampleText, slug } from '../../src/input/scenarioWriter/counterexampleFile.ts';
 import type { CounterexampleOrigin } from '../../src/input/scenarioWriter/savedSource.ts';
+import { originOfRun } from '../../src/input/scenarioWriter/savedSource.ts';
 import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 import { shortClusterOf } from '../support/shortRuns.ts';
 
 const METADATA = {
@@ -38,7 +40,9 @@ it('a generated cluster (1 to 3 masters, 0 to 6 replicas, 1 to 9 Sentinels) roun
     fc.property(shortClusterOf(), ({ prepared: { scenario } }) => {
       const read = parseScenario(textOf(scenario, { kind: 'arbitrary' }), 'found.yaml');
       const timeline = [...scenario.timeline].sort((a, b) => a.atUs - b.atUs);
-      expect(comparableParts(read)).toEqual(comparableParts(withoutSecrets({ ...scenario, timeline })));
+      expect(comparableParts(read)).toEqual(
+        comparableParts(withoutSecrets({ scenario: { ...scenario, timeline } }).scenario),
+      );
     }),
     { numRuns: 150 },
   );
@@ -88,27 +92,14 @@ describe('a counterexample for a deployment', () => {
   });
 });
 
-it('a counterexample for a scenario keeps its text and replaces the timeline and expectations', () => {
-  const source = [
-    '# yaml-language-server: $schema=../../scenario.schema.json',
-    '# mine',
-    'name: mine',
-    'deployment: ../redis-ha # ours',
-    'duration: 50s',
-    'timeline:',
-    '  - { at: 0s, kill: redis-master }',
-    'expect:',
-    '  - { failover: { within: 3s } }',
-    '',
-  ].join('\n');
-  const path = 'examples/scenarios/mine.yaml';
-  const { scenario } = prepare('examples/redis-ha');
-  const counterexample = { ...scenario, durationUs: 50_000_000, timeline: [] };
-  const text = textOf(counterexample, { kind: 'scenario', path, source }, join('examples', 'out'));
-  expect(text).toContain(
-    '# mine\nname: found\ndeployment: ../redis-ha # ours\nduration: 50s\ntimeline: []\n',
-  );
-  expect(text).not.toContain('expect');
+it('a counterexample for a scenario refers to its deployment, and has none of its comments', () => {
+  const folder = writeFiles({
+    'mine.yaml': '# tulip\ndeployment: example:basic # rose\nexpect: [{ failover: { within: 3s } }]\n',
+  });
+  const prepared = prepare(join(folder, 'mine.yaml'));
+  const text = textOf(prepared.scenario, originOfRun(prepared), folder);
+  expect(text).toContain('\ndeployment: example:basic\n');
+  expect(text).not.toMatch(/tulip|rose|expect/);
 });
 
 it('slug turns a property or requirement into a file name', () => {

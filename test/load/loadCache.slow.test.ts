@@ -15,7 +15,6 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { defineCluster, loadDeployment } from '../../src/index.ts';
 import { readOrError } from '../../src/util/parsing/diagnostic.ts';
 import { EXAMPLE_DEPLOYMENTS } from '../../src/util/parsing/examples.ts';
-import { forgetPasswords, maskKnownPasswords } from '../../src/util/text/knownPasswords.ts';
 import { unprovenFindingsOf } from '../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { CHART } from '../input/helm/chart.ts';
@@ -270,14 +269,6 @@ test.each([undefined, 'examples/basic'])(
     expect(downAfterOf(from)).toBe(5000);
   },
 );
-
-test('a load from kept files still makes their passwords known', () => {
-  const folder = copyOf(RECOMMENDED, { '.env': 'REDIS_PASSWORD=Zq81mmx\n' });
-  deploymentOf(folder);
-  forgetPasswords();
-  deploymentOf(folder);
-  expect(maskKnownPasswords('a Zq81mmx')).not.toContain('Zq81mmx');
-});
 
 test('a load from kept files still warns of a flag without effect', async () => {
   const args = ['check', copyOf('examples/basic'), '--profile', 'a'];

@@ -224,7 +224,7 @@ export interface RunConditions extends DataWorkload {
   readonly library?: { readonly like: string; readonly options: Readonly<Record<string, unknown>> };
 }
 
-export interface DeploymentSource {
+export interface DeploymentReference {
   readonly path: string;
   /** With all changes that have been applied. */
   readonly reading: LoadOptions;
@@ -302,7 +302,7 @@ export interface Deployment {
   /** The names of the `--change` options that have altered the config of a node, so that reports cite them. Never stored. */
   readonly changedSettings?: readonly string[];
   /** What loads it again. A copy that a program has changed still has that of its original. */
-  readonly source?: DeploymentSource;
+  readonly source?: DeploymentReference;
   /** Set in a stored deployment, in place of `containerSetup` and `kubernetes`. */
   readonly omittedScripts?: OmittedScripts;
   /** Warnings and notes from loading, such as unmodelled directives and skipped services. */

@@ -13,12 +13,11 @@ import {
   redactCliArgs,
   redactCliInput,
   redactCommand,
-  redactReply,
   redactUserLine,
 } from './redactCommands.ts';
 import { shownCommand } from './shownCommand.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+type PlainRecord = Readonly<Record<string, unknown>>;
 
 interface Redaction {
   readonly secret: Redact;
@@ -70,10 +69,9 @@ function redactNewNamesInLine(line: string, redaction: Redaction): string {
     : redacted.map(quoteRedisString).join(' ');
 }
 
-/** For the commands of a timeline, and for the actions of a run result. */
-function redactAction(action: Fields, redaction: Redaction): Fields {
+function redactAction(action: PlainRecord, redaction: Redaction): PlainRecord {
   const { secret, names } = redaction;
-  const { words, input, args, reply } = action;
+  const { words, input } = action;
   const redactWords = action.do === 'command' ? redactCommand : redactCliArgs;
   const redactArgs = (each: readonly string[]): string[] =>
     redactWords(each, secret, names).map((word) => redactNewName(word, redaction));
@@ -83,9 +81,6 @@ function redactAction(action: Fields, redaction: Redaction): Fields {
     ...action,
     ...(isStringArray(words) && { words: redactArgs(words) }),
     ...(isString(input) && { input: redactInput(input) }),
-    // The first argument is the target node; the rest is the command.
-    ...(isStringArray(args) && { args: [...args.slice(0, 1), ...redactArgs(args.slice(1))] }),
-    ...(isStringArray(reply) && { reply: redactReply(reply, secret) }),
   };
 }
 
@@ -108,7 +103,7 @@ function redactCheck({ check, servers }: BackendConfig, redaction: Redaction): C
 }
 
 /** Whether this is a `--change` option, such as `{ name: 'requirepass', value: … }`, and which key its value has. */
-function keyOfValue({ name }: Fields): string {
+function keyOfValue({ name }: PlainRecord): string {
   if (!isString(name)) return 'value';
   return USER_SETTING.test(name) ? 'user' : name;
 }
@@ -132,7 +127,7 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   }
   if (Array.isArray(value)) return value.map((each) => redactDeep(each, redaction, key, isSecret));
   if (key === 'backends') return { ...value, check: redactCheck(value as BackendConfig, redaction) };
-  const fields = value as Fields;
+  const fields = value as PlainRecord;
   if (fields.do === 'command' || fields.do === 'redis-cli') return redactAction(fields, redaction);
   const entries = Object.entries(fields).map(([name, each]) => {
     const ownKey = name === 'value' ? keyOfValue(fields) : name;

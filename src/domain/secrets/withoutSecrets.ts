@@ -31,7 +31,7 @@ export function clientWithoutFreeText(client: ClientPlan): ClientPlan {
 }
 
 /** It still has its passwords. */
-export function parsedPartOf(deployment: Deployment): Deployment {
+function parsedPartOf(deployment: Deployment): Deployment {
   const { redis, libraries, conditions, source } = deployment;
   return {
     ...(hasUserScripts(deployment) ? withoutScripts(deployment) : deployment),
@@ -41,11 +41,6 @@ export function parsedPartOf(deployment: Deployment): Deployment {
     ...(source && { source: { ...source, reading: storedOptions(source.reading, deployment) } }),
     notes: [],
   };
-}
-
-/** For data without a deployment, such as a recorded run. */
-export function withStandIns<Value>(value: Value): Value {
-  return replaceSecrets(value, standInsOf(secretsOf(value)));
 }
 
 /**

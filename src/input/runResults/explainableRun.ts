@@ -2,6 +2,7 @@
  * Normalizes run results from simulations, recordings and imported logs into the one format that `explain`
  * reads.
  */
+
 import * as z from 'zod';
 import { INEFFECTIVE_REASONS } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
@@ -13,8 +14,7 @@ import type {
   RunClient,
   RunDocument,
 } from '../../domain/runResult/runDocument.ts';
-import { secretsOf } from '../../domain/secrets/secretFields.ts';
-import { rememberPasswords, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { shownAction, shownEvent } from './shownRecords.ts';
 
 /**
  * The Sentinel settings of a run recorded from real Redis. A field is null if the recording does not state
@@ -185,12 +185,6 @@ export const runDocumentSchema = z.object({
 
 type RawRun = z.infer<typeof runDocumentSchema>;
 
-/** Recordings, and the results of earlier releases, have passwords in their commands and `+set` events. */
-function rememberPasswordsOf({ actions, events }: RawRun): void {
-  rememberPasswords(secretsOf(actions));
-  for (const { event, message } of events) if (event === '+set') rememberPasswordsIn(`${event} ${message}`);
-}
-
 function failuresOf({ expectations, knownFailures, verdict }: RawRun): string[] {
   if (verdict === 'INCONCLUSIVE' && knownFailures.length > 0) return knownFailures.map(({ text }) => text);
   const unmet = expectations.filter(({ held }) => !held);
@@ -204,11 +198,13 @@ function failuresOf({ expectations, knownFailures, verdict }: RawRun): string[] 
 
 /** Normalizes the field names of the different recorders and recomputes the failovers from the events. */
 export function explainableRun(raw: RawRun): ExplainableRun {
-  const events = [...raw.events].sort((a, b) => a.t - b.t);
-  rememberPasswordsOf(raw);
+  const events = raw.events.map(shownEvent).sort((a, b) => a.t - b.t);
   const final = raw.final.flatMap(finalOf);
   const sentinels = final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
-  const actions = raw.actions.filter((action) => action.do !== 'end').map(actionOf);
+  const actions = raw.actions
+    .filter((action) => action.do !== 'end')
+    .map(actionOf)
+    .map(shownAction);
   const { topology } = raw;
   const failures = failuresOf(raw);
   return {
@@ -219,7 +215,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     seed: raw.source.startsWith('sentinelsim') ? (raw.seed ?? null) : null,
     source: raw.source,
     durationMs: raw.durationMs ?? Math.max(0, ...events.map(({ t }) => t)),
-    startUp: raw.startUp,
+    startUp: raw.startUp.map(shownEvent),
     events,
     actions,
     failovers: failoversOf(events, sentinels, actions).map((failover, index) => {

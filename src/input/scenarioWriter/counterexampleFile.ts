@@ -3,7 +3,7 @@
 import { relative, resolve, sep } from 'node:path';
 import { Document, parseDocument, YAMLSeq } from 'yaml';
 import { timingSectionOf } from '../../domain/deployment/changes/kubernetesTiming.ts';
-import type { Deployment, DeploymentSource } from '../../domain/deployment/deployment.ts';
+import type { Deployment, DeploymentReference } from '../../domain/deployment/deployment.ts';
 import { loadOptionsToScenarioKeys } from '../../domain/deployment/loadOptions.ts';
 import { givenSentinelCredentials, sentinelsOf } from '../../domain/scenario/clientCredentials.ts';
 import { busyValue } from '../../domain/scenario/clientLibrary.ts';
@@ -25,7 +25,7 @@ import { withPasswordReferences } from './savedPasswords.ts';
 import { type CounterexampleOrigin, savedSourcesOf } from './savedSource.ts';
 import { topologyValue, withoutUnusedAliases } from './writeTopology.ts';
 
-type Sources = readonly DeploymentSource[];
+type Sources = readonly DeploymentReference[];
 
 export interface CounterexampleMetadata {
   readonly name: string;
@@ -124,7 +124,7 @@ function flowItemList(document: Document, items: readonly unknown[]): YAMLSeq {
 }
 
 /** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
-function deploymentValue({ path, reading, commit }: DeploymentSource, folder: string): unknown {
+function deploymentValue({ path, reading, commit }: DeploymentReference, folder: string): unknown {
   const fields = {
     ...(commit && { commit }),
     ...loadOptionsToScenarioKeys(reading, (file) => targetText(folder, file)),

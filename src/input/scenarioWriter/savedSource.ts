@@ -1,6 +1,6 @@
 /** Decides whether a saved scenario refers to the user's files or lists its nodes, and what its replay then needs. */
 
-import type { Deployment, DeploymentSource } from '../../domain/deployment/deployment.ts';
+import type { Deployment, DeploymentReference } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -31,10 +31,10 @@ export function originOfRun({
 const needsFiles = (deployment: Deployment): boolean =>
   hasUserScripts(deployment) || deployment.omittedScripts !== undefined;
 
-const hasStream = ({ path, reading: { file = [] } }: DeploymentSource): boolean =>
+const hasStream = ({ path, reading: { file = [] } }: DeploymentReference): boolean =>
   [path, ...file].some(isStream);
 
-function storedSource(source: DeploymentSource, deployment: Deployment): DeploymentSource {
+function storedSource(source: DeploymentReference, deployment: Deployment): DeploymentReference {
   return { ...source, reading: storedOptions(source.reading, deployment) };
 }
 
@@ -42,7 +42,7 @@ function storedSource(source: DeploymentSource, deployment: Deployment): Deploym
  * The source of each version of the deployment, or none if the file lists the nodes. Scripts are never listed. Other
  * nodes are, if the files cannot supply a password or cannot be read again.
  */
-export function savedSourcesOf(scenario: Scenario, origin: CounterexampleOrigin): DeploymentSource[] {
+export function savedSourcesOf(scenario: Scenario, origin: CounterexampleOrigin): DeploymentReference[] {
   const deployments = deploymentsOf(scenario);
   if (origin.kind === 'deployment' && scenario.next === undefined) {
     const source = storedSource({ path: origin.path, reading: origin.reading ?? {} }, scenario.deployment);

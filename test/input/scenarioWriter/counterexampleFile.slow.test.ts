@@ -1,10 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { originOfRun } from '../../../src/input/scenarioWriter/savedSource.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
@@ -46,10 +47,7 @@ timeline:
 function save(folder, target, options = {}, name = 'saved') {
   const path = join(folder, target);
   const prepared = prepare(path, options);
-  const origin = prepared.isDeployment
-    ? { kind: 'deployment', path, reading: options }
-    : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
-  const text = counterexampleText(prepared.scenario, origin, folder, {
+  const text = counterexampleText(prepared.scenario, originOfRun(prepared), folder, {
     name,
     about: name,
     expect: [],

@@ -3,7 +3,6 @@
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../../../domain/scenario/eventMatchers.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import type { SimulationEvent } from '../../../engine/world.ts';
 import type { ClusterEvent } from '../../../library/clusterEvents.ts';
 import { checkWait, defaultWaitUs, type EventFilter, matchesWait } from '../../../library/waiting.ts';
@@ -12,10 +11,10 @@ import { toRunEvents } from '../../../simulation/run/eventRecorder.ts';
 import { nodeNamingOf } from '../../../simulation/run/lazyRunResult.ts';
 import { durationUs } from '../../../util/parsing/options.ts';
 import { formatMs } from '../../../util/text/format.ts';
-import { maskKnownPasswords, rememberPasswords } from '../../../util/text/knownPasswords.ts';
 import type { TestDuration } from './arguments.ts';
 import { literal } from './faults/literal.ts';
 import { explainCluster } from './faults/runAccount.ts';
+import { shownTimeline } from './faults/shownTimeline.ts';
 import { SimulationError } from './runtime/simulationError.ts';
 import type { ApplicationTestRun } from './runtime/testRun.ts';
 
@@ -69,7 +68,7 @@ export function waitForEvent(
   const deadlineUs = () => (withinUs === null ? defaultDeadlineUs(run, calledUs) : calledUs + withinUs);
   const text = eventMatcherText({ event: names.join(' or '), node, message });
   const failureText = (): string => {
-    const { seed, timeline, nowUs, prepared } = simulation;
+    const { seed, timeline, nowUs } = simulation;
     const document = simulation.document();
     const calledMs = calledUs / 1000;
     const lines = [
@@ -81,10 +80,11 @@ export function waitForEvent(
       ) ?? 'cluster.result().events lists what happened.',
       ...(run.isPartOfSearch
         ? []
-        : [`The run so far: ${literal({ seed, timeline: timeline.entries.map(entryValue) })}`]),
+        : [
+            `The run so far: ${literal({ seed, timeline: shownTimeline(timeline.entries.map(entryValue), simulation) })}`,
+          ]),
     ];
-    rememberPasswords(secretsOf(prepared));
-    return maskKnownPasswords(lines.join('\n'));
+    return lines.join('\n');
   };
   // Created here, so that its stack leads to the caller.
   const error = new SimulationError('');

@@ -3,7 +3,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts';
-import { withStandIns } from '../../../../domain/secrets/withoutSecrets.ts';
 import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
 import type { ApplicationRun } from '../../../../library/startedRuns.ts';
@@ -20,6 +19,7 @@ import { type TestResult, testResultOf } from '../testResult.ts';
 import { testSummaryOf } from '../testSummary.ts';
 import { literal } from './literal.ts';
 import { runAccountLines } from './runAccount.ts';
+import { shownTimeline } from './shownTimeline.ts';
 
 /** The options with which `withCluster` repeats a run. */
 export type Replay = ClusterOptions & { readonly seed: number; readonly timeline: readonly InjectedEntry[] };
@@ -54,19 +54,15 @@ export interface Search {
   readonly otherSeeds?: OtherSeeds;
 }
 
-const ERROR_LINES = 8;
-
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`.trimEnd());
 
-function errorLines(error: unknown): string[] {
-  const isError = typeof error === 'object' && error !== null && 'message' in error;
-  const lines = (isError ? String(error.message) : literal(error)).trim().split('\n');
-  return lines.length > ERROR_LINES ? [...lines.slice(0, ERROR_LINES), '…'] : lines;
+function shownReplay({ simulation }: RunningTest, replay: Replay): Replay {
+  return { ...replay, timeline: shownTimeline(replay.timeline, simulation) };
 }
 
 /** The file has no scenario to simulate again, because the run cannot be repeated without the code under test. */
 function write(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
-  const json = JSON.stringify(withStandIns({ ...result, replay }));
+  const json = JSON.stringify({ ...result, replay });
   const stem = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}`);
   const isEdited = (path: string) => {
     const opened = readText(path, LIMITS.resultFileBytes);
@@ -96,14 +92,15 @@ export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationR
       ...runAccountLines(run, result()),
       '',
     ],
-    save: (folder) => write(result(), replay, folder).lines.join('\n'),
+    save: (folder) => write(result(), shownReplay(run, replay), folder).lines.join('\n'),
   };
 }
 
+/** The message does not repeat that of its cause, which test runners print, and which may hold a secret. */
 export function counterexampleError({ run, error, replay }: FailedRun, search: Search): CounterexampleError {
   const result = testResultOf(run);
-  const saved = write(result, replay, search.folder);
-  const shown = withStandIns(replay);
+  const shown = shownReplay(run, replay);
+  const saved = write(result, shown, search.folder);
   const verdict =
     search.failedRun === 0
       ? [`The test fails without any fault (seed ${replay.seed}).`]
@@ -113,8 +110,7 @@ export function counterexampleError({ run, error, replay }: FailedRun, search: S
         ];
   const lines = [
     ...verdict,
-    `It fails at ${formatMs(result.durationMs)} with:`,
-    ...indent(errorLines(error)),
+    `It fails at ${formatMs(result.durationMs)} with the error below.`,
     ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
     '',
     ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),

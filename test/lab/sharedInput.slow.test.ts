@@ -1,0 +1,72 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { SECRETS_NOTICE } from '../../src/domain/secrets/secretsNotice.ts';
+import { createLabInput } from '../../src/lab/createLabInput.ts';
+import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
+import { applyChanges } from '../../src/lab/scenarioChanges.ts';
+import { sharedInput } from '../../src/lab/sharedInput.ts';
+import { prepare } from '../../src/load/prepare.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
+import { stringifyWithMaps } from '../../src/util/text/jsonWithMaps.ts';
+import { composeProject } from '../platforms/runtime/clusters.ts';
+import { runCli } from '../support/cli.ts';
+
+const SCRIPT = 'echo tulip > /tmp/f\nexec redis-server --replicaof r1 6379 --masterauth rosebud\n';
+const RESTART = 'kill r3 for 2s';
+
+function project(): string {
+  return composeProject(
+    { r3: { image: 'redis:7.0', command: 'sh /in/start.sh' } },
+    { 'in/start.sh': SCRIPT },
+  );
+}
+
+const replay = ({ prepared, seed }) => simulate(prepared, seed).document.events;
+
+test('a page is interactive until a script must run, and then says which file it needs', () => {
+  const input = sharedInput(createLabInput(prepare(project(), { fault: ['pause r1 for 8s'] })));
+  expect(stringifyWithMaps(input)).not.toMatch(/tulip|rosebud/);
+  const entries = [{ atUs: 0, verb: { do: 'kill', target: ['r3'], forUs: 1_000_000 } }];
+  const restarted = applyChanges(input.prepared, [{ kind: 'entries', entries }]);
+  expect(() => simulate(restarted, 1)).toThrow(/r3 needs the scripts of .*compose.yaml.*--with-secrets/);
+});
+
+test('a run in which a script runs is shared as a recording', () => {
+  const input = sharedInput(createLabInput(prepare(project(), { fault: [RESTART] })));
+  expect(input).toMatchObject({
+    prepared: null,
+    ask: expect.stringContaining('the scripts of compose.yaml'),
+  });
+  expect(input.told.actions.map((action) => action.do)).toContain('kill');
+  expect(stringifyWithMaps(input)).not.toMatch(/tulip|rosebud/);
+});
+
+test('the scripts of an example are shared, unless an option gives it a password', () => {
+  const shared = (options) => sharedInput(createLabInput(prepare('example:kubernetes', options)));
+  expect(shared({}).prepared.scenario.deployment.containerSetup).toBeDefined();
+  const changed = shared({ change: [{ name: 'masterauth', value: 'rosebud' }] });
+  expect(stringifyWithMaps(changed)).not.toContain('rosebud');
+});
+
+test('a run result gets its scripts from the files, while they give the same run', async () => {
+  const cwd = project();
+  await runCli(['run', '.', '--fault', RESTART, '--out', 'run.json', '--quiet'], { cwd });
+  const open = () => loadDocumentInput(join(cwd, 'run.json'), null, { replay });
+  expect(readFileSync(join(cwd, 'run.json'), 'utf8')).not.toMatch(/tulip|rosebud/);
+  expect(open().prepared.scenario.deployment.containerSetup).toBeDefined();
+  writeFileSync(join(cwd, 'in/start.sh'), `[ -f /tmp/f ] && sleep 3\n${SCRIPT}`);
+  expect(open()).toMatchObject({ prepared: null, ask: expect.stringContaining('another run') });
+  renameSync(join(cwd, 'compose.yaml'), join(cwd, 'compose.old'));
+  expect(open()).toMatchObject({ prepared: null, ask: expect.stringContaining('compose.yaml') });
+});
+
+test('with --with-secrets, a run result says so first, and needs no file', async () => {
+  const cwd = project();
+  await runCli(['run', '.', '--fault', RESTART, '--out', 'run.json', '--with-secrets', '--quiet'], { cwd });
+  const text = readFileSync(join(cwd, 'run.json'), 'utf8');
+  expect(Object.values(JSON.parse(text))[0]).toBe(SECRETS_NOTICE);
+  expect(text).toContain('"masterauth":"rosebud"');
+  renameSync(join(cwd, 'compose.yaml'), join(cwd, 'compose.old'));
+  expect(loadDocumentInput(join(cwd, 'run.json'), null, { replay }).prepared).not.toBeNull();
+});
