@@ -3,17 +3,26 @@
 import { OMITTED } from '../../util/text/shownWords.ts';
 
 const PROGRAMS: ReadonlySet<string> = new Set(
-  `apk apt apt-get ash awk aws az base64 basename bash bc busybox cat cd chgrp chmod chown confd consul consul-template
-  cp curl cut dash date dd df diff dig dirname dnf docker dockerize drill du dumb-init echo env envsubst exec expr
-  find flock free gawk gcloud getent gomplate gosu grep gunzip gzip haproxy head helm host hostname hostnamectl id
-  ifconfig install ip iptables j2 java jq keydb-cli keydb-server kill kubectl less ln logger ls make mawk md5sum
-  microdnf mkdir mktemp mount mv mysql nano nc ncat netcat netstat node nohup nproc npm nslookup openssl perl pgrep
-  php pidof ping pip pip3 pkill printf ps psql pwgen python python2 python3 readlink redis-benchmark redis-check-aof
-  redis-check-rdb redis-cli redis-sentinel redis-server redis_exporter rm rsync ruby runuser scp sed seq service
-  setpriv sh sha1sum sha256sum sleep socat sort source ss ssh stat stunnel su su-exec sudo supervisorctl supervisord
-  sysctl systemctl tail tar tee telnet test timeout tini touch tr ulimit uname uniq useradd uuidgen valkey-cli
-  valkey-sentinel valkey-server vault vi vim wait-for wait-for-it watch wc wget which whoami xargs xxd yq yum
-  zsh`.split(/\s+/),
+  `. : [ [[ addgroup adduser alias ansible ansible-playbook apk apt apt-get arch arp ash at awk aws az base32 base64
+  basename bash bc blockade break brew busybox cargo cat cd chgrp chmod chown chroot cksum clear cmp code column
+  comm command composer confd consul consul-template continue cp crond crontab curl cut dash date dd declare df diff
+  dig dirname dmesg dnf docker docker-compose dockerize dos2unix dotnet dpkg drill du dumb-init echo egrep env
+  envsubst etcdctl eval exec exit expand export expr false fgrep find findmnt flock fmt fold free gawk gcloud
+  getconf getent getopt git go gomplate gosu gradle grep groupadd groups gunzip gzip haproxy head helm hexdump host
+  hostid hostname hostnamectl htop iconv id ifconfig install install_packages iostat ip ip6tables iptables j2 java
+  join journalctl jq just k6 keydb-cli keydb-server kill killall kubectl ldd less ln local locale logger ls lscpu
+  lsof mail make mawk md5sum microdnf mkdir mkfifo mktemp more mount mountpoint mv mvn mysql nano nc ncat netcat
+  netstat nft nginx nl node nohup npm nproc npx nslookup numfmt od open openssl paste perl pg_isready pgrep php
+  pidof ping pip pip3 pkill podman podman-compose printenv printf promtool ps psql pumba pwd pwgen python python2
+  python3 read readlink readonly realpath reboot redis-benchmark redis-check-aof redis-check-rdb redis-cli
+  redis-sentinel redis-server redis_exporter return rev rm rmdir route rpm rsync ruby runuser scp sed sentinelsim
+  seq service set setpriv sh sha1sum sha256sum sha512sum shift shopt shuf shutdown sleep snap socat sort source
+  split ss ssh sshd sshpass stat stunnel su su-exec sudo supervisorctl supervisord sync sysctl systemctl
+  systemd-analyze tac tail tar task tc tcpdump tee telnet terraform test time timeout tini top touch toxiproxy-cli
+  tr traceroute trap true truncate ufw ulimit umask umount uname uniq unset unzip update-rc.d uptime useradd usermod
+  usleep uuidgen vagrant valkey-benchmark valkey-check-aof valkey-check-rdb valkey-cli valkey-sentinel valkey-server
+  vault vi vim vmstat wait wait-for wait-for-it wait-for-port watch wc wget which whoami winpty xargs xxd yarn yes
+  yq yum zcat zsh`.split(/\s+/),
 );
 
 const STANDARD_FOLDER =

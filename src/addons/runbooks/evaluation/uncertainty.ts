@@ -2,7 +2,7 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
-import { shownProgram } from '../../../platforms/containers/shownProgram.ts';
+import { isKnownProgram } from '../../../domain/secrets/shownPrograms.ts';
 import type { GapReach, SimulationGap } from '../host/gaps.ts';
 import type { Runbook, RunbookStep } from '../parser/runbook.ts';
 import {
@@ -58,8 +58,7 @@ export function shellProblemIn(stderr: string): string | undefined {
   const [, word = '', problem] = SHELL_PROBLEM.exec(stderr) ?? [];
   if (problem === undefined) return undefined;
   if (/^ex/.test(problem)) return 'the step exceeds what the simulated shell can do';
-  const program: string | null = shownProgram(word);
-  return `the simulated shell reports "${program === null ? problem : `${program}: ${problem}`}"`;
+  return `the simulated shell reports "${isKnownProgram(word) ? `${word}: ${problem}` : problem}"`;
 }
 
 interface OpenGap extends Pick<SimulationGap, 'reason' | 'reach'> {

@@ -1,9 +1,10 @@
 /** A call of a program as a report may show it: the words whose meaning we know, and a mark for the others. */
 
+import { posix } from 'node:path';
 import { lookUp } from '../../../../models/lookUp.ts';
 import { shownCliArgs } from '../../../domain/secrets/shownCommand.ts';
+import { isKnownProgram, shownProgram } from '../../../domain/secrets/shownPrograms.ts';
 import { NAME, NUMBER } from '../../../domain/secrets/shownSetting.ts';
-import { shownProgram } from '../../../platforms/containers/shownProgram.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 import { PROGRAM_SYNTAX, SAME_SYNTAX, SWITCH } from './programSyntax.ts';
 
@@ -61,9 +62,10 @@ function shownArguments(program: string, args: Words, showScript: ShowScript): s
 
 /** `words` start with the program. A variable stands for itself, as in `$NAME`. */
 export function shownCall([first = '', ...args]: Words, showScript: ShowScript = () => OMITTED): string[] {
-  const program: string | null = /^\$\w+$/.test(first) ? first : shownProgram(first);
-  if (program === null) return [OMITTED];
-  if (program.endsWith('-cli') && program !== 'toxiproxy-cli') return [program, ...shownCliArgs(args)];
+  const name: string = posix.basename(first);
+  const program: string = isKnownProgram(name) || /^\$\w+$/.test(first) ? name : shownProgram(first);
+  if (program === OMITTED) return [OMITTED];
+  if (/^(?:redis|valkey|keydb)-cli$/.test(program)) return [program, ...shownCliArgs(args)];
   const path: string = lookUp(SAME_SYNTAX, program) ?? program;
   if (PROGRAM_SYNTAX.has(path)) return [program, ...shownArguments(path, args, showScript)];
   return args.length === 0 ? [program] : [program, OMITTED];

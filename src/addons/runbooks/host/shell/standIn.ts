@@ -1,4 +1,4 @@
-import { shownProgram } from '../../../../platforms/containers/shownProgram.ts';
+import { shownProgram } from '../../../../domain/secrets/shownPrograms.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { reachOfProgram } from '../gaps.ts';
 import type { ShellCommand } from './hostCommand.ts';
@@ -11,7 +11,7 @@ export function standIn(host: DockerHost, program: string): ShellCommand {
   return host.withGapUse(({ args }) => {
     host.hasDownloadedSources ||= SOURCE_DOWNLOAD.test([program, ...args].join(' '));
     return host.notSimulated(
-      shownProgram(program) ?? 'a program that the step calls',
+      shownProgram(program, 'a program that it does not know'),
       reachOfProgram(program),
     );
   });
