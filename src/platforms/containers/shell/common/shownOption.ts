@@ -16,5 +16,5 @@ const OPTION_WORDS: ReadonlySet<string> = new Set(
 
 export function shownOption(option: string): string {
   const words: string[] = option.replace(/^--?/, '').split('-');
-  return /^-\w$/.test(option) || words.every((word) => OPTION_WORDS.has(word)) ? option : OMITTED;
+  return /^[-+]?\w$/.test(option) || words.every((word) => OPTION_WORDS.has(word)) ? option : OMITTED;
 }

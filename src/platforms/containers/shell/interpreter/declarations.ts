@@ -1,6 +1,5 @@
 /** The built-in commands that change variables and options. */
 
-import { OMITTED } from '../../../../util/text/shownWords.ts';
 import { readOptions } from '../common/optionTable.ts';
 import { refuse, ShellError } from '../common/shellErrors.ts';
 import { shownOption } from '../common/shownOption.ts';
@@ -24,14 +23,6 @@ import {
   setVariable,
   splitReference,
 } from './variables.ts';
-
-/** A letter, or the name of an option of bash. */
-const shownOption = (name: string): string =>
-  /^[-+]?[a-zA-Z]$|^(?:posix|physical|privileged|verbose|keyword|lastpipe|functrace|\w*(?:glob|match|hist)\w{0,7})$/.test(
-    name,
-  )
-    ? name
-    : OMITTED;
 
 function makeLocal({ state, dialect }: Shell, name: string): void {
   if (state.hidden === null) throw new ShellError('can only be used in a function');
