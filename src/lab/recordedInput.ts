@@ -22,12 +22,13 @@ export function recordedInputOf({ played: _, ...recording }: ExplainableRun, rea
   const { scenario, source, clients } = recording;
   const sourceNote = source === '' ? '' : ` Source: ${source}.`;
   const clientsNote = clients.length > 0 ? '' : ' It has no client data.';
+  const told = isImported(recording) ? { ...recording, explanation: diagnose(recording) } : recording;
   return {
     title: scenario === '' ? 'Recorded run' : scenario,
     ask: `${reason} ${RECORDED_RUN_INTRO}${clientsNote}${sourceNote}`.trimStart(),
     prediction: null,
     prepared: null,
-    told: isImported(recording) ? { ...recording, explanation: diagnose(recording) } : recording,
+    told,
     seed: recording.seed ?? 0,
     view: null,
     at: null,

@@ -18,7 +18,8 @@ export function shownEvent<Event extends Pick<RunEvent, 'event' | 'message'>>(ev
 const ERROR = /^[A-Z]{3,} /;
 
 export function shownAction(action: RunAction): RunAction {
-  const [node, ...words] = action.args;
+  const [node, ...rest] = action.args;
+  const words = rest.map(String);
   if (node === undefined) return action;
   if (action.do === 'redis-cli') return { ...action, args: [node, ...shownCliArgs(words)] };
   if (action.do !== 'command') return action;
