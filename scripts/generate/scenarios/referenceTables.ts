@@ -92,7 +92,7 @@ const KEY_TABLES = [
 
 /** Keys that sentinelsim writes into saved runs. The page names them, and leaves their description to the schema. */
 const SAVED_KEYS: Readonly<Record<string, readonly string[]>> = {
-  '': ['nextTopology', 'replacements', 'property', 'violationAt'],
+  '': ['nextDeployment', 'nextTopology', 'replacements', 'property', 'violationAt'],
   topology: ['containerSetup', 'kubernetes', 'isRandom', 'boxes'],
   'topology.containers': ['addedModules', 'ephemeralLimit', 'lifecycle', 'neverStarts', 'told'],
   'topology.wiring': ['publishedTls', 'gateway', 'dynamicAddresses'],
@@ -104,7 +104,7 @@ const WORKLOAD_MEANING = 'See [Data and load](load.md).';
 
 /** The key, and all keys below it that have no table of their own. */
 function keysBelow(key: string, schema: Schema): string[] {
-  if (key === 'nextTopology') return [key];
+  if (key === 'nextTopology' || key === 'nextDeployment') return [key];
   const nested = mappingsOf(schema).flatMap(({ properties = {} }) => Object.entries(properties));
   return [key, ...nested.flatMap((entry) => keysBelow(...entry))];
 }
