@@ -185,7 +185,7 @@ describe('Markdown', () => {
     expect(steps[1]).toMatchObject({
       verdict: 'wrong',
       leftBy: 1,
-      what: expect.stringContaining('step 1 (Failover) left a down'),
+      what: expect.stringContaining('step 1 (line 3) left a down'),
     });
     expect(steps[2]!.leftBy).toBeUndefined();
   });

@@ -45,10 +45,10 @@ describe('queries', () => {
     ['scale sts cache --replicas=5', 'kubectl scale'],
     ['logs deploy/web', 'the deployment web'],
     ['logs cache-0 -c metrics', 'the container metrics'],
-    ['delete pod -l app=web', 'pods with the labels app=web'],
+    ['delete pod -l app=web', 'pods with these labels'],
     ['delete -f cache.yaml', 'kubectl delete -f'],
     ['drain ip-10-0-0-7', 'the Kubernetes node ip-10-0-0-7'],
-    ["get pod cache-0 -o jsonpath='{.status.hostIP}'", 'the field .status.hostIP'],
+    ["get pod cache-0 -o jsonpath='{.status.hostIP}'", 'this field'],
   ])('kubectl %s is skipped with its reason', async (args, reason) => {
     expect(await run(`kubectl ${args}`)).toBe('');
     expect(host.gaps.at(-1)?.reason).toContain(reason);

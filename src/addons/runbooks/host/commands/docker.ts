@@ -8,7 +8,7 @@ import {
   entryOf,
   FileError,
 } from '../../../../platforms/containers/containerFiles.ts';
-import { shownSubcommand } from '../../shown/shownCall.ts';
+import { shownCall, shownSubcommand } from '../../shown/shownCall.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -57,8 +57,9 @@ const exec: DockerSubcommand = async (call, host) => {
   if (name === undefined || command.length === 0)
     return errorResult('"docker exec" requires at least 2 arguments.');
   if (hasOption(options, 'T')) return errorResult("unknown shorthand flag: 'T' in -T", 125);
-  if (options.all.some(([option]) => !EXEC_OPTION.test(option)))
-    return host.notSimulated('an option of docker exec', 'state');
+  const other = options.all.find(([option]) => !EXEC_OPTION.test(option))?.[0];
+  if (other !== undefined)
+    return host.notSimulated(shownCall(['docker', 'exec', `--${other}`]).join(' '), 'state');
   const tty = hasOption(options, 't', 'tty');
   const isInteractive = hasOption(options, 'i', 'interactive');
   if (tty && isInteractive && !isStdinTty) return errorResult('the input device is not a TTY');
