@@ -1,7 +1,8 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
 
 import { basename, dirname, resolve } from 'node:path';
-import { type LoadOptions, loadOptionsToArgs } from '../domain/deployment/loadOptions.ts';
+import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
+import { loadOptionsToArgs } from '../domain/deployment/shownOptions.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
 import { definesSentinels, monitorsAnyServer } from '../input/compose/completeness.ts';
 import { findDefaultComposeFile } from '../input/compose/parser/findFiles.ts';

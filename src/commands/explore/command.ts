@@ -19,8 +19,8 @@ import {
 import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
 import { shownClientText } from '../../domain/clients/shownClient.ts';
-import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { isHiddenValue } from '../../domain/deployment/shownOptions.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { isHiddenValue, loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
 import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';

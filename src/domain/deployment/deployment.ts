@@ -7,7 +7,7 @@ import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import type { LoadOptions } from './loadOptionTypes.ts';
+import type { LoadOptions } from './loadOptions.ts';
 import type { ContainerSetup } from './platforms/containerSetup.ts';
 import type { Kubernetes } from './platforms/kubernetes.ts';
 import type { ProxyFrontend } from './platforms/proxy.ts';

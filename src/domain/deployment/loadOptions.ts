@@ -3,10 +3,46 @@
  * scenario's `deployment`.
  */
 
-import type { Change, Hosts, LoadOptions, Setting } from './loadOptionTypes.ts';
-import { shownChange, shownFault, shownSetValue } from './shownOptions.ts';
+/** One override, such as name `down-after-milliseconds` and value `2000`. */
+export interface Change {
+  readonly name: string;
+  readonly value: string;
+}
 
-export type { Change, Hosts, LoadOptions, Setting };
+/** One `--set` option: `--set run.cache=off` has the key `run.cache` and the value `off`. */
+export interface Setting {
+  readonly key: string;
+  readonly value: string;
+}
+
+export interface LoadOptions {
+  /** Additional Compose files; each overrides the earlier ones. */
+  readonly file?: readonly string[];
+  /** The Compose profiles to activate. Without them, those that make the deployment whole are chosen. */
+  readonly profile?: readonly string[];
+  /** Values for the `x-sentinelsim` Compose extension. */
+  readonly set?: readonly Setting[];
+  /** The hosts on which the nodes of a folder of configuration files run. */
+  readonly hosts?: Hosts;
+  /** Overrides of the settings in the files. */
+  readonly change?: readonly Change[];
+  /** Faults such as `pause @master for 8s`. They replace the built-in failover test, or join a scenario's timeline. */
+  readonly fault?: readonly string[];
+  /**
+   * Loads the deployment as if startup errors with one obvious fix, such as a missing `resolve-hostnames
+   * yes`, were fixed. For callers that have already reported these errors and go on.
+   */
+  readonly asIfMended?: true;
+  /** Accepts a deployment without Sentinels. */
+  readonly sentinelsOptional?: true;
+  /**
+   * Set for the deployment of a scenario or study file, whose timeline names its nodes. If the path loads, no
+   * other deployment or profile is preferred to it.
+   */
+  readonly isStored?: true;
+  /** Keeps the servers that no Sentinel monitors, except those of a Redis Cluster. */
+  readonly keepsUnmonitored?: true;
+}
 
 const OPTION_KEYS: Record<keyof LoadOptions, true> = {
   file: true,
@@ -24,26 +60,6 @@ const OPTION_KEYS: Record<keyof LoadOptions, true> = {
 /** A command passes its whole request, whose other members, such as the path of an output, must not be stored. */
 export const onlyLoadOptions = (options: LoadOptions): LoadOptions =>
   Object.fromEntries(Object.entries(options).filter(([key]) => Object.hasOwn(OPTION_KEYS, key)));
-
-/** Converts load options to command-line arguments, as an output may show them. */
-export function loadOptionsToArgs({
-  file = [],
-  profile = [],
-  set = [],
-  hosts = new Map(),
-  change = [],
-  fault = [],
-}: LoadOptions): readonly string[] {
-  const hostList = [...hosts].map(([name, host]) => `${name}=${host}`).join(',');
-  return [
-    ...file.flatMap((each) => ['--file', each]),
-    ...profile.flatMap((each) => ['--profile', each]),
-    ...set.flatMap(({ key, value }) => ['--set', `${key}=${shownSetValue(key, value)}`]),
-    ...(hostList === '' ? [] : ['--hosts', hostList]),
-    ...change.flatMap((each) => ['--change', shownChange(each)]),
-    ...fault.flatMap((each) => ['--fault', shownFault(each)]),
-  ];
-}
 
 /** The last value of a key wins, but those of `allow` add up. */
 function settingsByKey(settings: readonly Setting[]): Record<string, string> {

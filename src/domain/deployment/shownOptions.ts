@@ -1,6 +1,8 @@
 /** The values of `--set`, `--change` and `--fault`, as an output may repeat them. */
 
+import { range } from 'es-toolkit';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { parseDuration } from '../../util/text/durations.ts';
 import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { isHiddenOption, shownClientText } from '../clients/shownClient.ts';
@@ -8,9 +10,8 @@ import { isSecretName } from '../secrets/redactCommands.ts';
 import { shownCliArgs, shownCommand, shownLine } from '../secrets/shownCommand.ts';
 import { shownSetting } from '../secrets/shownSetting.ts';
 import { withoutScope } from './changeScope.ts';
+import type { Change, LoadOptions } from './loadOptions.ts';
 import { WORKLOAD_KEYS } from './workloadKeys.ts';
-
-type NamedValue = Readonly<Record<'name' | 'value', string>>;
 
 /** The keys of `--set` whose values are names or typed settings. Any other is a variable, or has a command or options. */
 const TYPED_KEYS: readonly string[] = [
@@ -24,7 +25,7 @@ export function shownSetValue(key: string, value: string): string {
 }
 
 /** For a change that has been accepted, so that the value of one of our own settings has its type. */
-export function shownChangeValue({ name, value }: NamedValue): string {
+export function shownChangeValue({ name, value }: Change): string {
   const setting = withoutScope(name);
   if (canonicalDirective(setting) === 'user')
     return shownLine(shownCommand(['ACL', 'SETUSER', ...(splitRedisArgs(value) ?? [OMITTED])]).slice(2));
@@ -36,7 +37,7 @@ export function shownChangeValue({ name, value }: NamedValue): string {
 export const isHiddenValue = (name: string, value: string): boolean =>
   /[^"']/.test(value) && [MASK, OMITTED].includes(shownChangeValue({ name, value }));
 
-export const shownChange = (change: NamedValue): string => `${change.name}=${shownChangeValue(change)}`;
+export const shownChange = (change: Change): string => `${change.name}=${shownChangeValue(change)}`;
 
 /** A word of a fault, in its short form or in YAML. */
 export const FAULT_WORD = /"(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^\s,[\]{}]+/g;
@@ -48,13 +49,35 @@ export function shownFault(fault: string): string {
   const words = matches.map(([word]) => word.replace(/^(["'])(.*)\1$/s, '$2'));
   const action = words.findIndex((word) => /^(?:command|redis-cli):?$/.test(word));
   if (action < 0) return text;
-  const start = action + 2;
-  const time = words.findIndex((word, index) => index > start && /^(?:at|for):?$/.test(word));
-  const args = words.slice(start, time < 0 ? undefined : time);
+  // As in `at 5s`, which may stand anywhere in the short form.
+  const isTime = (index: number): boolean =>
+    /^(?:at|for):?$/.test(words[index] ?? '') && parseDuration(words[index + 1] ?? '') !== null;
+  const places = range(action + 2, words.length).filter((index) => !isTime(index) && !isTime(index - 1));
+  const args = places.map((index) => words[index]!);
   const shown = words[action]!.startsWith('command') ? shownCommand(args) : shownCliArgs(args);
   let index = -1;
   return text.replace(FAULT_WORD, (word) => {
-    const place = ++index - start;
-    return shown[place] === undefined || shown[place] === args[place] ? word : shown[place];
+    const place = places.indexOf(++index);
+    return place < 0 || shown[place] === args[place] ? word : shown[place]!;
   });
+}
+
+/** Converts load options to command-line arguments, as an output may show them. */
+export function loadOptionsToArgs({
+  file = [],
+  profile = [],
+  set = [],
+  hosts = new Map(),
+  change = [],
+  fault = [],
+}: LoadOptions): readonly string[] {
+  const hostList = [...hosts].map(([name, host]) => `${name}=${host}`).join(',');
+  return [
+    ...file.flatMap((each) => ['--file', each]),
+    ...profile.flatMap((each) => ['--profile', each]),
+    ...set.flatMap(({ key, value }) => ['--set', `${key}=${shownSetValue(key, value)}`]),
+    ...(hostList === '' ? [] : ['--hosts', hostList]),
+    ...change.flatMap((each) => ['--change', shownChange(each)]),
+    ...fault.flatMap((each) => ['--fault', shownFault(each)]),
+  ];
 }

@@ -1,6 +1,6 @@
 /** Saves counterexamples as scenario files, with the commands that replay them. */
 
-import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
 import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
