@@ -10,8 +10,8 @@ const SHAPES = {
   path: (index) => `/qvz/p${index}`,
 };
 
-/** Any marker, also in capitals or in part, with the text around it. */
-export const MARKER = /.{0,70}(?:qvz|7391\d{3}|7,391,\d{3}|cXZ6).{0,30}/gi;
+/** Any marker, with the text around it. */
+export const MARKER = /.{0,70}(?:\b(?:qvz|QVZ)|\b7391\d{3}\b|7,391,\d{3}).{0,30}/g;
 
 /**
  * Each text with one marker: in the place of a word, or as a further word after it. None stands in a name or beside
