@@ -89,3 +89,6 @@ export function loadOptionsToScenarioKeys(
       : {}),
   };
 }
+
+/** Maps a node or folder name to an address or hostname. */
+export type Hosts = ReadonlyMap<string, string>;
