@@ -5,6 +5,7 @@ import { directiveNames } from '../../../models/redis/config/directives.ts';
 import { commandSpecs } from '../../../models/redis/syntax/commandSpecs.ts';
 import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
 import { lazy } from '../../util/memoize.ts';
+import { editDistance } from '../../util/parsing/typoSuggestion.ts';
 import { SENTINEL_SETTINGS } from './shownSetting.ts';
 
 /**
@@ -92,4 +93,13 @@ export function isRedisWord(word: string): boolean {
   const lower: string = word.toLowerCase();
   if (MODULE_COMMAND.test(lower)) return /^\w+\.[a-z_]+$/.test(lower);
   return redisWords().has(lower) || (lower.startsWith('@') && isCategory(lower.slice(1)));
+}
+
+/** Most short words are near one of the many commands, so a short typo counts only in capitals. */
+const MAY_BE_TYPO = /^(?:[A-Z]{3,5}|[A-Za-z-]{6,40})$/;
+
+/** Whether it is one edit away from a word of Redis. */
+export function isRedisTypo(word: string): boolean {
+  const lower: string = word.toLowerCase();
+  return MAY_BE_TYPO.test(word) && [...redisWords()].some((each) => editDistance(lower, each) === 1);
 }

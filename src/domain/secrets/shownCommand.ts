@@ -5,14 +5,21 @@ import { type CommandSpec, fitsArity, keysOf, specOf } from '../../../models/red
 import type { CommandNames } from '../../../models/renaming.ts';
 import { joinShown, MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { cliOptionArity, UNSIMULATED_OPTIONS } from '../redis-cli/cliOptions.ts';
-import { COMMAND_SYNTAX, isRedisWord } from './commandSyntax.ts';
+import { COMMAND_SYNTAX, isRedisTypo, isRedisWord } from './commandSyntax.ts';
 import { redactCommand } from './redactCommands.ts';
 import { NAME, NUMBER, shownSetting } from './shownSetting.ts';
 
-type Words = readonly string[];
+type CommandWords = readonly string[];
 
 const knownWord = (word: string): string => (isRedisWord(word) ? word : OMITTED);
+const knownName = (word: string): string => (isRedisTypo(word) ? word : knownWord(word));
 const ifMatching = (form: RegExp, word: string): string => (form.test(word) ? word : OMITTED);
+
+/** For a command that is unknown or malformed. Its name and subcommand may have a typo. */
+function knownWords(words: CommandWords): string[] {
+  const hasSubcommands: boolean = specOf(words.slice(0, 1))?.hasSubcommands ?? /^sentinel$/i.test(words[0]!);
+  return words.map((word, index) => (index <= Number(hasSubcommands) ? knownName(word) : knownWord(word)));
+}
 
 function shownAclRule(rule: string): string {
   const bare: string = rule.replace(/^\(|\)$/g, '');
@@ -20,27 +27,27 @@ function shownAclRule(rule: string): string {
   return bare.replace(/^[+-]/, '').split('|').every(isRedisWord) ? rule : OMITTED;
 }
 
-function shownSettings(words: Words): string[] {
+function shownSettings(words: CommandWords): string[] {
   return words.map((word, index) => {
-    if (index % 2 === 0) return knownWord(word);
+    if (index % 2 === 0) return knownName(word);
     const name: string = words[index - 1]!;
     return isRedisWord(name) ? shownSetting(name, word) : OMITTED;
   });
 }
 
 /** The placeholders of a syntax from `start` up to its next keyword. */
-function placeholdersAt(syntax: Words, start: number): string[] {
+function placeholdersAt(syntax: CommandWords, start: number): string[] {
   const end: number = syntax.findIndex((part, index) => index >= start && !part.startsWith('<'));
   return syntax.slice(start, end < 0 ? undefined : end);
 }
 
 /** Null if an argument does not fit the syntax. */
-function shownBySyntax(args: Words, syntax: Words): string[] | null {
+function shownBySyntax(args: CommandWords, syntax: CommandWords): string[] | null {
   const shown: string[] = [];
   let expected: string[] = placeholdersAt(syntax, 0);
   for (const [index, word] of args.entries()) {
     const placeholder: string | undefined = expected.shift();
-    const rest: Words = args.slice(index);
+    const rest: CommandWords = args.slice(index);
     if (placeholder === '<settings>') return [...shown, ...shownSettings(rest)];
     if (placeholder === '<rules>') return [...shown, ...rest.map(shownAclRule)];
     if (placeholder === '<names>') return [...shown, ...rest.map((name) => ifMatching(NAME, name))];
@@ -57,7 +64,7 @@ function shownBySyntax(args: Words, syntax: Words): string[] | null {
 }
 
 /** The value of a data command is omitted even if it is a word of Redis. */
-function shownKeys(spec: CommandSpec, words: Words): string[] {
+function shownKeys(spec: CommandSpec, words: CommandWords): string[] {
   const positions: string[] = words.map((word, index) =>
     isPositional(spec, words, index) ? word : `\0${index}`,
   );
@@ -67,24 +74,24 @@ function shownKeys(spec: CommandSpec, words: Words): string[] {
 }
 
 /** Whether a key specification reads the word itself: as the number of keys, or as the keyword before them. */
-function isPositional(spec: CommandSpec, words: Words, index: number): boolean {
+function isPositional(spec: CommandSpec, words: CommandWords, index: number): boolean {
   const word: string = words[index]!.toUpperCase();
   return spec.keySpecs.some(
     (keySpec) => keySpec.endsWith(`:${index}#`) || /:([A-Z]+)/.exec(keySpec)?.[1] === word,
   );
 }
 
-function shownByTable(words: Words): string[] {
+function shownByTable(words: CommandWords): string[] {
   const spec: CommandSpec | undefined = specOf(words);
-  if (spec !== undefined && !fitsArity(spec, words)) return words.map(knownWord);
+  if (spec !== undefined && !fitsArity(spec, words)) return knownWords(words);
   for (const length of [2, 1]) {
-    const name: Words = words.slice(0, length);
+    const name: CommandWords = words.slice(0, length);
     const syntax: string | undefined = lookUp(COMMAND_SYNTAX, name.join(' ').toLowerCase());
     if (syntax === undefined) continue;
     const args: string[] | null = shownBySyntax(words.slice(length), syntax.split(' '));
-    return args === null ? words.map(knownWord) : [...name, ...args];
+    return args === null ? knownWords(words) : [...name, ...args];
   }
-  if (spec === undefined || spec.keySpecs.length === 0) return words.map(knownWord);
+  if (spec === undefined || spec.keySpecs.length === 0) return knownWords(words);
   return shownKeys(spec, words);
 }
 
@@ -92,11 +99,11 @@ function shownByTable(words: Words): string[] {
  * Returns one word for each word of the command: itself, `MASK` for a password, or `OMITTED`. With the `names` of a
  * deployment, a renamed command gets its original name, because the new one is a secret.
  */
-export function shownCommand(typed: Words, names: CommandNames = new Map()): string[] {
+export function shownCommand(typed: CommandWords, names: CommandNames = new Map()): string[] {
   const [name, ...args] = typed;
   if (name === undefined) return [];
-  const words: Words = [names.get(name.toUpperCase()) ?? name, ...args];
-  const masked: Words = redactCommand(words, (password) => password && MASK, new Map());
+  const words: CommandWords = [names.get(name.toUpperCase()) ?? name, ...args];
+  const masked: CommandWords = redactCommand(words, (password) => password && MASK, new Map());
   const isKnown: boolean = isRedisWord(words[0]!);
   return shownByTable(words).map((word, index) => {
     if (masked[index] === words[index]) return word;
@@ -134,7 +141,7 @@ function shownCliValue(option: string, value: string): string {
 }
 
 /** Like {@link shownCommand}, for the arguments of redis-cli: its options, then the command. */
-export function shownCliArgs(args: Words, names: CommandNames = new Map()): string[] {
+export function shownCliArgs(args: CommandWords, names: CommandNames = new Map()): string[] {
   const [option, value] = args;
   if (option === undefined || !option.startsWith('-')) return shownCommand(args, names);
   const arity: 0 | 1 | null = cliOptionArity(option);
@@ -145,6 +152,6 @@ export function shownCliArgs(args: Words, names: CommandNames = new Map()): stri
 }
 
 /** Joins shown words, with quotes where redis-cli needs them. */
-export function shownLine(shown: Words): string {
+export function shownLine(shown: CommandWords): string {
   return joinShown(shown.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))));
 }

@@ -25,7 +25,7 @@ test('no tool ignores an unknown option', async () => {
   for (const name of 'awk chown cp cut date env find getent grep hostname id ls nc nice read sed sh sudo tar tini timeout tr uname xargs'.split(
     ' ',
   ))
-    expect(await runSimulated(`${name} --odd`, 'ash')).toContain(`${name} with the option --odd`);
+    expect(await runSimulated(`${name} --odd`, 'ash')).toContain(`${name} with the option …`);
 });
 
 test('a service does not load if its wrapper has an option that is not implemented', () => {

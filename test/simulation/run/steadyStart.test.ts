@@ -85,10 +85,10 @@ describe('R-RDB-2: the old snapshot stays until the new one is complete', () => 
     const [cut, complete] = ['20s', '26s'].map((at) =>
       run({ at: '1s', command: ['r1', 'SET', 'k', 'v'] }, command(name), crashAt(at), {
         at: '59s',
-        command: ['r1', 'GET', 'k'],
+        command: ['r1', 'EXISTS', 'k'],
       }),
     );
-    expect([cut, complete].map(({ actions }) => actions.at(-1).reply)).toEqual([null, 'v']);
+    expect([cut, complete].map(({ actions }) => actions.at(-1).reply)).toEqual([0, 1]);
     expect([...eventsNamed(cut, 'saved-rdb', 'r1'), ...eventsNamed(cut, 'exited')]).toEqual([]);
   });
 

@@ -8,7 +8,7 @@ import { NAME, NUMBER } from '../../../domain/secrets/shownSetting.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 import { PROGRAM_SYNTAX, SAME_SYNTAX, SWITCH } from './programSyntax.ts';
 
-type Words = readonly string[];
+type CallWords = readonly string[];
 
 /** Shows the script of `sh -c`. */
 type ShowScript = (script: string) => string;
@@ -30,7 +30,7 @@ function valueKindOf(path: string, option: string): string | undefined {
   return SWITCH.test(option) || !PROGRAM_SYNTAX.has(parent) ? undefined : valueKindOf(parent, option);
 }
 
-function shownArguments(program: string, args: Words, showScript: ShowScript): string[] {
+function shownArguments(program: string, args: CallWords, showScript: ShowScript): string[] {
   const shown: string[] = [];
   const rest: string[] = [...args];
   let [path, operandCount]: [string, number] = [program, 0];
@@ -61,7 +61,10 @@ function shownArguments(program: string, args: Words, showScript: ShowScript): s
 }
 
 /** `words` start with the program. A variable stands for itself, as in `$NAME`. */
-export function shownCall([first = '', ...args]: Words, showScript: ShowScript = () => OMITTED): string[] {
+export function shownCall(
+  [first = '', ...args]: CallWords,
+  showScript: ShowScript = () => OMITTED,
+): string[] {
   const name: string = posix.basename(first);
   const program: string = isKnownProgram(name) || /^\$\w+$/.test(first) ? name : shownProgram(first);
   if (program === OMITTED) return [OMITTED];
@@ -72,7 +75,7 @@ export function shownCall([first = '', ...args]: Words, showScript: ShowScript =
 }
 
 /** Such as `docker stats`, for a sentence. An unknown word ends it with a mark. */
-export function shownSubcommand(...words: Words): string {
+export function shownSubcommand(...words: CallWords): string {
   const given: string[] = words.filter((word) => word !== '');
   const unknown: number = given.findIndex(
     (_, index) => !PROGRAM_SYNTAX.has(given.slice(0, index + 1).join(' ')),
