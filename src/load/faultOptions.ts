@@ -89,8 +89,8 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
     if (code === 'unknown-target' && found.startsWith('site') && deployment.sites === undefined)
       return 'add sites, as with --change sites=2';
     const { corrections, examples } = nearbyForms(text, targets);
-    const correction = corrections.find(works);
-    if (correction !== undefined) return `write ${shellCommand([shownFault(correction)])}`;
+    const correction = corrections.find((form) => shownFault(form) === form && works(form));
+    if (correction !== undefined) return `write ${shellCommand([correction])}`;
     const example = examples.find(works);
     if (example === undefined) return hint;
     const form = `a form that works is ${shellCommand([example])}`;

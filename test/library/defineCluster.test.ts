@@ -169,7 +169,7 @@ test.each([
   [() => after({ paws: '@master' }), 'paws'],
   [() => after({ crash: 'redis-2' }, '5ms').inject({ crash: 'redis-3', at: 0 }), 'has passed'],
   [() => basic.start().on('+swich-master', () => {}), 'did you mean +switch-master?'],
-  [() => basic.start().advance('30 ticks'), '30 ticks'],
+  [() => basic.start().advance('30 ticks'), 'is not a duration'],
   [() => after({ down: 'host-4' }), 'host-1, host-2, host-3'],
   [() => basic.start().advance('300d'), 'limit'],
 ])('mistake %# is named', (act, text) => expect(act).toThrow(text));

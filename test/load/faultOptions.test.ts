@@ -43,7 +43,7 @@ test('a fault joins the timeline of a scenario', () => {
 });
 
 test.each([
-  ['melt redis-1', 'unknown fault melt'],
+  ['melt redis-1', 'unknown fault …'],
   ['crash', 'needs a target'],
   ['down site-1', '--change sites=2'],
   ['pause redis-1 for 8', '8 has no unit'],

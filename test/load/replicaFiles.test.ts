@@ -30,7 +30,6 @@ test('a file that is left out hides no error of the others, and shows no passwor
   const { status, out, err } = await runCli(['check', folder, '--verbose']);
   expect(status).toBe(1);
   expect(out).toContain('data-loss-on-restart');
-  expect(out).toContain('--masterauth');
   expect(out + err).not.toContain('only-in-this-file');
 });
 

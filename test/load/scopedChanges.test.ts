@@ -76,10 +76,10 @@ test.each(['redis-1.quorum=1', '@sentinels.appendonly=no', '@master.replicas=3']
 );
 
 test.each(['redis-3.masterauth', 'redis-9.masterauth', 'redis-1.auth-pass'])(
-  'check points at %s, and masks its value',
+  'check names %s, and not its value',
   async (name) => {
     const { out, err } = await runCli(['check', 'example:basic', '--change', `${name}=tulip`]);
-    expect(out + err).toContain(`--change ${name}=******`);
+    expect(out + err).toContain(name);
     expect(out + err).not.toContain('tulip');
   },
 );

@@ -42,24 +42,30 @@ export const shownChange = (change: Change): string => `${change.name}=${shownCh
 /** A word of a fault, in its short form or in YAML. */
 export const FAULT_WORD = /"(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^\s,[\]{}]+/g;
 
+/** The action and the targets of a command, in the short form or in YAML. */
+const BEFORE_COMMAND = /\b(command|redis-cli)(?::\s*\[\s*(?:\[[^\]]*\]|[^,]*)|:?\s+(?:\s*,\s*|\S)*)/;
+
 /** For a fault that has been accepted, in which only a command can have free text. */
 export function shownFault(fault: string): string {
   const text = fault.replace(/\s#[^"']*$/, '');
-  const matches = [...text.matchAll(FAULT_WORD)];
-  const words = matches.map(([word]) => word.replace(/^(["'])(.*)\1$/s, '$2'));
-  const action = words.findIndex((word) => /^(?:command|redis-cli):?$/.test(word));
-  if (action < 0) return text;
+  const head = BEFORE_COMMAND.exec(text);
+  if (head === null) return text;
+  const start = head.index + head[0].length;
+  const words = (text.slice(start).match(FAULT_WORD) ?? []).map((word) =>
+    word.replace(/^(["'])(.*)\1$/s, '$2'),
+  );
   // As in `at 5s`, which may stand anywhere in the short form.
   const isTime = (index: number): boolean =>
     /^(?:at|for):?$/.test(words[index] ?? '') && parseDuration(words[index + 1] ?? '') !== null;
-  const places = range(action + 2, words.length).filter((index) => !isTime(index) && !isTime(index - 1));
+  const places = range(words.length).filter((index) => !isTime(index) && !isTime(index - 1));
   const args = places.map((index) => words[index]!);
-  const shown = words[action]!.startsWith('command') ? shownCommand(args) : shownCliArgs(args);
+  const shown = head[1] === 'command' ? shownCommand(args) : shownCliArgs(args);
   let index = -1;
-  return text.replace(FAULT_WORD, (word) => {
+  const rest = text.slice(start).replace(FAULT_WORD, (word) => {
     const place = places.indexOf(++index);
     return place < 0 || shown[place] === args[place] ? word : shown[place]!;
   });
+  return text.slice(0, start) + rest;
 }
 
 /** Converts load options to command-line arguments, as an output may show them. */

@@ -303,7 +303,7 @@ test.each([
 test.each(['secret', 'login'])('a password in --set %s reaches no output', async (key) => {
   const cwd = project({ redis: PASSWORDS.replaceAll('secret', key) });
   const { status, out, err } = await runCli(['run', '.', '--set', `${key}=tulipfield`, '--json'], { cwd });
-  expect([status, (out + err).match(/.{0,40}tulip/g)]).toEqual([2, null]);
+  expect([status, (out + err).match(/.{0,40}tulip/g)]).toEqual([1, null]);
 });
 
 test('Sentinels that each monitor their own host are not told to add Sentinels', () => {

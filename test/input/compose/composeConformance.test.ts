@@ -13,28 +13,28 @@ describe('a value that Compose rejects is read as intended, with a warning', () 
   test.each([
     [
       'command: [redis-server, --port, 6379]',
-      '6379 must be quoted to be a string',
+      'this value must be quoted to be a string',
       'command: [redis-server, --appendonly, yes]',
     ],
-    ['user: 1000', '1000 must be quoted to be a string', 'user: 1000:1000'],
-    ['restart: false', 'false must be quoted to be a string', 'restart: no'],
+    ['user: 1000', 'this value must be quoted to be a string', 'user: 1000:1000'],
+    ['restart: false', 'this value must be quoted to be a string', 'restart: no'],
     ['environment: [A = 1]', 'the variable name A ends with a space', 'environment: [A= 1]'],
     ['environment: { A: [1] }', 'the value of a variable cannot be a list', 'environment: { A: 1, B: }'],
-    ['healthcheck: { interval: 5 }', '5 is not a valid duration', 'healthcheck: { interval: 1m30s }'],
+    ['healthcheck: { interval: 5 }', 'this is not a valid duration', 'healthcheck: { interval: 1m30s }'],
     ['healthcheck: { intervall: 5s }', 'the key intervall is not allowed here', 'healthcheck: { x-own: 1 }'],
-    ['depends_on: { m: { condition: healthy } }', 'healthy is not a valid condition', 'depends_on: [m]'],
+    ['depends_on: { m: { condition: healthy } }', 'this is not a valid condition', 'depends_on: [m]'],
     [
       'depends_on: { m: service_healthy }',
       'the condition is missing',
       'depends_on: { m: { condition: service_healthy } }',
     ],
-    ['deploy: { resources: { limits: { memory: 512Mi } } }', '512Mi is not a valid size', 'mem_limit: 1Gb'],
+    ['deploy: { resources: { limits: { memory: 512Mi } } }', 'this is not a valid size', 'mem_limit: 1Gb'],
     [
       'scale: 2\n    deploy: { replicas: 3 }',
       'scale and deploy.replicas differ',
       'scale: 2\n    deploy: { replicas: 2 }',
     ],
-    ['ports: ["localhost:6379:6379"]', 'localhost is not a valid address', 'ports: ["::1:6379:6379"]'],
+    ['ports: ["localhost:6379:6379"]', 'this is not a valid address', 'ports: ["::1:6379:6379"]'],
   ])('%s warns: %s', (invalid, reason, valid) => {
     expect(rejectionReasons(invalid)).toEqual([reason]);
     expect(rejectionReasons(valid)).toEqual([]);

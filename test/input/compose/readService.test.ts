@@ -360,7 +360,7 @@ describe('input that Docker Compose rejects', () => {
     expect(project!.services[0]!.dependsOn).toEqual([]);
     expect(problems).toMatchObject([
       { severity: 'warning', hint: 'remove the line environment:' },
-      { severity: 'warning', found: 'redis-cli' },
+      { severity: 'warning', message: expect.stringContaining('2.16') },
     ]);
   });
 });

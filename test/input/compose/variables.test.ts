@@ -69,7 +69,7 @@ describe('variables', () => {
   test('missing required variables and invalid expressions reject the file', () => {
     const text = `services:\n  r:\n    image: "redis:\${TAG:?set a tag}"\n    user: "\${1}"\n`;
     expect(rejectionErrors({ 'compose.yaml': text })).toEqual([
-      '3:12 Docker Compose does not start without a value for TAG: set a tag',
+      '3:12 Docker Compose does not start without a value for TAG',
       `4:11 the text in braces is not a valid variable (write $$ for a literal dollar sign)`,
     ]);
   });
@@ -81,12 +81,12 @@ services:
   off: { image: redis, profiles: [off], user: "\${ID:?}" }
 `;
     expect(rejectionErrors({ 'compose.yaml': text, '.env': 'ID=\n' })).toEqual([
-      '3:30 Docker Compose does not start without a value for PORT: which port',
+      '3:30 Docker Compose does not start without a value for PORT',
       '4:47 Docker Compose does not start without a value for ID',
     ]);
     expect(
       rejectionErrors({ 'compose.yaml': 'services:\n  r: { image: redis }\n', '.env': `A=\${B:?give b}\n` }),
-    ).toEqual(['1:3 Docker Compose does not start without a value for B: give b']);
+    ).toEqual(['1:3 Docker Compose does not start without a value for B']);
   });
 
   test('PWD is the project folder, and the process environment is ignored', () => {

@@ -11,9 +11,11 @@ import { supportsName } from '../versions/versionSupport.ts';
 import type { ConfLine } from './confFile.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 
-type Words = readonly string[];
-
-const allDirectives = lazy((): Words => [...directiveNames(), ...SENTINEL_DIRECTIVES, 'sentinel']);
+const allDirectives = lazy((): readonly string[] => [
+  ...directiveNames(),
+  ...SENTINEL_DIRECTIVES,
+  'sentinel',
+]);
 
 /** The name of a directive, if some version has it or a similar one. */
 export function shownDirective(word: string): string {
@@ -41,7 +43,7 @@ const ARGUMENTS: ReadonlyMap<string, readonly ((word: string) => string)[]> = ne
   ['known-sentinel', [shownName, shownNumber]],
 ]);
 
-function shownArguments(directive: string, args: Words): string[] {
+function shownArguments(directive: string, args: readonly string[]): string[] {
   const name = canonicalDirective(directive) ?? directive.toLowerCase();
   if (isSecretName(name)) return args.map(() => MASK);
   const forms = ARGUMENTS.get(name) ?? [(word: string): string => shownSetting(name, word)];
@@ -51,7 +53,7 @@ function shownArguments(directive: string, args: Words): string[] {
   });
 }
 
-function shownSentinelWords([directive, ...args]: Words, masters: Words): string[] {
+function shownSentinelWords([directive, ...args]: readonly string[], masters: readonly string[]): string[] {
   if (directive === undefined) return [];
   const [master, ...values] = args;
   const name = directive.toLowerCase();
@@ -62,7 +64,7 @@ function shownSentinelWords([directive, ...args]: Words, masters: Words): string
 }
 
 /** A line that has lost its line breaks holds several directives. */
-function shownDirectives(words: Words, masters: Words): string[] {
+function shownDirectives(words: readonly string[], masters: readonly string[]): string[] {
   const [directive, ...args] = words;
   if (directive === undefined) return [];
   const isSentinel = directive.toLowerCase() === 'sentinel';
@@ -79,7 +81,10 @@ function shownDirectives(words: Words, masters: Words): string[] {
 const MAX_WORDS = 40;
 
 /** Has one word for each word of the line before its comment. `masters` are the names that the file has declared. */
-export function shownConfLine(line: Pick<ConfLine, 'words'> | undefined, masters: Words = []): string {
+export function shownConfLine(
+  line: Pick<ConfLine, 'words'> | undefined,
+  masters: readonly string[] = [],
+): string {
   const all = line?.words.slice(0, MAX_WORDS).map(({ text }) => text) ?? [];
   const words = takeWhile(all, (word) => !word.startsWith('#'));
   const shown = shownDirectives(words, masters).map((word) => (word === '' ? '""' : word));
