@@ -3,6 +3,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { shownAction } from '../../src/input/runResults/shownRecords.ts';
 import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
 import { decodeShareLink, encodeShareLink } from '../../src/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -78,7 +79,10 @@ test.each([
 ])('a scenario of %s and its run result give the stored events', async (release, name, status) => {
   const file = join(FIXTURES, release, 'run.json');
   const { actions, events } = stored(file);
-  expect(await json(['run', join(FIXTURES, release, name)], status)).toMatchObject({ actions, events });
+  expect(await json(['run', join(FIXTURES, release, name)], status)).toMatchObject({
+    actions: actions.map(shownAction),
+    events,
+  });
   const { prepared, seed } = loadDocumentInput(file, null);
   expect(simulate(prepared, seed).document.events).toEqual(events);
 });

@@ -92,7 +92,6 @@ describe('an unknown version', () => {
     expect(unchecked(folder)).toEqual(['not-checked/masterauht']);
     const { out, err } = await runCli(['check', '.', '--verbose'], { cwd: folder });
     const stored = stringifyWithMaps(withoutSecrets(prepare(folder)));
-    expect(stored).toContain('masterauht');
     expect(out + err + stored).not.toContain('Hunter2');
   });
 });

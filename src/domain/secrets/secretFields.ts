@@ -4,8 +4,8 @@ import { passwordOfDigest } from '../../../models/acl/access.ts';
 import type { BackendConfig, CheckStep } from '../../../models/haproxy/config.ts';
 import { type CommandNames, commandNames, commandOf, type Renaming } from '../../../models/renaming.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
-import { isRedisWord } from './commandSyntax.ts';
 import { COMMAND_REFERENCE } from './passwordReferences.ts';
+import { redisWords } from './publicWords.ts';
 import {
   isSecretName,
   type Redact,
@@ -88,7 +88,8 @@ function redactAction(action: PlainRecord, redaction: Redaction): PlainRecord {
 function redactCheck({ check, servers }: BackendConfig, redaction: Redaction): CheckStep[] {
   const { secret, names } = redaction;
   const hosts = servers.flatMap(({ host }) => host.split(/[^a-z]+/i));
-  const isKnown = (word: string): boolean => word.length < 2 || isRedisWord(word) || hosts.includes(word);
+  const isKnown = (word: string): boolean =>
+    word.length <= 2 || redisWords().has(word.toLowerCase()) || hosts.includes(word);
   return check.map((step) => {
     if (step.do === 'expect')
       return step.text.split(/[^a-z]+/i).every(isKnown) ? step : { ...step, text: secret(step.text) };

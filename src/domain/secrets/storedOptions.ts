@@ -13,12 +13,10 @@ function storedChange(change: Change): Change {
 }
 
 /** The faults, and the changes of the network, the data and the clients, are in the scenario itself. */
-export function storedOptions(
-  { set, change, fault, ...others }: LoadOptions,
-  deployment: Deployment,
-): LoadOptions {
+export function storedOptions(options: LoadOptions, deployment: Deployment): LoadOptions {
+  const { set, change, fault } = options;
   return {
-    ...others,
+    ...options,
     ...(set && { set: set.map(storedSetting) }),
     ...(change && {
       change: change.filter(({ name }) => isChangeableIn(deployment, name)).map(storedChange),

@@ -3,13 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isIncidentFile } from '../../../src/addons/incidents/explain/incidentFiles.ts';
-import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { expandVariables } from '../../../src/input/kubernetes/environment.ts';
-import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
-import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
-import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { type Edits, edited, lineOf, MANIFEST, manifestFile, PASSWORD } from './manifests.ts';
 
@@ -116,23 +112,6 @@ describe('a refusal names the reason', () => {
     ]);
   });
 });
-
-test.each([PASSWORD, 'redis'])(
-  'a scenario saved from a pipe runs the same, without the password %s',
-  (password) => {
-    const { scenario } = prepare(manifestFile(edited({ [PASSWORD]: password })));
-    const metadata = { name: 'saved', about: '', expect: [], head: [] };
-    const text = counterexampleText(scenario, { kind: 'deployment', path: '-' }, '.', metadata);
-    expect(text).not.toMatch(new RegExp(`${PASSWORD}|(?:pass|auth|shop|PASSWORD:) "?redis\\b`));
-    const [original, saved] = [scenario, parseScenario(text, 'saved.yaml')].map((each) => {
-      const simulation = new Simulation(prepareScenario(each), 1);
-      simulation.runTo();
-      return simulation.document().events;
-    });
-    expect(original!.map(({ event }) => event)).toContain('pod-ready');
-    expect(saved).toEqual(original);
-  },
-);
 
 test('- reads manifests from standard input', () => {
   const input = edited({

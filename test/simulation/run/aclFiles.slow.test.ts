@@ -1,12 +1,14 @@
 /** What ACL SAVE and ACL LOAD do with the ACL files of deployments. */
-import { join } from 'node:path';
+
 import { describe, expect, test } from 'vitest';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
 import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
-import { namedProject, writeFiles } from '../../support/inputFiles.ts';
+import { namedProject } from '../../support/inputFiles.ts';
 
 const USERS = 'user default on nopass ~* &* +@all\n';
 const SENTINEL = 'sentinel resolve-hostnames yes\nsentinel monitor m db 6379 1\n';
@@ -50,7 +52,7 @@ describe('a user survives a restart only in a saved ACL file (R-ACL-3)', () => {
     ]);
     const metadata = { name: 'saved', about: '', expect: [], head: [] };
     const text = counterexampleText(scenario, { kind: 'arbitrary' }, '.', metadata);
-    const saved = prepare(join(writeFiles({ 'saved.yaml': text }), 'saved.yaml'));
+    const saved = prepareScenario(parseScenario(text, 'saved.yaml'));
     for (const prepared of [{ ...base, scenario }, saved]) {
       const { actions } = simulate(prepared, 1).document;
       expect(actions[1]!.reply === 'OK').toBe(isAccepted);

@@ -28,9 +28,10 @@ test.each(RULES_WITH_MODIFIED_DEPLOYMENT)(
   '%s: the saved scenario reproduces the cost of the finding',
   (id) => {
     const folder = writeFiles(withChanges(RULE_TABLE.rules[id]!.yes));
-    const { findings } = checkDeployment(loadLintContext(folder, {}));
+    const context = loadLintContext(folder, {});
+    const { findings } = checkDeployment(context);
     const { played } = findings.find(({ rule }) => rule.id === id)!;
-    saveFindingScenarios(findings, folder);
+    saveFindingScenarios(findings, context, folder);
     const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
     const [client] = document.clients;
     if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
@@ -48,10 +49,11 @@ test('a run shared by two findings is saved once, without passwords', () => {
       'r*/redis.conf: + masterauth hunter2',
     ]),
   );
-  const { findings } = checkDeployment(loadLintContext(folder, {}));
+  const context = loadLintContext(folder, {});
+  const { findings } = checkDeployment(context);
   const simulatedIds = findings.filter(({ played }) => played !== undefined).map(({ rule }) => rule.id);
   expect(simulatedIds).toEqual(['slower-than-promised', 'slow-detection']);
   const file = join(folder, 'slower-than-promised.yaml');
-  expect(saveFindingScenarios(findings, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
+  expect(saveFindingScenarios(findings, context, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
   expect(readFileSync(file, 'utf8')).not.toContain('hunter2');
 });

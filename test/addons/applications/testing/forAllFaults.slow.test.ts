@@ -145,7 +145,7 @@ test('a body that returns false fails, even without faults', () =>
 
 test('a run that cannot be saved is still reported', () =>
   expect(forAllFaults({ out: 'package.json' }, () => false)).rejects.toThrow(
-    /returned false[\s\S]*was not saved/,
+    /fails without any fault[\s\S]*was not saved/,
   ));
 
 test.each([
