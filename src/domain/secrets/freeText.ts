@@ -15,7 +15,7 @@ type Options = Readonly<Record<string, unknown>>;
 const LATER_KEYWORDS = ['yes', 'no', 'relaxed', 'strict'];
 
 /** Whether it is the value of a directive that takes any text, and no name of a file or host. */
-function isFreeText(name: string, value: string): boolean {
+export function isFreeText(name: string, value: string): boolean {
   const directive = UNMODELLED.find((each) => each.name === canonicalDirective(name));
   if (directive === undefined) return canonicalDirective(name) === 'rename-command';
   return directive.value.type === 'string' && shownSetting(name, value) !== value;

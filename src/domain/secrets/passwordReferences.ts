@@ -1,11 +1,9 @@
 /** Names by which a scenario's clients and commands refer to the passwords of its deployment. */
 import type { Deployment, RedisNode } from '../deployment/deployment.ts';
 
-export const COMMAND_REFERENCE = 'name-of-';
-
 function commandReferences({ name, config }: RedisNode): [string, string][] {
   return config.renamedCommands.map(([command, newName]) => [
-    `${COMMAND_REFERENCE}${command.toUpperCase()}-on-${name}`,
+    `name-of-${command.toUpperCase()}-on-${name}`,
     newName.toLowerCase(),
   ]);
 }

@@ -137,12 +137,3 @@ function redactLine(line: string, redact: Redact, names: CommandNames): string {
 export function redactUserLine(value: string, redact: Redact): string {
   return redactLine(`ACL SETUSER ${value}`, redact, new Map()).replace(/^\S+ \S+ /, '');
 }
-
-export const redactCliInput = (input: string, redact: Redact, names: CommandNames) =>
-  input
-    .split('\n')
-    .map((line) => redactLine(line, redact, names))
-    .join('\n');
-
-/** Redacts a reply made of name-value pairs, such as that of CONFIG GET. */
-export const redactReply = (reply: Args, redact: Redact) => redactPairs(0, reply, redact);

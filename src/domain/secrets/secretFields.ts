@@ -4,14 +4,15 @@ import { passwordOfDigest } from '../../../models/acl/access.ts';
 import type { BackendConfig, CheckStep } from '../../../models/haproxy/config.ts';
 import { type CommandNames, commandNames, commandOf, type Renaming } from '../../../models/renaming.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
-import { COMMAND_REFERENCE } from './passwordReferences.ts';
+import { parseCli } from '../redis-cli/cliOptions.ts';
+import { isRedisWord } from './commandSyntax.ts';
+import { isFreeText } from './freeText.ts';
 import { redisWords } from './publicWords.ts';
 import {
   isSecretName,
   type Redact,
   redactAclRule,
   redactCliArgs,
-  redactCliInput,
   redactCommand,
   redactUserLine,
 } from './redactCommands.ts';
@@ -57,30 +58,62 @@ function redactionOf(configs: unknown, secret: Redact): Redaction {
 }
 
 function redactNewName(word: string, { secret, newNames }: Redaction): string {
-  if (word.startsWith(COMMAND_REFERENCE)) return secret(word);
   return newNames.has(word.toLowerCase()) ? secret(word.toLowerCase()) : word;
 }
 
-function redactNewNamesInLine(line: string, redaction: Redaction): string {
-  const words = splitRedisArgs(line) ?? [];
-  const redacted = words.map((word) => redactNewName(word, redaction));
+/** Whether the word of a command is free text, which no reply of the model depends on. */
+function isUnparsed(words: readonly string[], index: number, names: CommandNames): boolean {
+  const command = names.get(words[0]!.toUpperCase()) ?? words[0]!;
+  if (!isRedisWord(command)) return !isRedisWord(words[index]!);
+  if (/^module$/i.test(command)) return index > 2;
+  return (
+    /^config$/i.test(command) && index > 2 && index % 2 === 1 && isFreeText(words[index - 1]!, words[index]!)
+  );
+}
+
+/** `redacted` are the same words, with their passwords replaced. The command begins at `start`. */
+function redactFreeWords(
+  words: readonly string[],
+  redacted: readonly string[],
+  start: number,
+  redaction: Redaction,
+): string[] {
+  return redacted.map((word, index) => {
+    if (index < start || word !== words[index]) return word;
+    if (redaction.newNames.has(word.toLowerCase())) return redactNewName(word, redaction);
+    return isUnparsed(words.slice(start), index - start, redaction.names) ? redaction.secret(word) : word;
+  });
+}
+
+function redactWords(action: unknown, words: readonly string[], redaction: Redaction): string[] {
+  const { secret, names } = redaction;
+  if (action === 'command') return redactFreeWords(words, redactCommand(words, secret, names), 0, redaction);
+  const parsed = parseCli(words, undefined);
+  const start = words.length - ('words' in parsed ? parsed.words.length : 0);
+  return redactFreeWords(words, redactCliArgs(words, secret, names), start, redaction);
+}
+
+/** A line of redis-cli's input is a command, after an optional count. */
+function redactLine(line: string, redaction: Redaction): string {
+  const words = splitRedisArgs(line);
+  if (words === null) {
+    const redacted = redaction.secret(line);
+    // Its quotes stay unbalanced.
+    return redacted === line ? line : `"${redacted}`;
+  }
+  const start = /^\d+$/.test(words[0] ?? '') ? 1 : 0;
+  const redacted = [...words.slice(0, start), ...redactWords('command', words.slice(start), redaction)];
   return words.every((word, index) => word === redacted[index])
     ? line
     : redacted.map(quoteRedisString).join(' ');
 }
 
 function redactAction(action: PlainRecord, redaction: Redaction): PlainRecord {
-  const { secret, names } = redaction;
   const { words, input } = action;
-  const redactWords = action.do === 'command' ? redactCommand : redactCliArgs;
-  const redactArgs = (each: readonly string[]): string[] =>
-    redactWords(each, secret, names).map((word) => redactNewName(word, redaction));
-  const redactInput = (text: string): string =>
-    redactCliInput(text, secret, names).replace(/.+/g, (line) => redactNewNamesInLine(line, redaction));
   return {
     ...action,
-    ...(isStringArray(words) && { words: redactArgs(words) }),
-    ...(isString(input) && { input: redactInput(input) }),
+    ...(isStringArray(words) && { words: redactWords(action.do, words, redaction) }),
+    ...(isString(input) && { input: input.replace(/.+/g, (line) => redactLine(line, redaction)) }),
   };
 }
 

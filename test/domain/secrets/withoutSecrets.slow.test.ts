@@ -25,7 +25,7 @@ function scenarioWithSecrets(): PreparedRun {
     `name: secrets
 topology:
   redis:
-    r1: [requirepass hunter2, masterauth hunter2, user audit on >hunter4 ~* +@all]
+    r1: [requirepass hunter2, masterauth hunter2, user audit on >hunter4 ~* +@all, syslog-ident hunter11]
     r2: [requirepass hunter2, masterauth hunter2, replicaof r1 6379, rename-command CONFIG cfg-7f2, rename-command ACL acl-7f2, rename-command AUTH auth-7f2, rename-command KEYS keys-7f2]
   sentinels:
     s1: ["sentinel resolve-hostnames yes", "sentinel monitor m r1 6379 1", "sentinel auth-pass m hunter2"]
@@ -46,6 +46,9 @@ timeline:
   - { at: 6s, redis-cli: [r1, -a, hunter3, SET, a, b] }
   - { at: 6s, redis-cli: [r1, -u, "redis://audit:hunter4@r1:6379", GET, a] }
   - { at: 7s, redis-cli: { at: r1, input: "AUTH hunter3\\nGET a\\n" } }
+  - { at: 7s, redis-cli: { at: r1, input: "AUTH 'hunter7\\nvault.open a b hunter8\\n" } }
+  - { at: 7s, command: [r1, MODULE, LOAD, /m.so, hunter9] }
+  - { at: 7s, command: [r1, CONFIG, SET, proc-title-template, hunter10] }
   - { at: 8s, kill: r1 }
 `,
   );
