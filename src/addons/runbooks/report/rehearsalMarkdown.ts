@@ -78,7 +78,7 @@ function resultLines({ file, steps, checklist }: RehearsalReport): string[] {
 
 export function rehearsalMarkdown(report: RehearsalReport, { withSecrets }: WithSecretsOption = {}): string {
   const failures = [
-    ...failedSteps(report).map((step) => `Step ${step.n}: ${stepResultText(step)}`),
+    ...failedSteps(report).map((step) => `Step ${step.n}, ${stepResultText(step)}`),
     ...report.claims.map((claim) => `False claim, line ${claim.line}: ${claim.text} (${claim.what})`),
   ];
   const summary = [

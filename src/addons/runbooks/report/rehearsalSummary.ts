@@ -156,7 +156,7 @@ export function distinctFindings({ findings }: StepReport): StepReport['findings
 /** Describes everything that went wrong in a step, or else what it did, or why it was skipped. */
 export function stepResultText(step: StepReport): string {
   if (step.verdict === 'skip') return `skipped: ${step.what}`;
-  const findings = distinctFindings(step).map(({ what }) => what);
+  const findings = distinctFindings(step).map(({ line, what }) => `line ${line}: ${what}`);
   return (findings.length > 0 ? findings : [step.what]).join('; ');
 }
 
