@@ -175,7 +175,7 @@ describe('an Ansible project', () => {
       'templates/sentinel.conf.j2': `${SENTINEL}sentinel auth-pass m {{ key }}\nrequirepass {{ peer }}\n`,
     });
     const options =
-      '--set url=postgres://a:PW@db/a --set unused=PW --set list=["PW"] --file deploy/extra.yml';
+      '--set key=PW --set url=postgres://a:PW@db/a --set unused=PW --set list=["PW"] --file deploy/extra.yml';
     return expectNoLeakWithoutError(withBaseline(files), `deploy ${options}`, 'old/deploy');
   });
 
@@ -209,7 +209,7 @@ describe('an Ansible project', () => {
     expectNoLeakInError(projectWith({ [name]: start + text }), 'deploy'),
   );
 
-  test.each(['--set key=PW', '--set PW', '--set =PW', '--set port=PW'])('with %s', (option) =>
+  test.each(['--set PW', '--set =PW', '--set port=PW'])('with %s', (option) =>
     expectNoLeakInError(
       projectWith({
         'templates/redis.conf.j2': `${REDIS}requirepass {{ key }}\nport {{ port | default(6379) }}\n`,

@@ -7,7 +7,7 @@ export interface YamlMistake {
   /** It never quotes the file, where a value may be a password. */
   readonly hint: string;
   /** The text that may hold an invisible cause. */
-  readonly source: string;
+  readonly found: string;
 }
 
 const QUOTE_VALUE = "put the value in single quotes, as in key: '...'";
@@ -113,8 +113,8 @@ export function describeYamlError(error: YAMLError, text: string): YamlMistake {
   const next = lineEnd < 0 ? line : lineAt(text, lineEnd + 1);
   for (const near of [line, next, lineAt(text, line.start - 1)]) {
     const hint = TELLTALE_LINES.find(([pattern]) => pattern.test(near.text))?.[1];
-    if (hint !== undefined) return { offset: near.start + indentOf(near), message, hint, source: near.text };
+    if (hint !== undefined) return { offset: near.start + indentOf(near), message, hint, found: near.text };
   }
   const advice = advise(error, text, line, next);
-  return { ...advice, message, source: lineAt(text, advice.offset).text.replace(/(?:^| )#.*/, '') };
+  return { ...advice, message, found: lineAt(text, advice.offset).text.replace(/(?:^| )#.*/, '') };
 }

@@ -15,13 +15,11 @@ const check = (...args: string[]) => runCli(['check', ...args]);
 const folderWith = (changes: readonly string[]) => writeFiles(withChanges(changes));
 
 describe('text output', () => {
-  test('shows the finding, its source line and the fix, within 100 columns', async () => {
+  test('shows the finding and the fix, within 100 columns', async () => {
     const { out, status } = await check(folderWith(UNRESOLVED), '--verbose');
     expect(status).toBe(1);
     expect(out).toContain('1 error');
-    expect(out).toContain(
-      's1/sentinel.conf:1:1  error  hostname-not-resolved\n  > sentinel monitor m r1 6379 2',
-    );
+    expect(out).toContain('s1/sentinel.conf:1:1  error  hostname-not-resolved\n');
     expect(out).toMatch(/Fix: Use fixed IP.*resolve-hostnames.*\(automatic\s+with\s+--fix\)/s);
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
   });

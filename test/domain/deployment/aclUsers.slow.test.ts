@@ -33,10 +33,11 @@ describe('user lines', () => {
   });
 
   test.each([
-    ['user x on >pw +bogus', 15, "Error loading ACL rule '+bogus' for the user named 'x': Unknown command"],
-    ['user x on >pw +client|bogus', 15, "Error loading ACL rule '+client|bogus' for the user named 'x'"],
+    ['user x on >pw +bogus', 15, "Error loading ACL rule '…' for the user named 'x': Unknown command"],
+    ['user x on >pw +client|bogus', 15, "Error loading ACL rule '…' for the user named 'x'"],
+    ['user x on >pw -gte', 15, "Error loading ACL rule '-gte'"],
     ['user x on >pw -get|x', 15, "Error loading ACL rule '-get|x'"],
-    ['user x on >pw +@bogus', 15, "Error loading ACL rule '+@bogus'"],
+    ['user x on >pw +@bogus', 15, "Error loading ACL rule '…'"],
     ['user x on >pw bogus', 15, "Error in user declaration 'on': Syntax error"],
     ['user x on #12', 11, "Error in user declaration 'x': The password hash must be exactly 64"],
     ['user x on <pw', 11, "Error in user declaration 'x': The password you are trying to remove"],
@@ -74,7 +75,7 @@ describe('an ACL file', () => {
     expect(messages).toEqual([
       "host/users.acl:1:1 Redis refuses the line: '/users.acl:1 should start with user keyword followed by the username.'",
       "host/users.acl:3:6 Redis refuses the line: 'WARNING: Duplicate user 'a' found on line 3'",
-      "host/users.acl:4:11 Redis refuses the line: '/users.acl:4: Error in applying operation '+bogus': Unknown command or category name in ACL'",
+      "host/users.acl:4:11 Redis refuses the line: '/users.acl:4: Error in applying operation '…': Unknown command or category name in ACL'",
     ]);
   });
 

@@ -44,7 +44,7 @@ test.each([
   [5_000, '5000 has no unit. Write 5000ms or 5s'],
   ['20', '20 has no unit. Write 20ms or 20s'],
   ['1,5s', '1,5s is not a duration. Write 1.5s'],
-  ['5x', '5x is not a duration. Write us, ms, s, m or h after the number'],
+  ['5x', '… is not a duration. Write us, ms, s, m or h after the number'],
   [null, 'an empty value is not a duration'],
 ])('explains why %s is not a duration', (input, text) => {
   expect(describeInvalidDuration(input)).toBe(text);

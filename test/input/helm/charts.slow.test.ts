@@ -128,9 +128,13 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
 
   test.each([
     ['templates/a.yaml', '{{ repeat 9000000000 "a" }}', /memory|takes over/],
-    ['templates/a.yaml', '\n{{ required "set a" .Values.a }}', /a\.yaml:2 .*set a.* -f/],
-    ['templates/a.yaml', '{{ .Values.a.b }}', /<\.Values\.a\.b>: nil pointer evaluating interface \{\}\.b/],
-    ['values.yaml', 'a: *b', /values\.yaml:1 .*unknown anchor \*{6} referenced.*quotes/],
+    [
+      'templates/a.yaml',
+      '\n{{ required "set a" .Values.a }}',
+      /a\.yaml:2 .* -f.* helm template \S+ \S+chart$/,
+    ],
+    ['templates/a.yaml', '{{ .Values.a.b }}', /a\.yaml:1 .*run helm template/],
+    ['values.yaml', 'a: *b', /values\.yaml:1 .*quotes/],
     ['values.yaml', 'watch: false', /starts a Sentinel.* -f/],
     [
       'Chart.yaml',
@@ -252,14 +256,15 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
   test.each([
     ['password', 'tulipfield'],
     ['licence', 'Zq81kkT0xw7Lm2Pq'],
-  ])('masks the %s that an error of helm quotes', (key, value) => {
-    const { message } = refusalOf(
+  ])('does not show the %s that an error of helm quotes', (key, value) => {
+    const refusal = refusalOf(
       project({
         'chart/values.yaml': `${CHART['chart/values.yaml']}${key}: ${value}\n`,
         'chart/templates/a.yaml': `{{ range .Values.${key} }}{{ end }}`,
       }),
     );
-    expect(message).toMatch(/iterate over \*{6}$/);
+    expect(refusal.hint).toContain('run helm template');
+    expect(JSON.stringify(refusal)).not.toContain(value);
   });
 
   test('says that helm is missing', () => {

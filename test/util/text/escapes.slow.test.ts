@@ -10,6 +10,7 @@ import { printText } from '../../../src/cli/printing.ts';
 import { html } from '../../../src/util/html/markup.ts';
 import {
   csvCell,
+  escapeControls,
   escapeLine,
   escapeMarkdown,
   formatGitHubAnnotation,
@@ -68,16 +69,17 @@ test('printed JUnit XML parses back to the same text, but for what XML cannot ho
   });
 });
 
-test('a CSV cell is no formula, and parses back to the same text but for an apostrophe before one', () => {
+test('a CSV cell is no formula, and has no control code, and parses back but for an apostrophe before a formula', () => {
   forOddNames((name) => {
     const [[cell, number], ...more] = parseCsv(`${csvCell(name)},${csvCell(-1.5)}\n`);
     expect([number, more]).toEqual(['-1.5', []]);
     expect(cell).not.toMatch(/^(?:\s*[=+\-@]|[\t\r])/);
-    expect(cell.replace(/^'(?='*(?:\s*[=+\-@]|[\t\r\n]))/, '')).toBe(name);
+    expect(cell).not.toMatch(ACTIVE_TEXT);
+    expect([escapeControls(name), escapeControls(`'${name}`)]).toContain(cell);
   });
 });
 
-test('Markdown shows a name as one piece of text or code', () => {
+test('Markdown shows a name as text or code, and never as a mention', () => {
   const contentOf = (markdown) =>
     fromMarkdown(markdown).children.flatMap(({ type, children }) =>
       type === 'paragraph' ? children.map((child) => [child.type, child.value]) : [[type]],
@@ -85,7 +87,10 @@ test('Markdown shows a name as one piece of text or code', () => {
   forOddNames((name) => {
     const shown = escapeLine(name).trim();
     fc.pre(shown !== '');
-    expect(contentOf(escapeMarkdown(name))).toEqual([['text', shown]]);
+    const parts = contentOf(escapeMarkdown(name));
+    expect(parts.map(([, value]) => value).join('')).toBe(shown);
+    for (const [type, value] of parts)
+      expect(type).toBe(/(?<![a-z\d])@[a-z\d]/i.test(value) ? 'inlineCode' : 'text');
     expect(escapeMarkdown(name).replace(/\\./g, '')).not.toContain('|');
     expect(contentOf(`Run ${markdownCode(`x ${name}`)}`)[1]).toEqual(['inlineCode', escapeLine(`x ${name}`)]);
   });

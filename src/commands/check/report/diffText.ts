@@ -12,7 +12,7 @@ export interface ChangedFile {
 }
 
 const within = (settings: readonly FileSetting[], first: number, count: number): FileSetting[] =>
-  settings.filter(({ line }) => line >= first && line < first + count);
+  settings.filter(({ lines }) => lines.some((line) => line >= first && line < first + count));
 
 /** Each of `others` cancels one equal setting. */
 function without(settings: readonly FileSetting[], others: readonly FileSetting[]): string[] {

@@ -4,10 +4,11 @@ import { posix } from 'node:path';
 import { readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
+import { commandSpecs } from '../../../../models/redis/syntax/commandSpecs.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
-import { OMITTED } from '../../../util/text/shownWords.ts';
+import { isShownValue, OMITTED } from '../../../util/text/shownWords.ts';
 import { isRedisWord } from '../../secrets/commandSyntax.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
@@ -103,7 +104,7 @@ function quotedRule(rule: string): string {
   if (name === undefined) return isRedisWord(rule) ? rule : OMITTED;
   const isKnown =
     supportsName(undefined, 'acl', name.toLowerCase()) !== null || name.split('|').every(isRedisWord);
-  return isKnown ? rule : OMITTED;
+  return isKnown || isShownValue(name, [...commandSpecs().keys()]) ? rule : OMITTED;
 }
 
 /**

@@ -10,6 +10,7 @@ import { addLimit, fileStart, type Problems, toInputError } from '../../../util/
 import { currentFileOverrides, readText } from '../../../util/parsing/readFiles.ts';
 import { markAsUnrepeatable } from '../../../util/recordedReads.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { BUSY_HINT } from '../../waysOut.ts';
 import { CLUSTER_APIS } from './clusterApis.ts';
 
@@ -91,7 +92,9 @@ function helmCommandOf({
     ...(namespace === 'default' ? [] : ['-n', namespace]),
     ...valuesFiles.flatMap((file) => ['-f', file]),
     ...apiVersions.flatMap((version) => ['-a', version]),
-    ...(kubeVersion === undefined ? [] : ['--kube-version', kubeVersion]),
+    ...(kubeVersion === undefined
+      ? []
+      : ['--kube-version', /^v?[\d.]+$/.test(kubeVersion) ? kubeVersion : OMITTED]),
     ...(isUpgrade ? ['--is-upgrade'] : []),
   ]);
 }
