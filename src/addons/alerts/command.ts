@@ -22,6 +22,7 @@ import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { pluralize } from '../../util/text/format.ts';
+import { shownValue } from '../../util/text/shownWords.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../util/text/wrapAnywhere.ts';
 import { gatherEvidence } from '../../verdict/evidence.ts';
@@ -77,7 +78,7 @@ function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number
     if (!FAULT_BY_WORD.has(word)) {
       const hint = typoSuggestion(word, [...names, ...FAULT_BY_WORD.keys()]);
       throw new UsageError(
-        `error: --except: unknown fault ${word}${hint === '' ? '' : `; ${hint}`}\nFaults: ${names.join(', ')}`,
+        `error: --except: unknown fault ${shownValue(word, [...names, ...FAULT_BY_WORD.keys()])}${hint === '' ? '' : `; ${hint}`}\nFaults: ${names.join(', ')}`,
       );
     }
     reportIgnoredFlags([`--except ${word}`], 'here', `alerts are expected for ${names.join(', ')}`);

@@ -3,7 +3,6 @@
  * has HELP and TYPE lines, timestamps in whole seconds and an EOF marker.
  */
 
-import { maskKnownPasswords } from '../../util/text/knownPasswords.ts';
 import type { AlertRun } from './alertWorker.ts';
 import { EXPORTED_METRICS } from './exporter/queries.ts';
 import type { AlertFault } from './faults.ts';
@@ -12,6 +11,7 @@ import type { PrometheusSetup } from './prometheusSetup.ts';
 import { NAME_LABEL, type SeriesLabels } from './promql/labels.ts';
 import { appendSample, SeriesStore } from './promql/seriesStore.ts';
 import { Scraper } from './scraper.ts';
+import { labelShower } from './shownLabels.ts';
 
 /** Gap between two runs, so that queries about one run do not see samples of the previous one. */
 const RUN_GAP_MS = 600_000;
@@ -34,13 +34,17 @@ function concatenateRuns(
   seed: number,
 ): { readonly store: SeriesStore; readonly zeroUnixMs: number } {
   const all = new SeriesStore();
+  const exported = new Set<string>();
+  const shown = labelShower(setup, exported);
   let [shiftMs, zeroUnixMs] = [0, 0];
   for (const [index, { prepared }] of runs.entries()) {
     const monitoring = simulateMonitoredRun(prepared, setup, EXPORTED_METRICS, seed);
     const store = new SeriesStore();
-    new Scraper(store, monitoring).storeUntil(monitoring.endMs);
+    const scraper = new Scraper(store, monitoring);
+    scraper.storeUntil(monitoring.endMs);
+    for (const value of scraper.exportedValues) exported.add(value);
     for (const { labels, atMs, values } of store.all()) {
-      const series = all.seriesOf(labels);
+      const series = all.seriesOf(shown(labels));
       const addedSec = isTimestampMetric(labels[NAME_LABEL]!) ? shiftMs / 1000 : 0;
       values.forEach((value, each) => {
         appendSample(series, value === null ? null : value + addedSec, atMs[each]! + shiftMs);
@@ -59,7 +63,7 @@ function concatenateRuns(
 }
 
 const escapeLabelValue = (text: string) =>
-  maskKnownPasswords(text).replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
+  text.replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
 
 function seriesText({ [NAME_LABEL]: name = '', ...labels }: SeriesLabels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');

@@ -32,6 +32,8 @@ interface TargetState {
 }
 
 export class Scraper {
+  /** The values that the exporters have given to labels. */
+  readonly exportedValues = new Set<string>();
   readonly #store: SeriesStore;
   readonly #monitoring: MonitoredRun;
   readonly #targetStates = new Map<ScrapeTarget, TargetState>();
@@ -113,6 +115,7 @@ export class Scraper {
     for (const label in sampleLabels) key += `\u0000${sampleLabels[label]}`;
     let series = cache.get(key);
     if (series === undefined) {
+      for (const value of Object.values(sampleLabels)) this.exportedValues.add(value);
       const labels = applyRelabelings(
         { ...sampleLabels, ...target.labels, [NAME_LABEL]: `redis_${name}` },
         target.relabelings,

@@ -1,4 +1,7 @@
 /** The fields of `INFO` and of Sentinel's replies that sentinelsim keeps. */
+
+import { OMITTED } from '../../util/text/shownWords.ts';
+import { isRedisWord } from '../secrets/commandSyntax.ts';
 import {
   type AclDenial,
   type Fields,
@@ -33,7 +36,46 @@ export function isInfoKey(key: string): boolean {
 }
 
 const NUMBER = /^-?\d+$/;
-const WORD = /^\S+$/;
+/** A name or an ID, or what a reporter has put in its place. A URL with a login is neither. */
+const WORD = /^(?!\S*:\S*@)\S+$/;
+const ROLE = /^(?:master|slave|primary|replica)$/;
+const STATUS = /^(?:ok|err|up|down|sdown|odown)$/;
+const FLAG =
+  '(?:[so]_down|disconnected|(?:master|primary)_down|failover_in_progress|promoted|reconf_(?:sent|inprog|done)|force_failover|coordinated_failover|script_kill_sent|(?:master|primary)_reboot)';
+
+/** The forms of the values in `INFO`, and in its lines of pairs, that are no numbers. */
+const INFO_FORMS: readonly (readonly [key: RegExp, value: RegExp])[] = [
+  [/_version$/, /^\d+(?:\.\d+)*(?:-rc\d)?$/],
+  [/_mode$/, /^(?:standalone|sentinel|cluster)$/],
+  [/^role$/, ROLE],
+  [/status$/, STATUS],
+  [/^state$/, /^(?:online|wait_bgsave|send_bulk(?:_and_stream)?|bg_transfer|rdb_transmitted)$/],
+  [/^maxmemory_policy$/, /^(?:noeviction|(?:volatile|allkeys)-(?:lru|lfu|lrm|random|ttl))$/],
+  [/^(?:run_id|master_replid|master_host|name|address|ip)$/, WORD],
+];
+const PAIR_KEY =
+  /^(?:name|status|address|slaves|replicas|sentinels|ip|port|state|offset|lag|keys|expires|count)$/;
+
+function hasInfoForm(key: string, value: string): boolean {
+  return (INFO_FORMS.find(([pattern]) => pattern.test(key))?.[1] ?? NUMBER).test(value);
+}
+
+/** The value of a field of `INFO` in the terms of Redis, without its unknown parts. Null if it has another form. */
+export function infoValue(key: string, text: string): string | null {
+  const [value = ''] = text.trim().split(' ');
+  if (INFO_KEYS.has(key)) {
+    if (value !== '' && !hasInfoForm(key, value)) return null;
+    return key === 'role' ? inRedisTerms(value) : value;
+  }
+  return value
+    .split(',')
+    .map((pair) => pair.split('='))
+    .filter(
+      ([name = '', part = '', more]) => more === undefined && PAIR_KEY.test(name) && hasInfoForm(name, part),
+    )
+    .map((pair) => pair.join('='))
+    .join(',');
+}
 
 /** The fields of an entry of `SENTINEL MASTERS`, `REPLICAS` or `SENTINELS`, each with the form of its value. */
 export const ENTRY_FIELDS: ReadonlyMap<string, RegExp> = new Map([
@@ -43,9 +85,16 @@ export const ENTRY_FIELDS: ReadonlyMap<string, RegExp> = new Map([
   slave-priority slave-repl-offset replica-announced last-hello-message voted-leader-epoch`).map(
     (key) => [key, NUMBER] as const,
   ),
-  ...words(`name ip runid role-reported failover-state master-link-status master-host voted-leader
-  notification-script client-reconfig-script`).map((key) => [key, WORD] as const),
-  ['flags', /^(?:[a-z_]+,)*(?:master|slave|primary|replica|sentinel)(?:,[a-z_]+)*$/],
+  ...words(`name ip runid master-host voted-leader notification-script client-reconfig-script`).map(
+    (key) => [key, WORD] as const,
+  ),
+  ['role-reported', ROLE],
+  ['master-link-status', STATUS],
+  [
+    'failover-state',
+    /^(?:none|wait_start|select_(?:slave|replica)|send_\w+of_noone|send_failover|wait_promotion|reconf_(?:slaves|replicas)|update_config|unknown)$/,
+  ],
+  ['flags', new RegExp(`^(?:${FLAG},)*(?:master|slave|primary|replica|sentinel)(?:,${FLAG})*$`)],
 ]);
 
 /** The value of an entry's field as Redis words it. */
@@ -57,19 +106,27 @@ export function entryValue(key: string, value: string): string {
 export function slowCommandOf(values: readonly string[]): SlowLogEntry | null {
   const [, at, duration, command] =
     /^\d+ ([12]\d{9}) (\d+) ([a-z][\w.-]{0,40})$/i.exec(values.join(' ')) ?? [];
-  return command === undefined ? null : { atSec: Number(at), durationUs: Number(duration), command };
+  if (command === undefined) return null;
+  // The new name of a renamed command is a secret.
+  return {
+    atSec: Number(at),
+    durationUs: Number(duration),
+    command: isRedisWord(command) ? command : OMITTED,
+  };
 }
 
 /** Keys and channels are the users' data, and what a failed login gave as its user may be a password. */
 export function aclDenialOf(fields: Fields): AclDenial {
   const word = (text = '') => (/^[\w|.:@-]{1,64}$/.test(text) ? text : '');
-  const reason = word(fields.reason);
+  const reason: string = /^(?:auth|command|key|channel)$/.exec(fields.reason ?? '')?.[0] ?? '';
+  const { object = '' } = fields;
+  const isCommand: boolean = reason === 'command' && object.split('|').every(isRedisWord);
   return {
     reason,
-    object: reason === 'command' || fields.object === '__sentinel__:hello' ? word(fields.object) : '',
-    username: reason === 'auth' ? '' : word(fields.username),
+    object: isCommand || object === '__sentinel__:hello' ? object : '',
+    username: reason === 'auth' || reason === '' ? '' : word(fields.username),
     count: numberIn(fields, 'count') ?? 1,
-    clientName: /\bname=(sentinel-[\da-f]{8}-\w+)/.exec(fields['client-info'] ?? '')?.[1] ?? '',
+    clientName: /\bname=(sentinel-[\da-f]{8}-(?:cmd|pubsub))/.exec(fields['client-info'] ?? '')?.[1] ?? '',
   };
 }
 

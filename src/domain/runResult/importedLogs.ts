@@ -12,7 +12,7 @@ export interface ImportedLine {
   /** The node that wrote it. Empty for a line without a timestamp that belongs to no node for certain. */
   readonly node: string;
   readonly role: LogRole;
-  /** The message without prefix and timestamp. Addresses and ids are as logged; passwords are masked. */
+  /** The known parts of the message, with `…` for the others. Addresses and ids are as logged. */
   readonly text: string;
   /**
    * False for a line without a timestamp: a fatal configuration error, part of a crash report, the output of

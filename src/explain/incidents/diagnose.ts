@@ -1,6 +1,7 @@
 /** Explains an incident of a real cluster from all its evidence: logs, replies and configuration. */
 
 import type { BareAnswer, LiveState } from '../../domain/liveState/liveState.ts';
+import { shownMessage } from '../../domain/secrets/shownMessage.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { evidenceOfDocument } from '../evidence.ts';
 import { explainDocument, explanationWith } from '../explain.ts';
@@ -43,7 +44,11 @@ export interface IncidentEvidence {
 
 /** Separate from `explainDocument`, because the reasoning about logs would not fit the size budget of the lab's page. */
 export function diagnose(run: ExplainableRun): Explanation {
-  return isImported(run) ? diagnoseIncident({ run }) : explainDocument(run);
+  if (!isImported(run)) return explainDocument(run);
+  if (run.logs === undefined) return diagnoseIncident({ run });
+  // Releases up to 0.12.0 stored the lines whole.
+  const lines = run.logs.lines.map((line) => ({ ...line, text: shownMessage(line.text) }));
+  return diagnoseIncident({ run: { ...run, logs: { ...run.logs, lines } } });
 }
 
 function replyCoverageOf(states: readonly LiveState[]): ReplyCoverage {

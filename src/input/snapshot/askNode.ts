@@ -12,6 +12,7 @@ import {
   aclDenialOf,
   ENTRY_FIELDS,
   entryValue,
+  infoValue,
   inRedisTerms,
   isInfoKey,
   isOwnDenial,
@@ -20,19 +21,16 @@ import {
   SERVER_SETTINGS,
   slowCommandOf,
 } from '../../domain/liveState/replyFields.ts';
+import { shownMessage } from '../../domain/secrets/shownMessage.ts';
 import { LIMITS } from '../../util/limits.ts';
-import { maskPasswords, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { type Send, withConnection } from './connection.ts';
 import type { SnapshotConnectionOptions } from './connectionOptions.ts';
 
 /** Its `config` still has the passwords. */
 export type AskedNode = Omit<NodeState, 'name' | 'addresses'>;
 
-const MAX_TEXT_LENGTH = 300;
 /** A node's text ends up in config files and reports. */
 const PRINTABLE = /^[ -~\u00a1-\uffff]{0,300}$/;
-
-const errorText = (text: string) => maskPasswords(text).slice(0, MAX_TEXT_LENGTH);
 
 function pairsOf(reply: unknown): [string, string][] {
   const items = Array.isArray(reply) ? reply : [];
@@ -58,14 +56,17 @@ function infoOf(reply: unknown): Record<string, string> {
   const pairs = [...String(reply).matchAll(/^(\w+):(.*)$/gm)].map(
     ([, key, value]) => [inRedisTerms(key!), value!] as const,
   );
-  const info = Object.fromEntries(pairs.filter(([key, value]) => isInfoKey(key) && PRINTABLE.test(value)));
-  return info.role === undefined ? info : { ...info, role: inRedisTerms(info.role) };
+  return Object.fromEntries(
+    pairs.flatMap(([key, text]) => {
+      const value: string | null = isInfoKey(key) && PRINTABLE.test(text) ? infoValue(key, text) : null;
+      return value === null ? [] : [[key, value]];
+    }),
+  );
 }
 
 function configOf(reply: unknown): Fields {
   // Versions before Redis 5 say slave.
   const all = new Map(pairsOf(reply).map(([key, value]) => [key.replace(/slave(?=s?-)/, 'replica'), value]));
-  rememberPasswords(SECRET_SETTINGS.flatMap((key) => all.get(key) ?? []));
   const settings = SERVER_SETTINGS.filter((key) => all.has(key) && PRINTABLE.test(all.get(key)!));
   return Object.fromEntries(
     [...settings, ...SECRET_SETTINGS.filter((key) => all.has(key))].map((key) => [key, all.get(key)!]),
@@ -98,7 +99,7 @@ async function askSentinel(ask: Ask, info: Fields): Promise<MasterReport[]> {
           master,
           replicas,
           sentinels,
-          quorumCheck: typeof check === 'string' ? errorText(check) : null,
+          quorumCheck: typeof check === 'string' ? shownMessage(check) : null,
           isCutOff: false,
         };
       }),
@@ -161,7 +162,7 @@ export async function askNode(
       const result = await send(...command);
       if ('reply' in result) return result.reply;
       if (result.error.startsWith('NOQUORUM')) return result.error;
-      errors.push({ command: command.slice(0, 2).join(' '), text: errorText(result.error) });
+      errors.push({ command: command.slice(0, 2).join(' '), text: result.error });
       return null;
     };
     const info = await readInfo(send, options.logins[kind]);
@@ -188,13 +189,13 @@ export async function askNode(
   if (failure === null || isWhole) return { ...answer, errors };
   // A server that has answered INFO counts as one that refuses CONFIG GET.
   if (answer.kind === 'server' && answer.info.role !== undefined)
-    return { ...answer, errors: [{ command: 'CONFIG GET', text: errorText(failure) }] };
+    return { ...answer, errors: [{ command: 'CONFIG GET', text: failure }] };
   return {
     kind,
     info: {},
     config: null,
     masters: [],
     errors: [],
-    failure: errorText(failure.replace(/^(DENIED [^.]*? mode).*/s, '$1')),
+    failure,
   };
 }

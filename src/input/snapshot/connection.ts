@@ -1,11 +1,13 @@
 /** One connection to a real node, with limits on its time and on the size of its replies. */
+
 import { createClient, ErrorReply } from '@redis/client';
 import type { HostPort } from '../../../models/network/address.ts';
+import { shownMessage } from '../../domain/secrets/shownMessage.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import type { SnapshotConnectionOptions } from './connectionOptions.ts';
 
-/** Sends a command. An error reply is a result; a broken connection rejects. */
+/** Sends a command. An error reply is a result, of which only the known parts are kept; a broken connection rejects. */
 export type Send = (
   ...command: string[]
 ) => Promise<{ readonly reply: unknown } | { readonly error: string }>;
@@ -75,7 +77,8 @@ export async function withConnection(
   const send: Send = (...command) =>
     client.sendCommand(command).then(
       (reply) => ({ reply }),
-      (error) => (error instanceof ErrorReply ? { error: error.message } : Promise.reject(error)),
+      (error) =>
+        error instanceof ErrorReply ? { error: shownMessage(error.message) } : Promise.reject(error),
     );
   try {
     await Promise.race([failed, client.connect().then(() => talk(send))]);

@@ -2,7 +2,6 @@
 
 import type { HostPort } from '../../../models/network/address.ts';
 import { formatEndpoint, parseEndpoint } from '../../domain/liveState/liveState.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { percentDecoded } from '../../util/text/percentDecoded.ts';
 
 const SENTINEL_PORT = 26_379;
@@ -37,9 +36,10 @@ export interface SnapshotConnectionOptions {
   readonly timeoutMs: number;
 }
 
-export const isClusterUrl = (text: string) => /^(?:redis|valkey)s?:\/\//i.test(text);
+/** Another scheme makes an invalid URL. As the name of a missing file, it would be printed with its login. */
+export const isClusterUrl = (text: string) => /^[a-z][\w+.-]+:\/\//i.test(text);
 
-/** Null if it is not `redis[s]://[[user]:password@]host[:port][/db]`. Its password is masked from then on. */
+/** Null if it is not `redis[s]://[[user]:password@]host[:port][/db]`. */
 export function parseClusterUrl(text: string): ClusterUrl | null {
   // The URL class rejects a password with a plain / or #, and its error would quote it.
   const [, tls, userInfo = '', address = ''] =
@@ -50,7 +50,6 @@ export function parseClusterUrl(text: string): ClusterUrl | null {
     user: percentDecoded(userInfo.slice(0, Math.max(colon, 0))),
     password: percentDecoded(userInfo.slice(colon + 1)),
   };
-  rememberPasswords([userInfo.slice(colon + 1), login.password]);
   const endpoint = /^(?:[\w.-]+|\[[\da-f:.]+\])(?::\d+)?$/i.test(address)
     ? parseEndpoint(/:\d+$/.test(address) ? address : `${address}:${SENTINEL_PORT}`)
     : null;
@@ -68,7 +67,6 @@ export function loginsFrom(
   });
   const [sentinel, server] = [ownLogin('SENTINELSIM_SENTINEL'), ownLogin('SENTINELSIM_REDIS')];
   const shared = environment.REDISCLI_AUTH || environment.VALKEYCLI_AUTH || '';
-  rememberPasswords([sentinel.password, server.password, shared]);
   return {
     sentinel: { user: login.user || sentinel.user, password: login.password || sentinel.password || shared },
     server: { user: server.user || login.user, password: server.password || login.password || shared },

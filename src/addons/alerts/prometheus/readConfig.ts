@@ -119,7 +119,7 @@ function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems
 function rejectDuplicateJobs(jobs: readonly ScrapeJob[], problems: Problems): void {
   const names = new Set<string>();
   for (const { name, at } of jobs) {
-    if (names.has(name)) addError(problems, at, 'two scrape configs have the same job_name', { found: name });
+    if (names.has(name)) addError(problems, at, 'two scrape configs have the same job_name', { shown: name });
     names.add(name);
   }
 }

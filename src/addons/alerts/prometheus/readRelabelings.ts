@@ -22,6 +22,7 @@ function readRelabeling(node: YamlNode, problems: Problems): Relabeling[] {
     const hint = typoSuggestion(actionText, RELABEL_ACTIONS);
     addError(problems, child(node, 'action')!.at, 'unknown relabel action', {
       found: actionText,
+      keywords: RELABEL_ACTIONS,
       hint,
     });
     return [];
@@ -34,7 +35,7 @@ function readRelabeling(node: YamlNode, problems: Problems): Relabeling[] {
   const text = childText(node, 'regex') ?? '(.*)';
   const pattern = anchoredPattern(text);
   if (pattern === null) {
-    addError(problems, child(node, 'regex')!.at, 'cannot parse this regular expression', { found: text });
+    addError(problems, child(node, 'regex')!.at, 'cannot parse this regular expression');
     return [];
   }
   const replacement = child(node, 'replacement');

@@ -3,6 +3,7 @@
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { child, childText, entriesOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { shownValue } from '../../../util/text/shownWords.ts';
 import { parsePrometheusDuration } from '../promql/duration.ts';
 
 const MAX_LISTED_KEYS = 12;
@@ -16,7 +17,7 @@ export function rejectUnknownKeys(
 ): void {
   for (const [key, { keyAt }] of entriesOf(node)) {
     if (known.includes(key) || isKnownToo(key)) continue;
-    addError(problems, keyAt, `unknown key ${key}`, {
+    addError(problems, keyAt, `unknown key ${shownValue(key, known)}`, {
       expected: known.length <= MAX_LISTED_KEYS ? known.join(', ') : '',
       hint: typoSuggestion(key, known),
     });

@@ -30,7 +30,7 @@ export function findRuleFiles({ path, ruleFiles }: PrometheusConfig, problems: P
     const files = matches.find((each) => each.length > 0) ?? [];
     if (files.length === 0) {
       addWarning(problems, at, 'rule file not found', {
-        found: pattern,
+        shown: /^[\w./*?-]+\.(?:ya?ml|rules)$/.test(pattern) ? pattern : '',
         hint: 'pass the rule files on the command line',
       });
     }

@@ -72,7 +72,7 @@ class TargetResolver {
    */
   #resolveNode(
     { __param_target: targetParam, __address__: exporter = '' }: SeriesLabels,
-    { at, address }: StaticTarget,
+    { at }: StaticTarget,
   ): Pick<ScrapeTarget, 'node' | 'isDown' | 'exporter' | 'isStateless'> {
     const { redis, sentinels } = this.#deployment;
     const nodes = [...redis, ...sentinels];
@@ -86,7 +86,7 @@ class TargetResolver {
       return { node, exporter: settings, ...(targetParam === undefined ? {} : { isStateless: true }) };
     }
     addWarning(this.#problems, at, `Prometheus cannot scrape ${node} directly and needs an exporter`, {
-      found: address,
+      shown: `${endpoint.host}:${endpoint.port}`,
       expected: 'metrics_path: /scrape, the exporter as __address__, and the server as __param_target',
     });
     return { node: null, isDown: true, exporter: DEFAULT_EXPORTER };

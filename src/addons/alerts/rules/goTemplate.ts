@@ -1,6 +1,8 @@
 /**
  * Go templates in labels and annotations: validates them as Prometheus does, and expands the simplest ones.
  */
+
+import { shownValue } from '../../../util/text/shownWords.ts';
 import type { SeriesLabels } from '../promql/labels.ts';
 
 const VARIABLES = ['labels', 'externalLabels', 'externalURL', 'value'];
@@ -30,12 +32,12 @@ export function templateProblem(text: string): string | null {
   for (const code of actions) {
     for (const [, name = ''] of code.matchAll(/\$(\w+)/g)) {
       if (![...VARIABLES, ...declared].includes(name)) {
-        return `undefined template variable $${name}`;
+        return `undefined template variable $${shownValue(name, VARIABLES)}`;
       }
     }
     for (const [word] of code.matchAll(/(?<![.$\w])[a-zA-Z]\w*/g)) {
       if (!FUNCTIONS.includes(word) && !KEYWORDS.includes(word)) {
-        return `unknown template function ${word}`;
+        return `unknown template function ${shownValue(word, FUNCTIONS)}`;
       }
       if (BLOCKS.includes(word) && !/^\s*-?\s*else\b/.test(code)) depth++;
       if (word === 'end') depth--;

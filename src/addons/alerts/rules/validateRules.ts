@@ -20,8 +20,7 @@ export function validateRule(node: YamlNode, problems: Problems): void {
   for (const section of ['labels', 'annotations']) {
     for (const [, { value }] of entriesOf(child(node, section))) {
       const problem = value.kind === 'scalar' ? templateProblem(value.text) : null;
-      if (problem !== null)
-        addError(problems, value.at, problem, { found: (value as { text: string }).text });
+      if (problem !== null) addError(problems, value.at, problem);
     }
   }
 }
@@ -32,7 +31,7 @@ export function validateGroupNames(groups: readonly YamlNode[], problems: Proble
   for (const group of groups) {
     const name = childText(group, 'name') ?? '';
     if (names.has(name)) {
-      addError(problems, group.at, 'two groups in this file have the same name', { found: name });
+      addError(problems, group.at, 'two groups in this file have the same name', { shown: name });
     }
     names.add(name);
   }

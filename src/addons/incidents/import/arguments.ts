@@ -30,7 +30,7 @@ export function registerImport(program: Command, accept: (request: ImportRequest
     .argument('<logs...>', 'logs of Sentinels or Redis servers, whole or in part')
     .option('--json', 'print the run result as JSON')
     .option('--out <file>', 'write the run result to this file');
-  addVerboseOption(command, 'every node, failover attempt, warning and unrecognised line')
+  addVerboseOption(command, 'every node, failover attempt, warning, and place of an unrecognised line')
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action((logs: string[], options: Omit<ImportRequest, 'command' | 'logs'>) =>

@@ -28,8 +28,8 @@ export function importCommand(request: ImportRequest, { output }: CommandHost): 
   printText(output, request.json ? text : importSummaryText(imported, options));
   printWarnings(output, warningLines);
   if (request.verbose) {
-    for (const { at, text: line } of imported.unrecognised)
-      printToStderr(output, escapeLine(`${at.file}:${at.line}: ${line}`));
+    for (const { at } of imported.unrecognised)
+      printToStderr(output, escapeLine(`${at.file}:${at.line}: not recognised`));
   }
   return 0;
 }

@@ -1,6 +1,7 @@
-/** Builds the part of a run result that says what the logs cover, and that keeps their lines. */
+/** Builds the part of a run result that says what the logs cover, and what is known of their lines. */
 
 import type { ImportedLine, ImportedLogs, ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
+import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
 import { formatNumber, pluralize } from '../../../util/text/format.ts';
 import { addressKey } from './address.ts';
 import type { Identities } from './identifySources.ts';
@@ -54,7 +55,7 @@ function linesOf(state: ImportState, source: LogSource): ImportedLine[] {
     t: timeOf(localMs + Math.min(0, spanMs)),
     node,
     role: source.kind === 'sentinel' ? 'X' : role,
-    text,
+    text: shownMessage(text),
     isStamped: localMs !== 0,
     file: source.file,
     line,
@@ -81,7 +82,7 @@ function looseLineOf(state: ImportState, loose: PlacedLine): ImportedLine {
     t,
     node,
     role,
-    text,
+    text: shownMessage(text),
     isStamped: false,
     file,
     line,

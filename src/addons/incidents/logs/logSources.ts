@@ -2,9 +2,12 @@
 
 import { basename } from 'node:path';
 import { sum } from 'es-toolkit';
+import { isEventName } from '../../../../models/events.ts';
 import type { LoggedEvent } from '../../../domain/runResult/cutEvents.ts';
 import { EventCompleter } from '../../../domain/runResult/cutEvents.ts';
+import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { isMixed } from './contradictions.ts';
 import { DEFAULT_YEAR } from './formats/prefix.ts';
@@ -27,7 +30,6 @@ export interface SourceEvent extends LoggedEvent {
 /** A line that was not recognised. It stands for `count` similar lines. */
 export interface UnrecognisedLine {
   readonly at: Position;
-  readonly text: string;
   readonly count?: number;
 }
 
@@ -101,7 +103,7 @@ export function parseLogs(files: readonly LogFile[], isWanted: (localMs: number)
       .map((line) => unrecognisedLine(line.file, line)),
     notLogs: scanned
       .filter(({ isLog }) => !isLog)
-      .map(({ path, loose }) => unrecognisedLine(path, loose[0] ?? { line: 1, text: '', count: 1 })),
+      .map(({ path, loose }) => unrecognisedLine(path, loose[0] ?? { line: 1, count: 1 })),
     yearless: blocks.length > 0 && year === null,
     isNewestFirst: logs.some((log) => log.isNewestFirst),
     duplicates: sum([...logs, ...sources].map((each) => each.duplicates)),
@@ -118,8 +120,8 @@ export function lineCount(lines: readonly UnrecognisedLine[]): number {
   return sum(lines.map(({ count = 1 }) => count));
 }
 
-function unrecognisedLine(file: string, { line, text, count }: Pick<LooseLine, 'line' | 'text' | 'count'>) {
-  return { at: { file, line, column: 1 }, text, ...(count > 1 ? { count } : {}) };
+function unrecognisedLine(file: string, { line, count }: Pick<LooseLine, 'line' | 'count'>) {
+  return { at: { file, line, column: 1 }, ...(count > 1 ? { count } : {}) };
 }
 
 /** Messages that were pasted without any timestamp. Their order is all that is known. */
@@ -171,7 +173,7 @@ function sourceOf(file: string, log: ProcessLog, tally: UnreadLines): LogSource 
   for (const each of log.lines) {
     const { text, localMs, mark, line } = each;
     recordIdentity(source, text);
-    const logged = log.kind === 'sentinel' ? parseSentinelLine(text) : parseServerLine(each);
+    const logged = loggedEventOf(log.kind, each);
     if (logged === 'quiet') continue;
     const event = logged === null ? null : completer.complete(logged);
     if (logged !== null && event?.message !== logged.message) tally.cutOff++;
@@ -184,8 +186,20 @@ function sourceOf(file: string, log: ProcessLog, tally: UnreadLines): LogSource 
   return source;
 }
 
+/** The message of the event has only what is known of the line. Null for an unknown line or event. */
+function loggedEventOf(kind: LogSource['kind'], { role, text }: BufferedLine): LoggedEvent | 'quiet' | null {
+  const parse = (line: string): LoggedEvent | 'quiet' | null =>
+    kind === 'sentinel' ? parseSentinelLine(line) : parseServerLine({ role, text: line });
+  const logged = parse(text);
+  if (logged === null || logged === 'quiet') return logged;
+  const shown = parse(shownMessage(text));
+  if (shown !== null && shown !== 'quiet') return shown;
+  if (!isEventName(logged.event)) return null;
+  return { event: logged.event, message: logged.message && OMITTED };
+}
+
 function recordIdentity(source: LogSource, text: string): void {
-  const [, product, version] = /^(Redis|Valkey) version=([\w.-]+)/.exec(text) ?? [];
+  const [, product, version] = /^(Redis|Valkey) version=(\d+\.\d+[\d.]*(?:-rc\d)?)/.exec(text) ?? [];
   if (product !== undefined) source.version = `${product.toLowerCase()} ${version}`;
   source.port = ownPort(text) ?? source.port;
   const own = source.kind === 'sentinel' ? ownSentinelId(text) : ownAddress(text);

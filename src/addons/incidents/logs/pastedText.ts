@@ -30,6 +30,9 @@ const HEADING_WORDS = new Set(
   replica old new ip summary details`.split(/\s+/),
 );
 
+const PLAIN_NODE_NAME =
+  /^(?:(?:redis|valkey|sentinel|master|primary|replica|slave|node|host|server|vm|[a-z])[._]?\d{1,3}|[a-z][a-z\d.-]*-(?:\d{1,3}|[a-f])|\d+(?:\.\d+){3})(?:\.log)?$/i;
+
 /** The one name in a heading such as "Sentinel log on `node-2`:". A sentence that merely has a name is none. */
 function nameInHeading(line: string): string | null {
   // A remark may follow the name: "redis-1 (after the restart):".
@@ -41,13 +44,16 @@ function nameInHeading(line: string): string | null {
     .map((word) => word.replace(/^[-_]+|[-_]+$|\.log$/g, ''))
     .filter((word) => word !== '' && !HEADING_WORDS.has(word.toLowerCase()));
   const isName = (word: string) => /^[a-z][\w.-]*(?:\d[\w.-]*|-[a-f])$|^\d+(?:\.\d+){3}$/i.test(word);
+  // Alone on its line, a word may as well be a value that a command has printed.
+  if (/^["']?[\w.+/=-]+["']?,?$/.test(text) && !PLAIN_NODE_NAME.test(text)) return null;
   const isReply = /^[a-z_]+\d*:\S/.test(text);
   return !isReply && words.length > 0 && words.length <= 2 && words.every(isName)
     ? words[0]!.toLowerCase()
     : null;
 }
 
-const OPTION_WITH_VALUE = /^(?:-[nc]|--(?:namespace|container|tail|since|until|context))$/;
+const OPTION_WITH_VALUE =
+  /^(?:-[nc]|--(?!(?:follow|previous|timestamps|prefix|details|all-containers|no-color|no-log-prefix)$)[\w-]+)$/;
 
 function nameInCommand(text: string): string | null {
   const [, args] =

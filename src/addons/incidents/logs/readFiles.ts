@@ -59,13 +59,13 @@ export function readNamesFile(path: string): NameEntry[] {
   const tree = readYaml(text, path, problems);
   throwIfErrors(problems);
   if (tree?.kind !== 'mapping') {
-    throw new InputError([notAMappingError(fileStart(path), text.split('\n')[0] ?? '')]);
+    throw new InputError([notAMappingError(fileStart(path))]);
   }
   const entries: NameEntry[] = [];
   for (const [key, { keyAt, value }] of tree.entries) {
     if (value.kind !== 'scalar' || !isNodeName(value.text)) {
       addError(problems, value.at, `invalid node name for ${key}`, {
-        found: value.kind === 'scalar' ? value.text : `a ${value.kind}`,
+        shown: value.kind === 'scalar' ? '' : `a ${value.kind}`,
         expected: 'letters, digits, dots, underscores or hyphens',
       });
     } else entries.push({ key, name: value.text, at: keyAt });
@@ -74,12 +74,12 @@ export function readNamesFile(path: string): NameEntry[] {
   return entries;
 }
 
-function notAMappingError(at: Position, found: string): Diagnostic {
+function notAMappingError(at: Position): Diagnostic {
   return {
     severity: 'error',
     at,
     message: 'the names file must be a YAML mapping',
-    found,
+    found: '',
     expected: '10.0.0.2:6379: redis-1',
     hint: 'write one KEY: NAME line per node, where KEY is an address, host, Sentinel ID or log file',
   };

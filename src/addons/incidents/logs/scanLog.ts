@@ -1,6 +1,5 @@
 /** Reads one file in a single pass, and sorts its lines into blocks by the process that wrote them. */
 
-import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import { shapeOf } from '../../../util/text/lineShape.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { commentLinesOf } from './comments.ts';
@@ -114,7 +113,7 @@ class LogScanner {
       role,
       mark,
       isStamped,
-      text: maskLogLine(text),
+      text,
       // Daylight saving time may begin or end within a log whose stamps name their zone.
       localMs: zoneMin === null ? localMs : localMs + (block.zoneMin! - zoneMin) * 60_000,
       hasYear,
@@ -154,7 +153,7 @@ class LogScanner {
 
   private addLoose({ text: logged, origin: ownOrigin, tag }: LogLine, number: number): void {
     const pasted = classifyPastedLine(logged);
-    const text = maskLogLine(logged.replace(SIGNAL_HANDLER, ''));
+    const text = logged.replace(SIGNAL_HANDLER, '');
     if (/^```|^==> |^\$ /.test(text)) this.isInReport = false;
     if (FATAL_ERROR.test(text)) this.isLog = this.isInReport = true;
     this.isLog ||= bareMessageOf(text)?.isDistinctive ?? false;

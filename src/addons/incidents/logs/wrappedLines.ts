@@ -1,7 +1,6 @@
 /** Joins a log line that a terminal or an editor has wrapped. */
 
 import { isComplete } from '../../../domain/runResult/cutEvents.ts';
-import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
 import type { BufferedLine } from './lineBuffer.ts';
 import type { LogLine } from './logLine.ts';
 import { classifyPastedLine } from './pastedText.ts';
@@ -45,7 +44,7 @@ export function continueLine(wrapped: WrappedLine, piece: LogLine): boolean {
   );
   const whole = texts.find((text) => isWholeMessage(text) && isLikeOneMessage(text));
   if (whole !== undefined) {
-    line.text = maskLogLine(whole);
+    line.text = whole;
     wrapped.pieces = [];
   }
   return true;

@@ -1,10 +1,7 @@
 /** Finds the errors of client libraries in an application's log or stack trace. Frameworks pass their text on. */
+
 import type { ClientError, LineReference, LiveState } from '../../../domain/liveState/liveState.ts';
-import {
-  maskKnownPasswords,
-  rememberPasswordsIn,
-  withoutEchoedArguments,
-} from '../../../util/text/knownPasswords.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** redis-py removes the code of an error reply, so these go by its words. Each has the code that Redis sends. */
@@ -40,21 +37,21 @@ const REPLIES: readonly (readonly [RegExp, string])[] = [
 
 type ErrorPattern = readonly [ClientError['kind'], RegExp];
 
-/** Messages that only a Redis client writes. The group `name` is the name of the master. */
+/** Messages that only a Redis client writes. The group `name` is the name of the master. No other group is shown. */
 const OWN_FORMS: readonly ErrorPattern[] = [
   // Jedis, and Sentinel's own reply
   [
     'unknown-name',
-    /Can connect to sentinel, but (?<name>\S+) seems to be not monitored|No such master with that name/i,
+    /Can connect to sentinel, but (?<name>[^\s@]+) seems to be not monitored|No such master with that name/i,
   ],
   // go-redis
   [
     'unknown-name',
-    /GetMasterAddrByName .*?(?:master|name)=\W{0,2}(?<name>[\w.-]+)\W{0,3} failed: redis: nil/,
+    /GetMasterAddrByName (.*?)(?:master|name)=\W{0,2}(?<name>[\w.-]+)\W{0,3} failed: redis: nil/,
   ],
   [
     'no-master',
-    /GetMasterAddrByName .*?(?:master|name)=\W{0,2}(?<name>[\w.-]+)\W{0,3} failed: (?:NOAUTH|WRONGPASS)/,
+    /GetMasterAddrByName (.*?)(?:master|name)=\W{0,2}(?<name>[\w.-]+)\W{0,3} failed: (?:NOAUTH|WRONGPASS)/,
   ],
   // redis-py, with Celery
   [
@@ -74,7 +71,7 @@ const OWN_FORMS: readonly ErrorPattern[] = [
   ['no-sentinel', /Unable to connect to Redis sentinel servers/],
   // StackExchange.Redis
   ['no-master', /Sentinel: Failed connecting to configured (?:primary|master) for service: (?<name>[\w.-]+)/],
-  ['no-connection', /\bUnableToConnect on \S+:\d+/],
+  ['no-connection', /\bUnableToConnect on (\S*@)?[^\s@]+:\d+/],
   // redis-client; node-redis
   [
     'no-master',
@@ -86,7 +83,7 @@ const OWN_FORMS: readonly ErrorPattern[] = [
     /all sentinels (?:specified in configuration )?are unreachable|Cannot provide redisAddress using sentinel(?: for masterId \W?(?<name>[\w.-]*\w))?/i,
   ],
   // Jedis; Lettuce; redis-client; node-redis
-  ['no-sentinel', /All sentinels down, cannot determine where is (?<name>\S+) master/],
+  ['no-sentinel', /All sentinels down, cannot determine where is (?<name>[^\s@]+) master/],
 
   ['no-sentinel', /Cannot connect (?:to a )?Redis Sentinel/],
   [
@@ -116,11 +113,11 @@ const GENERAL_FORMS: readonly ErrorPattern[] = [
   ],
   [
     'no-connection',
-    /\b(?:ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)\b|connect ETIMEDOUT|ConnectionTimeoutError|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to \S+:\d+|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
+    /\b(?:ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)\b|connect ETIMEDOUT|ConnectionTimeoutError|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to (\S*@)?[^\s@]+:\d+|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
   ],
   [
     'timeout',
-    /Timeout reading from|Read timed out|ReadTimeoutError|\bread tcp .*i\/o timeout|Command timed out/,
+    /Timeout reading from|Read timed out|ReadTimeoutError|\bread tcp (.*) ?i\/o timeout|Command timed out/,
   ],
   [
     'closed',
@@ -133,7 +130,7 @@ const IS_ERROR =
   /error|exception|fail|\berr\b|fatal|panic|warn|cannot|unable|\bdial tcp |refused|time(?:d ?)?out|unreach/i;
 /** Frames of Jedis, Lettuce and redis-py that show that an error arose while they asked a Sentinel. */
 const LOOKUP_FRAME =
-  /^at .*(?:\.initSentinels|\.sentinelGetMasterAddrByName|connectSentinel)|^File .* in sentinel_masters$/;
+  /^at (.*)(?:\.initSentinels|\.sentinelGetMasterAddrByName|connectSentinel)|^File (.*) in sentinel_masters$/;
 /** Frames and settings of a client that asks Sentinel. */
 const SENTINEL_CLIENT =
   /sentinel\.py|sentinel_config\.rb|sentinel:\/\/|\bsentinels["']? ?[:=]|useSentinelServers|\.master_for\(|redis\.sentinel\.|\bSentinel\(\[|JedisSentinelPool|RedisSentinelConfiguration|NewFailoverClient|FailoverError|sentinel\.go|SentinelConnector|The previous master is now/;
@@ -158,6 +155,8 @@ const NAME_KEY = /\bname["']?: ?["']([\w.-]+)["']|^master: ?["']?([\w-]+)["']?$/
 const SENTINELS_KEY = /\bsentinels["']?: ?\[|^sentinel:$/;
 const OPTIONS_LINES = 8;
 const ADDRESS = /((?:\d{1,3}\.){3}\d{1,3}|\b[a-z][\w.-]*)(?:\/<unresolved>)?:(\d{4,5})\b/gi;
+/** Redis and ioredis repeat the arguments of a command, which are neither errors nor addresses. */
+const ARGUMENTS = /(?:with args beginning with|\bargs\W?):.*/;
 const SOURCE_FILE = /\.(?:[cm]?[jt]s|py|go|java|rb|kt|cs)$/;
 /** The lines of one stack trace, with its causes. */
 const TRACE_LINES = 80;
@@ -166,7 +165,7 @@ const MAX_LINE_LENGTH = 2000;
 
 function addressIn(whole: string): string | undefined {
   // Celery names its first Sentinel, whichever node has failed.
-  const text = whole.replace(/sentinel:\/\/\S+/g, '');
+  const text = whole.replace(/sentinel:\/\/\S+|:\/\/\S*@/g, ' ');
   const named = /(?:host\W{1,4}|\(')([\w.-]+)['"]?, ?(?:\W?port\W{1,4})?(\d{4,5})\b/.exec(text);
   const [, host, port] =
     named ?? [...text.matchAll(ADDRESS)].findLast(([, name]) => !SOURCE_FILE.test(name!)) ?? [];
@@ -180,14 +179,21 @@ const PHRASES: readonly RegExp[] = [
   /\b(?:READONLY(?: You)?|OOM|NOREPLICAS|LOADING|DENIED|BUSY|MASTERDOWN|Authentication required)\b/,
 ].map(({ source, flags }) => new RegExp(source, `${flags}g`));
 
+function withoutWildcards(phrase: string, match: RegExpExecArray): string {
+  const free: string | undefined = match.slice(1).find((group) => group && group !== match.groups?.name);
+  return free === undefined ? phrase : phrase.replace(free.trim(), OMITTED);
+}
+
 /** The recognised phrases of a line. The rest may hold the arguments of a command, and so a password. */
 function phrasesIn(text: string): string {
   const matches = PHRASES.flatMap((pattern) => [...text.matchAll(pattern)]).sort((a, b) => a.index - b.index);
   let quote = '';
   let end = matches[0]!.index;
-  for (const { index, 0: phrase } of matches) {
+  for (const match of matches) {
+    const { index, 0: phrase } = match;
     const gap = text.slice(end, index);
-    quote += (/^\W{0,3}$/.test(gap) ? gap : ' … ') + phrase.slice(Math.max(0, end - index));
+    quote +=
+      (/^\W{0,3}$/.test(gap) ? gap : ' … ') + withoutWildcards(phrase.slice(Math.max(0, end - index)), match);
     end = Math.max(end, index + phrase.length);
   }
   const closingQuote = /^['`]/.exec(text.slice(end))?.[0] ?? '';
@@ -231,7 +237,7 @@ export class ClientErrorReader {
 
   /** Whether the line is an error of a Redis client. Of errors that repeat, the first is kept. */
   read(whole: string, file: string, line: number): boolean {
-    const text = withoutEchoedArguments(whole.slice(0, MAX_LINE_LENGTH)).replaceAll("\\'", "'");
+    const text = whole.slice(0, MAX_LINE_LENGTH).replace(ARGUMENTS, '').replaceAll("\\'", "'");
     const { lastOfRedis } = this;
     const isCause =
       /^Caused by: /.test(text) && lastOfRedis?.file === file && line - lastOfRedis.line < TRACE_LINES;
@@ -277,13 +283,12 @@ export class ClientErrorReader {
       const key = `${file} ${each.kind} ${each.reply} ${address} ${each.name}`;
       if (this.seen.has(key) || this.errors.length === MAX_ERRORS) continue;
       this.seen.add(key);
-      rememberPasswordsIn(text);
       this.errors.push({
         ...each,
         address,
         isFromSentinel,
         ...(givenAt && { givenAt }),
-        text: maskKnownPasswords(phrasesIn(text)),
+        text: phrasesIn(text),
         isCause: text.startsWith('Caused by'),
         namesNetwork: /refused|time(?:d ?)?out|unreach|route|Error \d+ /i.test(text),
         namesCertificate: /certificate|x509|PKIX/i.test(text),

@@ -4,7 +4,6 @@ import { canonicalDirective } from '../../../../models/redis/config/directives.t
 import { introducedIn, toRedisDirectiveName } from '../../../domain/deployment/versions/versionSupport.ts';
 import type { ConfigDirective, ConfigExcerpt } from '../../../domain/liveState/liveState.ts';
 import { LIMITS } from '../../../util/limits.ts';
-import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 
 const SENTINEL_DIRECTIVE =
   /^sentinel +(?:monitor +\S+ +\S+ +\S+ +\S+|myid +[\da-f]{40}|(?:known-\w+|rename-command) .*|[a-z]+(?:-[a-z]+)+(?: +\S+){1,2})$/i;
@@ -49,7 +48,6 @@ export class ConfigReader {
       return this.isOpen;
     }
     if (this.count++ > LIMITS.confLines) return true;
-    rememberPasswordsIn(text);
     const last = this.blocks.at(-1);
     const isNextFile = /^port /.test(text) && last?.directives.some(({ words }) => words[0] === 'port');
     // A .conf file is one configuration, whatever unknown lines it has.

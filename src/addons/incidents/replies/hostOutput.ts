@@ -1,5 +1,7 @@
 /** Reads what tools of a host print: DNS lookups, and the OOM kills in the kernel's log or a container's state. */
+
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 
 type NameLookup = NonNullable<LiveState['lookups']>[number];
 type OomKill = NonNullable<LiveState['kernelLog']>['oomKills'][number];
@@ -12,7 +14,7 @@ const DURATION =
 const KERNEL_COMMAND = /(?:^|[$#] )(?:sudo )?(?:dmesg|journalctl -k)(?: +[-|].*)?$/;
 const KERNEL_LINE = /^\[ *\d+\.\d{6}\] |^\[\w{3} \w{3} +\d+ [\d:]{8} \d{4}\] |\bkernel: /;
 const OOM_KILL =
-  /\bKill(?:ed)? process \d+ \(([^)]+)\)|\boom-kill:.*\btask=([^,]+)|\bReason: +OOMKilled|"OOMKilled": true/;
+  /\bKill(?:ed)? process \d+ \(([\w.:/-]{1,15})\)?|\boom-kill:.*\btask=([\w.:/-]{1,15})|\bReason: +OOMKilled|"OOMKilled": true/;
 const MAX_ITEMS = 100;
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 /** As dmesg -T and syslog, kubectl describe, and ISO 8601 write it. */
@@ -59,7 +61,13 @@ export class HostOutputReader {
     else if (!text.startsWith('Restart Count:')) return this.readLookup(text, file, line);
     this.oomKills ??= [];
     if (kill !== null && this.oomKills.length < MAX_ITEMS)
-      this.oomKills.push({ process: kill[1] ?? kill[2] ?? '', text, time: timeIn(text), file, line });
+      this.oomKills.push({
+        process: kill[1] ?? kill[2] ?? '',
+        text: kill[0].replace(/(?<=^oom-kill:).*(?=task=)/, OMITTED),
+        time: timeIn(text),
+        file,
+        line,
+      });
     return true;
   }
 

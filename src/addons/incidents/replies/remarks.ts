@@ -1,6 +1,8 @@
 /** Finds the errors of programs around Redis. */
+
 import type { Remark } from '../../../domain/liveState/liveState.ts';
-import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
+import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
+import { shownOutput } from '../../../domain/secrets/shownOutput.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** The more specific come first. */
@@ -44,7 +46,8 @@ export class RemarkReader {
     const isError = kind === 'unknown-error';
     if (this.found.filter((each) => each.kind === kind).length >= (isError ? MAX_UNKNOWN_ERRORS : 1)) return;
 
-    this.found.push({ kind, text: maskLogLine(start).replaceAll(/\s+/g, ' '), file, line });
+    const text: string = kind === 'no-permission' ? shownOutput(start) : shownMessage(start);
+    this.found.push({ kind, text, file, line });
   }
 
   /** The more specific first. */

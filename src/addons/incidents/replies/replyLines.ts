@@ -50,15 +50,15 @@ function commandIn(text: string): Pick<TypedCommand, 'command' | 'argument'> {
 
 const PROMPT = /^(?:redis |valkey )?(\S{1,255}:\d{1,5}|redis|valkey|not connected)(?:\[\d+\])?> ?(.*)$/;
 const PROGRAM = /^(.{0,300}?)\b(?:redis|valkey|keydb)-cli(?:\.exe)?(?: +(.*))?$/;
-const OPTION_WITH_VALUE = /^(?:-[nc]|--(?:namespace|container|context)|-[eul])$/;
+const OPTION_WITH_VALUE = /^(?:-[nceul]|--(?!(?:stdin|tty|interactive|no-TTY|privileged)$)[\w-]+)$/;
 
 /** The pod or container after `exec`, the host after `ssh`, or the host in the shell's prompt. */
 function placeIn(shell: string): string {
   const args = /\b(?:exec|ssh) +(.*)/.exec(shell)?.[1]?.split(/ +/) ?? [];
   const target = args.find(
-    (word, index) => /^\w/.test(word) && !OPTION_WITH_VALUE.test(args[index - 1] ?? ''),
+    (word, index) => /^\w[\w.@/-]*$/.test(word) && !OPTION_WITH_VALUE.test(args[index - 1] ?? ''),
   );
-  return (target?.replace(/^.*[@/]/, '') ?? /@([\w.-]+)/.exec(shell.replace(/\w+=\S+/g, ''))?.[1]) || '';
+  return (target?.replace(/^.*[@/]/, '') ?? /^(?:\(\S+\) )?\W*[\w.-]+@([\w.-]+)/.exec(shell)?.[1]) || '';
 }
 
 function addressInOptions(args: string): string | null {
@@ -66,7 +66,7 @@ function addressInOptions(args: string): string | null {
   const host = /(?:^| )-h +["']?([^\s"']+)/.exec(args)?.[1] ?? '127.0.0.1';
   const port = /(?:^| )-p +["']?([^\s"']+)/.exec(args)?.[1] ?? '6379';
   const endpoint = parseEndpoint(url ?? `${host}:${port}`);
-  return endpoint === null || endpoint.host.includes('$') ? null : formatEndpoint(endpoint);
+  return endpoint === null || /[$@]/.test(endpoint.host) ? null : formatEndpoint(endpoint);
 }
 
 /** Null if the line is neither a prompt nor a command. */

@@ -1,8 +1,14 @@
 /** Finds the replies of Redis and Sentinel in a text, in one pass. Other lines may stand between them. */
 
 import { type Fields, hasFlag, isMasked } from '../../../domain/liveState/liveState.ts';
-import { ENTRY_FIELDS, entryValue, inRedisTerms, isInfoKey } from '../../../domain/liveState/replyFields.ts';
-import { maskLogLine } from '../../../domain/secrets/malformedText.ts';
+import {
+  ENTRY_FIELDS,
+  entryValue,
+  infoValue,
+  inRedisTerms,
+  isInfoKey,
+} from '../../../domain/liveState/replyFields.ts';
+import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { classifyPastedLine } from '../logs/pastedText.ts';
 import { type LogFile, rawLines } from '../logs/textLines.ts';
@@ -145,8 +151,8 @@ class ReplyScanner {
     const command = this.typed?.command ?? '';
     const listKind = LIST_COMMANDS[command];
     let body: ReplyBody;
-    if (QUORUM_CHECK.test(text)) body = { kind: 'quorum', text };
-    else if (parseErrorReply(line) !== null) body = { kind: 'error', text: maskLogLine(text) };
+    if (QUORUM_CHECK.test(text)) body = { kind: 'quorum', text: shownMessage(text) };
+    else if (parseErrorReply(line) !== null) body = { kind: 'error', text: shownMessage(text) };
     else if (listKind !== undefined && EMPTY_LIST.test(line))
       body = { kind: listKind, entries: [], isCutOff: false };
     else if (command === 'SENTINEL GET-MASTER-ADDR-BY-NAME' && line === '(nil)')
@@ -187,7 +193,8 @@ class ReplyScanner {
       this.add(open, number);
       this.open = open;
     }
-    open.fields[key] = key === 'role' ? inRedisTerms(value) : value;
+    const parsed: string | null = infoValue(key, value);
+    if (parsed !== null) open.fields[key] = parsed;
     return true;
   }
 

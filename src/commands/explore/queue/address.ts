@@ -2,7 +2,9 @@
  * Parses the URL of the Redis queue that distributes a study's runs to workers: `redis://host`, or
  * `sentinel://host1,host2/mymaster` for a Redis behind Sentinels.
  */
+
 import type { HostPort } from '../../../../models/network/address.ts';
+import { percentDecoded } from '../../../util/text/percentDecoded.ts';
 
 /** Connection options for ioredis. */
 interface RedisOptions {
@@ -25,8 +27,8 @@ export interface QueueAddress {
 }
 
 const URL_PATTERN =
-  /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/]+))?(?:\/(\d+))?$/;
-const HOST_PATTERN = /^(\[[^\]]+\]|[^:]+)(?::(\d+))?$/;
+  /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/@?#]+))?(?:\/(\d+))?$/;
+const HOST_PATTERN = /^(\[[\w:.%]+\]|[\w.-]+)(?::(\d{1,5}))?$/;
 
 function parseHosts(text: string, defaultPort: number): HostPort[] | null {
   const hosts = text.split(',').map((each) => HOST_PATTERN.exec(each));
@@ -50,8 +52,8 @@ export function parseQueueAddress(text: string): QueueAddress | null {
     connection: {
       ...(isSentinel ? { sentinels: hosts, name: path!, failoverDetector: true } : hosts[0]),
       ...(scheme === 'rediss' ? { tls: {} } : {}),
-      ...(user === '' ? {} : { username: decodeURIComponent(user) }),
-      ...(password === undefined ? {} : { password: decodeURIComponent(password) }),
+      ...(user === '' ? {} : { username: percentDecoded(user) }),
+      ...(password === undefined ? {} : { password: percentDecoded(password) }),
       db: Number(database ?? 0),
       // Retry without limit, so that commands survive a failover.
       maxRetriesPerRequest: null,

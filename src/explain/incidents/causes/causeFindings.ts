@@ -7,14 +7,8 @@ import { capitalize, formatNumber } from '../../../util/text/format.ts';
 import { type Step, step } from '../../explanation.ts';
 import { adviceFor, adviceOnDenials, adviceText } from '../diagnosis/advice.ts';
 import type { Fact, Facts } from '../diagnosis/fact.ts';
-import {
-  namesOf,
-  type SymptomNotes,
-  sentence,
-  shorten,
-  shortList,
-  symptomNotes,
-} from '../diagnosis/notes.ts';
+import { namesOf, type SymptomNotes, sentence, shortList, symptomNotes } from '../diagnosis/notes.ts';
+import { loggedText } from '../diagnosis/quotes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import { countOf, lastTimeOf } from './nodeLogs.ts';
@@ -158,9 +152,9 @@ function stepsOf(lines: readonly ImportedLine[]): Step[] {
   return [...groupBy([...new Set(lines)], kindOf).values()]
     .slice(0, MAX_STEPS)
     .map((group, index) => {
-      const { t, node, text, isStamped } = group[0]!;
+      const { t, node, isStamped } = group[0]!;
       const count = countOf(group);
-      const what = `logs "${shorten(text)}"${count === 1 ? '' : ` (${formatNumber(count)} times)`}`;
+      const what = `${loggedText(group[0]!)}${count === 1 ? '' : ` (${formatNumber(count)} times)`}`;
       return step(isStamped ? t : null, node === '' ? null : node, node === '' ? `a process ${what}` : what, {
         numbers: { count, lastAtMs: lastTimeOf(group) },
         importance: index < DECISIVE_STEPS ? 'high' : 'low',

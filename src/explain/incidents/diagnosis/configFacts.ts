@@ -1,8 +1,10 @@
 /** The facts in pasted config files: what `check` finds in them, and the settings that bear on a cause. */
+
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { ConfigDirective, ConfigExcerpt } from '../../../domain/liveState/liveState.ts';
 import { checkExcerpts } from '../../../lint/excerpts.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import type { Fact, Facts, MemberEntry } from './fact.ts';
 import { sentence } from './notes.ts';
 
@@ -24,7 +26,7 @@ function memberEntriesOf(sentinels: readonly ConfigExcerpt[]): MemberEntry[] {
       node: `the config at ${excerpt.file}:${excerpt.directives[0]!.line}`,
       name: name!,
       role: 'master',
-      address: `${host}:${port}`,
+      address: `${host}:${/^\d{1,5}$/.test(port!) ? port : OMITTED}`,
       quorum: Number(quorum),
       downAfterMs: settingsOf([excerpt], 'sentinel down-after-milliseconds')
         .filter(({ words }) => words[1] === name)

@@ -4,10 +4,12 @@ import { KNOWN_CAUSES } from '../../../domain/causes/allCauses.ts';
 import { FACTS } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
 import { step } from '../../explanation.ts';
 import { adviceFor, adviceOnDenials } from './advice.ts';
 import type { Facts } from './fact.ts';
-import { factStep, ruleStep, sentence, shorten } from './notes.ts';
+import { factStep, ruleStep, sentence } from './notes.ts';
+import { loggedText } from './quotes.ts';
 import type { DraftFinding } from './requests.ts';
 
 const MAX_QUOTES = 20;
@@ -78,15 +80,16 @@ export function unknownWarningFindings(
   const kinds = [
     ...groupBy(
       [...last, ...lines.toReversed()],
-      ({ node, text }) => `${node} ${text.replaceAll(/\d+/g, '')}`,
+      ({ node, text, file, line }) =>
+        `${node} ${text === OMITTED ? `${file}:${line}` : text.replaceAll(/\d+/g, '')}`,
     ).values(),
   ];
   const [first] = last.length > 0 ? last : lines;
   if (first === undefined) return [];
   const steps = kinds.slice(0, MAX_QUOTES).map(([line], index) => {
-    const { t, node, text, isStamped } = line!;
+    const { t, node, isStamped } = line!;
     const importance = index < DECISIVE_QUOTES ? 'high' : 'low';
-    return step(isStamped ? t : null, node || 'the input', `logs "${shorten(text)}"`, { importance });
+    return step(isStamped ? t : null, node || 'the input', loggedText(line!), { importance });
   });
   return [
     {

@@ -53,18 +53,6 @@ export function ruleStep({ rule, message, source }: RuleFinding): Step {
   });
 }
 
-const MAX_QUOTE_LENGTH = 150;
-/** A rejected word of an ACL rule may be a password, unless it begins like a permission. */
-const REJECTED_ACL_WORD = /(user declaration |applying operation |ACL rule )'(?![-+~&%])[^']*'/g;
-
-/** Prepares a line for a quote. Keeps both ends of a long one, because the reason often comes last. */
-export function shorten(line: string): string {
-  const text = line.replace(REJECTED_ACL_WORD, "$1'***'");
-  if (text.length <= MAX_QUOTE_LENGTH) return text;
-  const half = MAX_QUOTE_LENGTH / 2;
-  return `${text.slice(0, half)}…${text.slice(-half)}`;
-}
-
 function stepsOf({ facts, ruleFindings }: CauseEvaluation): Step[] {
   const firstOfEachKind = [
     ...groupBy(

@@ -12,7 +12,7 @@ import type { FactKind } from '../../../domain/causes/facts.ts';
 import type { SymptomId } from '../../../domain/causes/symptoms.ts';
 import { type ClientError, type LiveState, parseEndpoint } from '../../../domain/liveState/liveState.ts';
 import { APPLICATION } from '../diagnosis/fact.ts';
-import { shorten } from '../diagnosis/notes.ts';
+import { shorten } from '../diagnosis/quotes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { type FindingMeaning, meaningOfError } from './errorFindings.ts';
 import { certainCause, type StateFinding } from './stateFinding.ts';

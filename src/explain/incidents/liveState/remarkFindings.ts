@@ -1,7 +1,8 @@
 /** What the output of programs around Redis points to. */
 
 import type { Remark } from '../../../domain/liveState/liveState.ts';
-import { shorten } from '../diagnosis/notes.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
+import { shorten } from '../diagnosis/quotes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import type { StateFinding } from './stateFinding.ts';
 
@@ -58,6 +59,11 @@ export function remarkFindings(remarks: readonly Remark[]): StateFinding[] {
     ...MEANINGS[kind],
     severity: kind === 'unknown-error' ? 'note' : 'warning',
     topic: 'sentinels',
-    shown: [{ node: `${file}:${line}`, text: `has "${shorten(text)}"` }],
+    shown: [
+      {
+        node: `${file}:${line}`,
+        text: text === OMITTED ? 'has an unknown message' : `has "${shorten(text)}"`,
+      },
+    ],
   }));
 }

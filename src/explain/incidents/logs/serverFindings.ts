@@ -5,6 +5,7 @@ import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { type Step, sortSteps, step } from '../../explanation.ts';
 import { RETRY_MS } from '../causes/nodeLogs.ts';
+import { loggedText } from '../diagnosis/quotes.ts';
 import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import { eventStep, eventSteps, timesText } from './eventSteps.ts';
 import type { LogView } from './logView.ts';
@@ -13,7 +14,6 @@ const SYNC_ERROR =
   /^(?:Error |I\/O error |Unable to |Timeout |Failed |Unexpected reply|(?:Master|Primary) (?:is currently unable|did not respond))/;
 const BY_SENTINEL = /^(?:MASTER|PRIMARY) MODE enabled .* name=sentinel-([0-9a-f]{8})-/;
 const CRASH = /crashed by signal|BUG REPORT START|FATAL CONFIG FILE ERROR/;
-const MAX_QUOTE_LENGTH = 160;
 
 const isConnecting = ({ event }: RunEvent) =>
   event === 'replica-connecting' || event === 'replica-reconnecting';
@@ -28,9 +28,7 @@ type FindingTexts = Pick<DraftFinding, 'title' | 'until' | 'follows' | 'unknown'
 
 function lastErrorSteps(node: string, lines: readonly ImportedLine[], fromT: number): Step[] {
   const error = lines.findLast(({ t, text }) => t >= fromT && SYNC_ERROR.test(text));
-  return error === undefined
-    ? []
-    : [step(error.t, node, `logs "${error.text.slice(0, MAX_QUOTE_LENGTH)}"`, { importance: 'high' })];
+  return error === undefined ? [] : [step(error.t, node, loggedText(error), { importance: 'high' })];
 }
 
 /** A replica whose log ends with several attempts to reach one master. */
