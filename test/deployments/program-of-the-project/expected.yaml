@@ -1,1 +1,1 @@
-error: "could not simulate s1: its start command calls watcher"
+error: "could not simulate s1: its start command calls an unknown program"

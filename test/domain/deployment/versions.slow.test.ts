@@ -151,7 +151,7 @@ describe('redis.conf', () => {
     [parseRedisConf, 'apendonly yes', 'apendonly'],
     [parseRedisConf, 'maxmemory-policy allkeys-new', 'maxmemory-policy'],
     [parseRedisConf, 'user a on +newcommand', 'user'],
-    [parseSentinelConf, 'sentinel new-option yes', 'new-option'],
+    [parseSentinelConf, 'sentinel new-option yes', 'unknown-directive'],
   ])(
     'an unknown name is an error only on a version whose directives are known (%#)',
     (parse, line, notChecked) => {
