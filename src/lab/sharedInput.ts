@@ -19,7 +19,7 @@ export function omittedScriptsOf({ scenario }: PreparedRun): OmittedScripts | un
 
 export function neededFilesText(omitted: OmittedScripts): string {
   const { files } = withoutLocalPaths({ files: omitted.files });
-  return `Simulating it needs ${scriptsText({ ...omitted, files })}, which are stored only with --with-secrets.`;
+  return `Only --with-secrets stores ${scriptsText({ ...omitted, files })}, which a simulation of this run needs.`;
 }
 
 /** Whether a stored scenario gives these events although it lacks its scripts. */

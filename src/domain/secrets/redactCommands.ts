@@ -121,19 +121,12 @@ export function redactCliArgs(words: Args, redact: Redact, names: CommandNames):
   return [...redactedOptions, ...redactCommand(words.slice(options.length), redact, names)];
 }
 
-/**
- * Redacts one line of redis-cli input: an optional repeat count, then a command. A line without a password is
- * returned unchanged.
- */
-function redactLine(line: string, redact: Redact, names: CommandNames): string {
-  const words = splitRedisArgs(line) ?? [];
-  const start = /^\d+$/.test(words[0] ?? '') ? 1 : 0;
-  const redacted = redactCommand(words.slice(start), redact, names);
-  if (words.slice(start).every((word, index) => word === redacted[index])) return line;
-  return [...words.slice(0, start), ...redacted.map(quoteRedisString)].join(' ');
-}
-
 /** Redacts the value of `--change user=`, which is a name with its rules. */
 export function redactUserLine(value: string, redact: Redact): string {
-  return redactLine(`ACL SETUSER ${value}`, redact, new Map()).replace(/^\S+ \S+ /, '');
+  const words = splitRedisArgs(value);
+  if (words === null) return redact(value);
+  const [, ...redacted] = redactAcl(['SETUSER', ...words], redact);
+  return words.every((word, index) => word === redacted[index])
+    ? value
+    : redacted.map(quoteRedisString).join(' ');
 }
