@@ -72,7 +72,7 @@ Received shutdown signal during loading, exiting now.
 Received shutdown signal during loading, scheduling shutdown.
 User requested shutdown...
 Waiting for replicas before shutting down.
-{n} of {n} replicas are in sync when shutting down.
+replicas are in sync when shutting down.
 Lagging replica {address} reported offset {n} behind master, lag={n}
 Removing the pid file.
 Redis is now ready to exit, bye bye...

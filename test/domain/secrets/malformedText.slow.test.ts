@@ -1,8 +1,7 @@
-/** No output has a password from a malformed fault, from a line that Redis refuses, or from another program in a runbook. */
+/** No output has a password from a malformed fault or from another program in a runbook. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { maskLogLine } from '../../../src/domain/secrets/malformedText.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -43,45 +42,6 @@ test.for(
   const outputs = await outputsOf(['run', 'example:basic', '--fault', fault, '-v', '--out', 'out.json']);
   expect(outputs).toMatch(/\*{6}|secret-\d/);
   expect(outputs).not.toContain(password);
-});
-
-test.for(
-  withPasswords([
-    ">>> 'requirepass first §'",
-    `>>> 'masterauth "§'`,
-    ">>> 'reqirepass § again'",
-    ">>> 'sentinel auth-pass §'",
-    ">>> 'sentinel auth-pass shop first §'",
-    ">>> 'user app on § ~* +@all'",
-    ">>> 'user app on >first § ~* +@all'",
-    ">>> 'rename-command CONFIG first §'",
-    ">>> '§'",
-    "Error in user declaration '§': Syntax error",
-    "/users.acl:2: Error in applying operation '-§': Unknown command or category name in ACL",
-    "ERR Error in ACL SETUSER modifier '§': Syntax error",
-  ]),
-)('the log line %s with %s', ([form, password]) => {
-  expect(maskLogLine(form.replace('§', password))).not.toContain(password);
-});
-
-test.for([
-  ">>> 'sentinel monitor shop cache-0.shop.svc 6379 2'",
-  ">>> 'maxmemroy 100mb'",
-  "Error in applying operation '+client|setinfo': Unknown command or category name in ACL",
-])('the log line %s stays readable', (line) => {
-  expect(maskLogLine(line)).toBe(line);
-});
-
-test('an imported log is saved without the words of a refused password', async () => {
-  const log = `7:M 09 Feb 2026 08:14:02.118 * Ready to accept connections
-*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***
-Reading the configuration file, at line 4
->>> 'requirepass ${PASSWORDS.join(' ')}'
-wrong number of arguments
-`;
-  const outputs = await outputsOf(['import', 'a.log', '--out', 'out.json', '-v'], { 'a.log': log });
-  expect(outputs).toContain('requirepass ******');
-  for (const password of PASSWORDS) expect(outputs).not.toContain(password);
 });
 
 const COMMANDS = [

@@ -96,7 +96,7 @@ describe('sentinelsim import', () => {
     });
     const { out, err } = runImport(join(folder, 's1.log'), '--verbose');
     expect(out).toContain('1 unrecognised line');
-    expect(err).toContain('s1.log:33: what is this');
+    expect(err).toContain('s1.log:33: not recognised');
   });
 });
 
@@ -112,7 +112,7 @@ describe('sentinelsim import with invalid input', () => {
 
   it('reports files that are not logs, missing or compressed, and writes nothing', () => {
     expect(errorsOf(path('notes.log'), LOGS[0]!, '--out', path('run.json'))).toMatchObject([
-      { at: { file: path('notes.log'), line: 2, column: 1 }, found: 'hello' },
+      { at: { file: path('notes.log'), line: 2, column: 1 }, found: '' },
     ]);
     expect(errorsOf(path('absent.log'), path('packed.log.gz'))).toMatchObject([
       { message: 'cannot read the file: No such file or directory' },
@@ -127,7 +127,7 @@ describe('sentinelsim import with invalid input', () => {
 
   it('rejects an invalid names file', () => {
     expect(errorsOf(LOGS[0]!, '--names', path('names.yaml'))).toMatchObject([
-      { at: { line: 1, column: 16 }, found: 'two words' },
+      { at: { line: 1, column: 16 }, found: '' },
     ]);
     expect(errorsOf(LOGS[0]!, '--names', path('list.yaml'))).toMatchObject([
       { message: 'the names file must be a YAML mapping' },

@@ -101,9 +101,7 @@ describe('one file with the lines of several containers', () => {
 
   it('reports unrecognised and unstamped lines with their positions', () => {
     const { unrecognised, unstamped } = importText(text);
-    expect(unrecognised).toEqual([
-      { at: { file: 'all.log', line: 6, column: 1 }, text: 'a line that nobody knows' },
-    ]);
+    expect(unrecognised).toEqual([{ at: { file: 'all.log', line: 6, column: 1 } }]);
     expect(unstamped.map(({ at }) => at.line)).toEqual([3]);
   });
 });

@@ -265,7 +265,9 @@ test('a long log keeps its failover and its rare lines, and counts the rest', ()
   ];
   const { document, unrecognised } = importTexts({ 'watch.log': text.join('\n') });
   expect(document.failovers).toMatchObject([{ outcome: 'completed' }]);
-  expect(unrecognised.map((each) => each.text)).toEqual(['something rare']);
+  expect(unrecognised.map(({ at }) => text[at.line - 1])).toEqual([
+    expect.stringContaining('something rare'),
+  ]);
   expect(document.events.length).toBeLessThan(22_000);
   expect(document.logs!.lines.reduce((sum, { count }) => sum + count, 0)).toBe(35_001 + MESSAGES.length);
 });

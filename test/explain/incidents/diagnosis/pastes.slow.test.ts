@@ -159,11 +159,11 @@ test.each([
   expect(explainPastes({ post }).question).toContain(question);
 });
 
-test('a quoted error hides its passwords', () => {
+test('an unknown error is shown by its place', () => {
   const json = JSON.stringify(
     explainPastes({ post: 'ERROR cannot start with redis://:sesame88@cache:6379 as the URL' }),
   );
-  expect(json).toContain('as the URL');
+  expect(json).toContain('post:1');
   expect(json).not.toContain('sesame88');
 });
 
@@ -236,12 +236,12 @@ test('config files in the same post as the log narrow the causes', () => {
   expect(causesOf({ post })).toEqual(['sentinel-password']);
 });
 
-test('the report quotes a warning without a signature', async () => {
+test('the report gives the place of a warning without a signature', async () => {
   const text = serverLog(
     ['00.000', 'Running mode=standalone, port=6379.'],
     ['00.010', 'The widget table is corrupt'],
   );
-  expect((await runCli(['explain', writeFiles({ 'redis.log': text })])).out).toContain('widget');
+  expect((await runCli(['explain', writeFiles({ 'redis.log': text })])).out).toContain('redis.log:2');
 });
 
 test('the report of two failovers says that each master was shut down', async () => {
