@@ -1,6 +1,6 @@
 /** Builds the commands that reports suggest, so that they load the target exactly as the user did. */
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { loadOptionsToArgs } from '../domain/deployment/shownOptions.ts';
+import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
 import { shellCommand } from '../util/text/shellCommand.ts';
 
 type TargetOptions = LoadOptions & { readonly target: string };

@@ -16,7 +16,7 @@ import type { RunAction } from '../domain/runResult/runDocument.ts';
 import { isOperation } from '../domain/scenario/operations.ts';
 import { withActions } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
-import { shownCommand } from '../domain/secrets/shownCommand.ts';
+import { shownCommand } from '../domain/shown/shownCommand.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { formatList, formatRoughTime, joinSentences } from '../util/text/format.ts';

@@ -2,8 +2,8 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { loadOptionsToArgs } from '../domain/deployment/shownOptions.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
+import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
 import { definesSentinels, monitorsAnyServer } from '../input/compose/completeness.ts';
 import { findDefaultComposeFile } from '../input/compose/parser/findFiles.ts';
 import { findManifests } from '../input/kubernetes/manifestFiles.ts';

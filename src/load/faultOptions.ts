@@ -1,7 +1,6 @@
 /** Turns `--fault` options, such as `pause @master for 8s`, into the timeline of a scenario. */
 
 import { namesInUse, placementOf } from '../domain/deployment/placement.ts';
-import { FAULT_WORD, shownFault } from '../domain/deployment/shownOptions.ts';
 import { EARLY_WRITES_FROM_US } from '../domain/metrics/earlierWrites.ts';
 import { canEnd } from '../domain/scenario/actionSyntax.ts';
 import { isEndedByStart } from '../domain/scenario/actionTable.ts';
@@ -9,13 +8,14 @@ import { completeEntry } from '../domain/scenario/faultSyntax.ts';
 import { readInjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, TimelineEntry } from '../domain/scenario/scenario.ts';
+import { FAULT_WORD, shownFault } from '../domain/scenario/shownOptions.ts';
 import {
   asDerived,
   defaultDurationUs,
   extendedRunLength,
   hasDerivedDuration,
 } from '../domain/scenario/timeSpans.ts';
-import { isRedisWord } from '../domain/secrets/commandSyntax.ts';
+import { isRedisWord } from '../domain/shown/commandSyntax.ts';
 import { clientBesideMaster, failoverTestScenario } from '../simulation/run/failoverTest.ts';
 import { type Diagnostic, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../util/parsing/problems.ts';

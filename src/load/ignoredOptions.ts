@@ -1,7 +1,7 @@
 /** Finds the load options that do not apply to a kind of target. */
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { loadOptionsToArgs } from '../domain/deployment/shownOptions.ts';
+import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
 import { isAllowSetting } from '../lint/readAllowed.ts';
 import { reportIgnoredFlags } from '../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../util/parsing/problems.ts';

@@ -4,7 +4,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { changedServerOf } from '../domain/deployment/changes/serverChange.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
-import { loadOptionsToArgs } from '../domain/deployment/shownOptions.ts';
+import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
 import { librariesWithOptions } from '../input/compose/clientOptions.ts';
 import { composeProxies } from '../input/compose/haproxyServices.ts';
 import { isVersion1Format } from '../input/compose/parser/composeSchema.ts';

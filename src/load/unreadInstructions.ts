@@ -7,7 +7,6 @@ import { allowedByComment } from '../lint/readAllowed.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import type { Problems } from '../util/parsing/problems.ts';
 import { readText } from '../util/parsing/readFiles.ts';
-import { editDistance } from '../util/parsing/typoSuggestion.ts';
 import {
   child,
   entriesOf,
@@ -16,6 +15,7 @@ import {
   type YamlEntry,
   type YamlNode,
 } from '../util/parsing/yamlTree.ts';
+import { editDistance } from '../util/text/editDistance.ts';
 import { shownValue } from '../util/text/shownWords.ts';
 
 const SECTION = 'x-sentinelsim';

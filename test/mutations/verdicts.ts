@@ -5,7 +5,6 @@ import { propertiesOf } from '../../properties/index.ts';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
-import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { checkDeployment } from '../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { verdictOfSearch } from '../../src/verdict/search/search.ts';
@@ -103,7 +102,7 @@ export async function adviceOf(path: string) {
         alternatives: each.fix
           .replace(/ If this Redis is a cache.*/, '')
           .split(/ (?:Or|Better:) /)
-          .map((fix) => squeezed(maskPasswords(fix))),
+          .map((fix) => squeezed(fix)),
       })),
   };
 }

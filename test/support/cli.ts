@@ -6,7 +6,6 @@ import { Readable } from 'node:stream';
 import { rememberTypedArgs } from '../../src/cli/typedOptions.ts';
 import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
-import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
 import { commandHost } from './commandHost.ts';
 
 const CLI = resolve('dist/cli.js');
@@ -24,8 +23,6 @@ export function withHost<Status>(
   const call = previousCall.then(async () => {
     const host = commandHost({ isTTY: isTerminal });
     const originalFolder = process.cwd();
-    // A password that an earlier call has seen must not hide one that this call fails to mask.
-    forgetPasswords();
     process.chdir(cwd);
     try {
       return { status: await work(host), ...host.printed };
@@ -33,7 +30,6 @@ export function withHost<Status>(
       process.chdir(originalFolder);
       onIgnoredFlags(null);
       rememberTypedArgs([]);
-      forgetPasswords();
     }
   });
   previousCall = call.catch(() => {});

@@ -7,7 +7,6 @@ import fc from 'fast-check';
 import { afterAll } from 'vitest';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { setFileOverrides } from '../../src/util/parsing/readFiles.ts';
-import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
 import { processorSeconds } from './processorTime.ts';
 import { HELM } from './programs.ts';
 import { removeTemporaryFolders } from './temporaryFolder.ts';
@@ -25,7 +24,5 @@ delete process.env.GITHUB_ACTIONS;
 process.env.PATH += `${delimiter}${dirname(HELM)}`;
 fc.configureGlobal({ seed: Number(process.env.FC_SEED ?? 20_261_123) });
 afterAll(removeTemporaryFolders);
-// Test files share modules, and one file's password may be ordinary text in the next.
-afterAll(forgetPasswords);
 // A command keeps piped input in memory for the life of its process.
 afterAll(() => setFileOverrides(new Map()));

@@ -66,7 +66,6 @@ export async function runInFormats(args, formats, options = {}) {
   if (!(args[0] in STAGES)) return Promise.all(calls.map((each) => runCli(each, options)));
   const [run, report] = STAGES[args[0]];
   const outputs = [];
-  // One call, because a report masks the passwords that the run has read.
   await withHost(async (host) => {
     const result = await run(await requestOf(calls[0], host), host);
     for (const each of calls) {

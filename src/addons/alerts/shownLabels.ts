@@ -1,5 +1,5 @@
 /** The values of labels are the user's text, except for the names of metrics, jobs and scraped instances. */
-import { NAME } from '../../domain/secrets/shownSetting.ts';
+import { NAME } from '../../domain/shown/shownSetting.ts';
 import { OMITTED } from '../../util/text/shownWords.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
 import { NAME_LABEL, type SeriesLabels } from './promql/labels.ts';

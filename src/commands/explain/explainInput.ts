@@ -3,8 +3,8 @@
 import { readStream } from '../../cli/readStream.ts';
 import { keepInMemory } from '../../cli/streamTargets.ts';
 import { UsageError } from '../../cli/usageError.ts';
-import { loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import { hasComposeFile } from '../../input/compose/parser/findFiles.ts';
 import { isManifestText } from '../../input/kubernetes/manifestFiles.ts';
 import { isRunResultText } from '../../input/runResults/runResultText.ts';

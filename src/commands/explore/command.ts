@@ -20,7 +20,7 @@ import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
 import { shownClientText } from '../../domain/clients/shownClient.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { isHiddenValue, loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
+import { isHiddenValue, loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';

@@ -10,7 +10,7 @@ import {
   printText,
   printToStderr,
 } from '../../cli/printing.ts';
-import { loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
+import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { lessonFilesIn, loadCourse } from '../../lab/course.ts';

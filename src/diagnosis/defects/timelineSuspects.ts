@@ -3,7 +3,7 @@
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { shownCommand } from '../../domain/secrets/shownCommand.ts';
+import { shownCommand } from '../../domain/shown/shownCommand.ts';
 import { withDeployedLogin } from '../../simulation/run/trialClients.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, formatRoughTime } from '../../util/text/format.ts';

@@ -2,9 +2,9 @@
 
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
-import { loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import {
   asDerived,
   defaultDurationUs,

@@ -1,7 +1,7 @@
 /** The fields of `INFO` and of Sentinel's replies that sentinelsim keeps. */
 
 import { OMITTED } from '../../util/text/shownWords.ts';
-import { isRedisWord } from '../secrets/commandSyntax.ts';
+import { isRedisWord } from '../shown/commandSyntax.ts';
 import {
   type AclDenial,
   type Fields,

@@ -8,13 +8,13 @@ import {
   type Change,
   inOrderOfApplication,
   isChangeableIn,
-  placeOfChange,
 } from '../deployment/changes/changes.ts';
+import { placeOfChange } from '../deployment/changes/shownChange.ts';
 import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import { keywordsOfSetting } from '../secrets/shownSetting.ts';
+import { keywordsOfSetting } from '../shown/shownSetting.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -55,22 +55,26 @@ export function applyChanges(
   { change: changes = [], isStored }: LoadOptions,
 ): Deployment {
   const problems = rateWarningsOf(changes);
-  const result = inOrderOfApplication(changes).reduce((current, requested) => {
-    const { name, value } = requested;
-    const next = applySetting(current, requested, isStored === true);
-    if (next === undefined) {
-      reportUnknownSetting(problems, fileStart('--change'), name, current);
+  const result = inOrderOfApplication(changes).reduce(
+    (current, requested) => {
+      const { name, value } = requested;
+      const next = applySetting(current, requested, isStored === true);
+      if (next === undefined) {
+        reportUnknownSetting(problems, fileStart('--change'), name, current);
+        return current;
+      }
+      if ('deployment' in next)
+        return isStored ? next.deployment : withOrigin(current, next.deployment, name);
+      addError(problems, fileStart(`--change ${name}`), next.refusal.message, {
+        found: value,
+        keywords: keywordsOfSetting(withoutScope(name)),
+        expected: next.refusal.expected,
+        hint: rangeHint(value),
+      });
       return current;
-    }
-    if ('deployment' in next) return isStored ? next.deployment : withOrigin(current, next.deployment, name);
-    addError(problems, fileStart(`--change ${name}`), next.refusal.message, {
-      found: value,
-      keywords: keywordsOfSetting(withoutScope(name)),
-      expected: next.refusal.expected,
-      hint: rangeHint(value),
-    });
-    return current;
-  }, withChangesInSource(deployment, changes));
+    },
+    withChangesInSource(deployment, changes),
+  );
   throwIfErrors(problems);
   for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
     addWarning(problems, placeOfChange(change), message);

@@ -7,7 +7,7 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { isShownValue, OMITTED } from '../../util/text/shownWords.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
-import { shownSetting } from './shownSetting.ts';
+import { shownSetting } from '../shown/shownSetting.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 

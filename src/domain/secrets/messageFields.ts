@@ -1,11 +1,11 @@
 /** The forms of the fields and words in `knownMessages.ts`. */
 import { isEventName } from '../../../models/events.ts';
-import { isRedisWord } from './commandSyntax.ts';
-import { ERROR_CODE } from './shownError.ts';
-import { isFileName } from './shownPrograms.ts';
-import { shownSetting } from './shownSetting.ts';
+import { isRedisWord } from '../shown/commandSyntax.ts';
+import { ERROR_CODE } from '../shown/shownError.ts';
+import { isFileName } from '../shown/shownPrograms.ts';
+import { shownSetting } from '../shown/shownSetting.ts';
 
-export interface MessageField {
+export interface MessageSlot {
   readonly form: RegExp;
   readonly accepts?: (text: string) => boolean;
 }
@@ -27,7 +27,7 @@ function isShownSetting(text: string): boolean {
   return isRedisWord(name) && shownSetting(name, value) === value;
 }
 
-export const MESSAGE_FIELDS: Readonly<Record<string, MessageField>> = {
+export const MESSAGE_FIELDS: Readonly<Record<string, MessageSlot>> = {
   n: { form: /-?\d+(?:\.\d+)?(?!\w)/ },
   port: { form: /(?:\d{1,5}|[xX*]{2,5}|<?(?:port|PORT)>?)(?!\w)/ },
   hex: { form: /[\da-fA-F]{8}(?!\w)/ },

@@ -5,18 +5,18 @@ import type { BackendConfig, CheckStep } from '../../../models/haproxy/config.ts
 import { type CommandNames, commandNames, commandOf, type Renaming } from '../../../models/renaming.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
-import { isRedisWord } from './commandSyntax.ts';
-import { isFreeText } from './freeText.ts';
-import { redisWords } from './publicWords.ts';
+import { redactCliArgs } from '../redis-cli/shownArgs.ts';
+import { isRedisWord } from '../shown/commandSyntax.ts';
 import {
   isSecretName,
   type Redact,
   redactAclRule,
-  redactCliArgs,
   redactCommand,
   redactUserLine,
-} from './redactCommands.ts';
-import { shownCommand } from './shownCommand.ts';
+} from '../shown/redactCommands.ts';
+import { isReplyWord } from '../shown/replyWords.ts';
+import { shownCommand } from '../shown/shownCommand.ts';
+import { isFreeText } from './freeText.ts';
 
 type PlainRecord = Readonly<Record<string, unknown>>;
 
@@ -121,8 +121,7 @@ function redactAction(action: PlainRecord, redaction: Redaction): PlainRecord {
 function redactCheck({ check, servers }: BackendConfig, redaction: Redaction): CheckStep[] {
   const { secret, names } = redaction;
   const hosts = servers.flatMap(({ host }) => host.split(/[^a-z]+/i));
-  const isKnown = (word: string): boolean =>
-    word.length <= 2 || redisWords().has(word.toLowerCase()) || hosts.includes(word);
+  const isKnown = (word: string): boolean => word.length <= 2 || isReplyWord(word) || hosts.includes(word);
   return check.map((step) => {
     if (step.do === 'expect')
       return step.text.split(/[^a-z]+/i).every(isKnown) ? step : { ...step, text: secret(step.text) };

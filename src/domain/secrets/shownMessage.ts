@@ -7,10 +7,10 @@ import { groupBy } from '../../util/sorted.ts';
 import { OMITTED } from '../../util/text/shownWords.ts';
 import { shownConfLine } from '../deployment/config/shownConfLine.ts';
 import { KNOWN_MESSAGES } from './knownMessages.ts';
-import { MESSAGE_FIELDS, type MessageField, SYNONYMS } from './messageFields.ts';
+import { MESSAGE_FIELDS, type MessageSlot, SYNONYMS } from './messageFields.ts';
 
 /** A word, a sign or a field of a message, with the space before it. */
-interface MessagePart extends MessageField {
+interface MessagePart extends MessageSlot {
   readonly isSign: boolean;
 }
 
@@ -30,7 +30,7 @@ const synonymsOf = (word: string): readonly string[] =>
 function partOf(template: string): MessagePart {
   const token: string = template.trim();
   const space: string = token === template ? '' : ' ';
-  const field: MessageField | undefined = MESSAGE_FIELDS[/^\{(\w+)\}$/.exec(token)?.[1] ?? ''];
+  const field: MessageSlot | undefined = MESSAGE_FIELDS[/^\{(\w+)\}$/.exec(token)?.[1] ?? ''];
   if (field !== undefined)
     return {
       ...field,

@@ -4,7 +4,7 @@ import { OMITTED } from '../../util/text/shownWords.ts';
 import { type Change, isChangeableIn } from '../deployment/changes/changes.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions, Setting } from '../deployment/loadOptions.ts';
-import { shownChangeValue, shownSetValue } from '../deployment/shownOptions.ts';
+import { shownChangeValue, shownSetValue } from '../scenario/shownOptions.ts';
 
 const storedSetting = ({ key, value }: Setting): Setting => ({ key, value: shownSetValue(key, value) });
 

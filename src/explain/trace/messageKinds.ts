@@ -11,8 +11,8 @@ import {
 import { requestWords } from '../../../models/requestWords.ts';
 import { toResp2 } from '../../domain/resp/respValue.ts';
 import { valueJson } from '../../domain/runResult/replyJson.ts';
-import { shownCommand } from '../../domain/secrets/shownCommand.ts';
-import { shownReply } from '../../domain/secrets/shownReply.ts';
+import { shownCommand } from '../../domain/shown/shownCommand.ts';
+import { shownReply } from '../../domain/shown/shownReply.ts';
 import { joinShown, OMITTED } from '../../util/text/shownWords.ts';
 
 export const MESSAGE_KINDS = [

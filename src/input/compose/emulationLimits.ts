@@ -2,8 +2,8 @@
 
 import { posix } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
-import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
-import { programText } from '../../domain/secrets/shownPrograms.ts';
+import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
+import { programText } from '../../domain/shown/shownPrograms.ts';
 import {
   type Container,
   IMAGE_LIMIT,

@@ -2,7 +2,7 @@
 
 import { dirname, relative } from 'node:path';
 import { shownDirective } from '../../domain/deployment/config/shownConfLine.ts';
-import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
+import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
 import type { AwaitedServer, Container, StartFailure } from '../../platforms/containers/container.ts';
 import { findDockerfile, MISSING_CONTEXT_HINT } from '../../platforms/containers/images/dockerfile.ts';
 import { encodingNamedIn } from '../../platforms/containers/scriptEncoding.ts';

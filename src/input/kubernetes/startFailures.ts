@@ -1,8 +1,8 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
 
 import { posix } from 'node:path';
-import { shownOutput, withOutput } from '../../domain/secrets/shownOutput.ts';
-import { isFileName, programText, shownProgram } from '../../domain/secrets/shownPrograms.ts';
+import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
+import { isFileName, programText, shownProgram } from '../../domain/shown/shownPrograms.ts';
 import type {
   AwaitedServer,
   StartedServer,

@@ -1,8 +1,9 @@
 /** Recordings, and the results of earlier releases, have passwords in their commands and `+set` events. */
 
+import { shownCliArgs } from '../../domain/redis-cli/shownArgs.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
-import { shownCliArgs, shownCommand } from '../../domain/secrets/shownCommand.ts';
-import { shownError } from '../../domain/secrets/shownError.ts';
+import { shownCommand } from '../../domain/shown/shownCommand.ts';
+import { shownError } from '../../domain/shown/shownError.ts';
 
 /** `master NAME HOST PORT` comes before the setting. */
 const INSTANCE_WORDS = 4;

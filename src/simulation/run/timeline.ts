@@ -15,7 +15,7 @@ import {
   type TimelineEntry,
 } from '../../domain/scenario/scenario.ts';
 import { OTHER_NODES } from '../../domain/scenario/targets.ts';
-import { shownCommand } from '../../domain/secrets/shownCommand.ts';
+import { shownCommand } from '../../domain/shown/shownCommand.ts';
 import { rememberState } from '../../engine/rememberState.ts';
 import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';

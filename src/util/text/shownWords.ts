@@ -3,7 +3,7 @@
  * know the word.
  */
 
-import { editDistance } from '../parsing/typoSuggestion.ts';
+import { editDistance } from './editDistance.ts';
 
 /** Stands where a password belongs, as in Sentinel's own log. */
 export const MASK = '******';

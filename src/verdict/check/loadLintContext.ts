@@ -1,6 +1,6 @@
 /** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
 
-import { placeOfChange } from '../../domain/deployment/changes/changes.ts';
+import { placeOfChange } from '../../domain/deployment/changes/shownChange.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';

@@ -1,9 +1,9 @@
 /** Saves counterexamples as scenario files, with the commands that replay them. */
 
-import { loadOptionsToArgs } from '../../domain/deployment/shownOptions.ts';
 import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
 import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
 import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';

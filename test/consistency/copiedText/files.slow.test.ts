@@ -1,7 +1,7 @@
 /** A marker at any position of an input's files reaches no error, note or finding, and nothing that is stored. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { embeddedScenarioJson } from '../../../src/lab/embeddedScenario.ts';
+import { embedScenario } from '../../../src/lab/embeddedScenario.ts';
 import { COMMON_RULES, FILE_RULES } from '../../../src/lint/allRules.ts';
 import { findAll } from '../../../src/lint/runRules.ts';
 import { prepare } from '../../../src/load/prepare.ts';
@@ -33,7 +33,7 @@ function outputsOf(path) {
       ...[message, found, expected, hint, quoted, notChecked, fix, allowId],
     ]);
   const isLoaded = !(prepared instanceof InputError);
-  return { isLoaded, text: [...texts, isLoaded ? embeddedScenarioJson(prepared) : ''].join('\n') };
+  return { isLoaded, text: [...texts, isLoaded ? embedScenario(prepared).json : ''].join('\n') };
 }
 
 describe.each(INPUTS)('$kind', ({ files, target, names, program, planted = Object.keys(files) }) => {

@@ -5,7 +5,6 @@ import { dirname } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { instructionsFor } from '../../../src/lint/repairs/steps.ts';
 import { unlessInputError } from '../../../src/util/parsing/diagnostic.ts';
-import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { encodeVerbatim } from '../../../src/util/text/rawBytes.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { COMPOSE, hasProgram } from '../../support/programs.ts';
@@ -16,7 +15,6 @@ import { withAllRepairs } from './repairedFiles.ts';
 const ROOT = process.cwd();
 afterEach(() => {
   process.chdir(ROOT);
-  forgetPasswords();
 });
 
 /** A project that no command may reach. */

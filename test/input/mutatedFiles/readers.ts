@@ -27,7 +27,6 @@ import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../../src/util/parsing/problems.ts';
 import { listFolder, readVerbatim, requireText } from '../../../src/util/parsing/readFiles.ts';
-import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
 import * as SAMPLE from './samples.ts';
 
 export interface Reader {
@@ -178,7 +177,6 @@ export function createReaders(folder: string): readonly Reader[] {
  */
 export function feed({ file, read }: Reader, bytes: Uint8Array): boolean {
   writeFileSync(file, bytes);
-  forgetPasswords();
   try {
     const problems: Problems = [];
     read(file, problems);

@@ -1,6 +1,6 @@
 /** Says why a selector needs something that the simulation cannot provide. */
 import { lookUp } from '../../../../models/lookUp.ts';
-import { editDistance } from '../../../util/parsing/typoSuggestion.ts';
+import { editDistance } from '../../../util/text/editDistance.ts';
 import type { Selector } from '../promql/expression.ts';
 import { NAME_LABEL } from '../promql/labels.ts';
 

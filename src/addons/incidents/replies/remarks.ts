@@ -2,7 +2,7 @@
 
 import type { Remark } from '../../../domain/liveState/liveState.ts';
 import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
-import { shownOutput } from '../../../domain/secrets/shownOutput.ts';
+import { shownOutput } from '../../../domain/shown/shownOutput.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** The more specific come first. */

@@ -1,6 +1,6 @@
 /** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
 
-import { ERROR_CODE } from '../../../domain/secrets/shownError.ts';
+import { ERROR_CODE } from '../../../domain/shown/shownError.ts';
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
 import type { CommandRecord } from '../host/dockerHost.ts';
 import { INTERRUPTED_EXIT_CODE } from '../host/shell/hostCommand.ts';

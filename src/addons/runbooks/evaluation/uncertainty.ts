@@ -2,7 +2,7 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
-import { isKnownProgram } from '../../../domain/secrets/shownPrograms.ts';
+import { isKnownProgram } from '../../../domain/shown/shownPrograms.ts';
 import type { GapReach, SimulationGap } from '../host/gaps.ts';
 import type { Runbook, RunbookStep } from '../parser/runbook.ts';
 import {

@@ -1,6 +1,6 @@
 /** The commands of a runbook as a report shows them. They come from the syntax tree, so no variable has a value. */
 
-import { shownCommand, shownLine } from '../../../domain/secrets/shownCommand.ts';
+import { shownCommand, shownLine } from '../../../domain/shown/shownCommand.ts';
 import { parseScript } from '../../../platforms/containers/shell/interpreter/parser.ts';
 import {
   type Assignment,
@@ -13,8 +13,8 @@ import {
 } from '../../../platforms/containers/shell/interpreter/syntax.ts';
 import { splitRedisArgs } from '../../../util/text/redisCliQuoting.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
+import { shownCall } from '../host/commands/shownCall.ts';
 import type { CommandLine, Runbook, RunbookStep } from '../parser/runbook.ts';
-import { shownCall } from './shownCall.ts';
 
 /** The internal commands that open redis-cli where the document shows only a prompt. */
 const OPENS_CLI = /^at-(?:the-master|a-sentinel)$/;

@@ -1,6 +1,6 @@
 /** What a report may show of a failed command. Its error output may come from any script, so only known forms count. */
 
-import { shownError } from '../../../domain/secrets/shownError.ts';
+import { shownError } from '../../../domain/shown/shownError.ts';
 import type { CommandRecord } from '../host/dockerHost.ts';
 
 /** The messages of the simulated programs. `NAME` is that of a container, service, pod, host or file. */

@@ -2,8 +2,8 @@
 
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { ENTRY_FIELDS, isInfoKey } from '../../../domain/liveState/replyFields.ts';
-import { ERROR_CODE } from '../../../domain/secrets/shownError.ts';
-import { NUMBER, shownSetting } from '../../../domain/secrets/shownSetting.ts';
+import { ERROR_CODE } from '../../../domain/shown/shownError.ts';
+import { NUMBER, shownSetting } from '../../../domain/shown/shownSetting.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 
 /** A word that Redis or Docker answers with, or a count. A longer number may be a stored value. */

@@ -3,8 +3,8 @@
 import { sortBy } from 'es-toolkit';
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { shownConfLine } from '../../../domain/deployment/config/shownConfLine.ts';
-import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
-import { NAME } from '../../../domain/secrets/shownSetting.ts';
+import { isSecretName } from '../../../domain/shown/redactCommands.ts';
+import { NAME } from '../../../domain/shown/shownSetting.ts';
 import { readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 

@@ -2,7 +2,7 @@
 
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
-import { shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
+import { shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
 import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';

@@ -12,9 +12,9 @@ import { moveBetween } from '../../../domain/deployment/changes/settingMoves.ts'
 import { describeTradeOff, type SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { lineOfSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
-import { shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
+import { shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
 import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';

@@ -2,10 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import { redisWords } from '../../../domain/secrets/publicWords.ts';
 import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import { hasUserScripts, scriptsText, withoutScripts } from '../../../domain/secrets/userScripts.ts';
 import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
+import { isReplyWord } from '../../../domain/shown/replyWords.ts';
+import { isKnownProgram } from '../../../domain/shown/shownPrograms.ts';
 import { deserializeCached } from '../../../experiment/pool/serializeCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
@@ -45,7 +46,11 @@ export function assertRunsWithoutFiles(scenarios: readonly Scenario[]): void {
   throwIfErrors(problems);
 }
 
-const SHORT_WORD = /^(?:\d{1,5}|.{1,2})$/;
+const SHELL_WORD =
+  /^(?:\d{1,5}|.{1,2}|then|else|elif|for|while|until|done|case|esac|exit|return|break|continue|export)$/;
+
+const isKnownWord = (word: string): boolean =>
+  SHELL_WORD.test(word) || isReplyWord(word) || isKnownProgram(word);
 
 /**
  * Shows an edit of the scripts, without letting anyone test a guess of a password in them: a word that we do not know
@@ -57,8 +62,7 @@ const scriptShapeOf = memoize(({ deployment }: Scenario): string => {
   const passwords = secretsOf(deployment);
   const others = new Map<string, number>();
   const shapeOf = (word: string): string => {
-    if (!passwords.includes(word) && (SHORT_WORD.test(word) || redisWords().has(word.toLowerCase())))
-      return word;
+    if (!passwords.includes(word) && isKnownWord(word)) return word;
     if (!others.has(word)) others.set(word, others.size);
     return `<${others.get(word)}>`;
   };

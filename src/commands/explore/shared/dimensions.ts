@@ -13,11 +13,11 @@ import {
   isChangeableIn,
 } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
-import { isHiddenValue, shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import { readCondition } from '../../../domain/scenario/conditionSettings.ts';
 import { inConfigUnits } from '../../../domain/scenario/configUnits.ts';
 import { withConditions } from '../../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
+import { isHiddenValue, shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
 import { originIn } from '../../../experiment/runner/applications.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';

@@ -7,7 +7,7 @@ import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { SERVER } from '../../../domain/deployment/changes/serverChange.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import type { LibraryPlan, Scenario } from '../../../domain/scenario/scenario.ts';
-import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
+import { isSecretName } from '../../../domain/shown/redactCommands.ts';
 import { MASTER_SETTING_NAMES, settingValuesOf } from '../../../simulation/run/settingValues.ts';
 import { formatNumber } from '../../../util/text/format.ts';
 import { CLIENT, DATA, HOSTS, isCountSetting, settingOf, standardName } from './dimensions.ts';

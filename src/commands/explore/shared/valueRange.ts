@@ -8,7 +8,7 @@ import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';
-import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
+import { isSecretName } from '../../../domain/shown/redactCommands.ts';
 import { withShortTimes } from '../../../load/faultText/faultWords.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { parseDuration } from '../../../util/text/durations.ts';

@@ -8,11 +8,11 @@ import {
 } from '../../../domain/deployment/changes/changes.ts';
 import { reportUnknownSetting } from '../../../domain/deployment/changes/unknownSetting.ts';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
-import { isHiddenValue, shownChangeValue } from '../../../domain/deployment/shownOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts';
-import { keywordsOfSetting } from '../../../domain/secrets/shownSetting.ts';
+import { isHiddenValue, shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
+import { keywordsOfSetting } from '../../../domain/shown/shownSetting.ts';
 import { assignMachines } from '../../../experiment/faults/machines.ts';
 import { prepare } from '../../../load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';

@@ -3,7 +3,7 @@
 import { snapshotIntervalMs } from '../../../../models/redis/longRunning.ts';
 import { shownClientText } from '../../../domain/clients/shownClient.ts';
 import { unmetChanges } from '../../../domain/deployment/changes/unmetChanges.ts';
-import { shownChange } from '../../../domain/deployment/shownOptions.ts';
+import { shownChange } from '../../../domain/scenario/shownOptions.ts';
 import { assumptionsOf, declaredPlacementOf, podTimingsOf } from '../../../experiment/assumptions.ts';
 import { MANUAL_RECOVERY_MS } from '../../../experiment/runner/faultMeasurement.ts';
 import { rdbOnlyServers } from '../../../experiment/runner/rdbSnapshots.ts';

@@ -14,8 +14,6 @@ import {
   setDirective,
 } from '../../../../models/redis/config/directives.ts';
 import { MODELLED, type ModelledName } from '../../../../models/redis/config/directiveTable.ts';
-import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { fileStart } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { narrowedTo, nodesInScope, scopeOf, withoutScope } from '../changeScope.ts';
@@ -31,7 +29,6 @@ import {
 } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import type { Change } from '../loadOptions.ts';
-import { shownChange } from '../shownOptions.ts';
 import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
@@ -39,10 +36,9 @@ import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
 import { SETTINGS } from './settingTable.ts';
+import { placeOfChange } from './shownChange.ts';
 
 export type { Change };
-
-export const placeOfChange = (change: Change): Position => fileStart(`--change ${shownChange(change)}`);
 
 /** The unit of a bare number. Undefined if the setting is no duration. */
 function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {

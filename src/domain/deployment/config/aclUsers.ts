@@ -9,7 +9,7 @@ import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { isShownValue, OMITTED } from '../../../util/text/shownWords.ts';
-import { isRedisWord } from '../../secrets/commandSyntax.ts';
+import { isRedisWord } from '../../shown/commandSyntax.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import { supportsName } from '../versions/versionSupport.ts';

@@ -19,7 +19,7 @@ import { type FileReadResult, readVerbatim } from '../../../util/parsing/readFil
 import { formatNumber } from '../../../util/text/format.ts';
 import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
-import { isFileName } from '../../secrets/shownPrograms.ts';
+import { isFileName } from '../../shown/shownPrograms.ts';
 import { INCLUDE_ITEM } from '../coverage.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
 

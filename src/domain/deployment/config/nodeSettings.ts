@@ -3,7 +3,7 @@
 import { defaultRedisConfig } from '../../../../models/redis/config/config.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { splitRedisArgs } from '../../../util/text/redisCliQuoting.ts';
-import { shownSetting } from '../../secrets/shownSetting.ts';
+import { shownSetting } from '../../shown/shownSetting.ts';
 import type { DeploymentNode } from '../deployment.ts';
 import { withCompatibleDirectiveNames } from '../versions/versions.ts';
 import { parseLines, splitWords } from './confFile.ts';

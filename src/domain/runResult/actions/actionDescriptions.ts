@@ -2,6 +2,7 @@
 
 import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { shownCliArgs } from '../../redis-cli/shownArgs.ts';
 import {
   type ActionMeaning,
   is,
@@ -14,7 +15,7 @@ import type { ActionName, PodActionName } from '../../scenario/actionTable.ts';
 import { rateText } from '../../scenario/byteRates.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
 import { ALL_NODES, type OperationName } from '../../scenario/operations.ts';
-import { shownCliArgs, shownCommand, shownLine } from '../../secrets/shownCommand.ts';
+import { shownCommand, shownLine } from '../../shown/shownCommand.ts';
 import type { RunAction } from '../runDocument.ts';
 
 /** The node names that an action applies to: one group, two for a link, or none for all nodes. */

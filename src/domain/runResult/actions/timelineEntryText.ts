@@ -4,7 +4,7 @@ import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import { type ActionMeaning, type Predicate, predicateText } from '../../scenario/actionMeaning.ts';
 import { ALL_NODES } from '../../scenario/operations.ts';
 import { actionDurationUs, type TimelineEntry } from '../../scenario/scenario.ts';
-import { shownCommand, shownLine } from '../../secrets/shownCommand.ts';
+import { shownCommand, shownLine } from '../../shown/shownCommand.ts';
 import { actionDescriptionOf } from './actionDescriptions.ts';
 
 /** Formats an entry as an instruction, without its start time: `pause r1 for 20 s`. */

@@ -3,7 +3,7 @@
 import { NOT_SIMULATED_MARKER } from '../../../../models/connection/notSimulated.ts';
 import { allowsNotChecked } from '../../deployment/allowedRules.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
-import { shownCommand } from '../../secrets/shownCommand.ts';
+import { shownCommand } from '../../shown/shownCommand.ts';
 import type { RunAction } from '../runDocument.ts';
 import { uncheckedSettingsOf } from './uncheckedSettings.ts';
 

@@ -6,7 +6,7 @@ import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { applyConfigChanges } from '../../../domain/deployment/config/configChanges.ts';
 import { outcomeOfCall } from '../../../domain/redis-cli/redisCli.ts';
 import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
-import { shownOutput } from '../../../domain/secrets/shownOutput.ts';
+import { shownOutput } from '../../../domain/shown/shownOutput.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 import type { Container, SkippedCall } from '../container.ts';
 import type { QueryOutcome, ScriptQuery } from '../shell/scriptHost.ts';

@@ -3,7 +3,7 @@
 import type { Push, Reply, Request } from '../../../../../models/commands.ts';
 import { flagsOf } from '../../../../../models/redis/syntax/requestFlags.ts';
 import { MIN_GAP_US } from '../../../../domain/runResult/measureClient.ts';
-import { isRedisWord } from '../../../../domain/secrets/commandSyntax.ts';
+import { isRedisWord } from '../../../../domain/shown/commandSyntax.ts';
 import { OMITTED } from '../../../../util/text/shownWords.ts';
 
 /** One connection of the code under test. Times are in ms after time zero. */

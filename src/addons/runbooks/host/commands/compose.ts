@@ -1,7 +1,6 @@
 /** Simulates `docker compose` and `docker-compose` on the services of the deployment. */
 
 import { posix } from 'node:path';
-import { shownSubcommand } from '../../shown/shownCall.ts';
 import { healthOf, type RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -24,6 +23,7 @@ import { printLogs } from './dockerQueries.ts';
 import { mountOptionsOf } from './dockerRun.ts';
 import { changesOf, dockerExec, noteUnknownContents, runInContainer } from './exec.ts';
 import { missingService } from './missingObjects.ts';
+import { shownSubcommand } from './shownCall.ts';
 import {
   restartInOrder,
   startInOrder,

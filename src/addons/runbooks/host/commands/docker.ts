@@ -8,7 +8,6 @@ import {
   entryOf,
   FileError,
 } from '../../../../platforms/containers/containerFiles.ts';
-import { shownCall, shownSubcommand } from '../../shown/shownCall.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -28,6 +27,7 @@ import { type DockerSubcommand, findContainer, inspect, logs, ps } from './docke
 import { EXEC_VALUE_OPTIONS, run } from './dockerRun.ts';
 import { changesOf, dockerExec } from './exec.ts';
 import { missingContainer, missingNetwork } from './missingObjects.ts';
+import { shownCall, shownSubcommand } from './shownCall.ts';
 import { volume } from './volumes.ts';
 
 /** Applies an action to the named containers. Prints each name, or an error if there is no such container. */

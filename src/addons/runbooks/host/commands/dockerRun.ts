@@ -4,7 +4,6 @@ import { posix } from 'node:path';
 import { imageFromName } from '../../../../platforms/containers/images/knownImages.ts';
 import { OMITTED } from '../../../../util/text/shownWords.ts';
 import type { HostMounts } from '../../console/dockerStorage.ts';
-import { shownCall } from '../../shown/shownCall.ts';
 import { bareDefinitionOf } from '../containers/createContainers.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -19,6 +18,7 @@ import {
 import type { DockerSubcommand } from './dockerQueries.ts';
 import { changesOf, runInContainer } from './exec.ts';
 import { missingNetwork } from './missingObjects.ts';
+import { shownCall } from './shownCall.ts';
 
 export const EXEC_VALUE_OPTIONS = 'e env u user w workdir detach-keys env-file';
 

@@ -1,9 +1,9 @@
 /** Simulates servers that run directly on the host: `systemctl`, `service` and `redis-server FILE`. */
 
 import { posix } from 'node:path';
-import { shownCall } from '../../shown/shownCall.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/hostCommand.ts';
+import { shownCall } from './shownCall.ts';
 
 /**
  * Guesses the node that a systemd unit refers to in a deployment without containers: by name or port, else a

@@ -1,4 +1,4 @@
-import { shownProgram } from '../../../../domain/secrets/shownPrograms.ts';
+import { shownProgram } from '../../../../domain/shown/shownPrograms.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { reachOfProgram } from '../gaps.ts';
 import type { ShellCommand } from './hostCommand.ts';

@@ -1,7 +1,7 @@
 /** The processes of a container, each with a shell of its own. */
 
 import type { IFileSystem } from 'just-bash/browser';
-import { programText } from '../../../../domain/secrets/shownPrograms.ts';
+import { programText } from '../../../../domain/shown/shownPrograms.ts';
 import { scriptCommand } from '../../../../util/text/shellCommand.ts';
 import type { Invocation } from '../../container.ts';
 import { DEFAULT_PATH } from '../../images/image.ts';

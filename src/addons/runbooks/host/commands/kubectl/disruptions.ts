@@ -3,8 +3,8 @@
 import type { Workload } from '../../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
-import { shownSubcommand } from '../../../shown/shownCall.ts';
 import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
+import { shownSubcommand } from '../shownCall.ts';
 import {
   KubectlError,
   type KubectlRequest,

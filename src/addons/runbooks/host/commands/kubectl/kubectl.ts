@@ -1,5 +1,5 @@
 /** Simulates `kubectl` on the pods of a deployment. What it cannot answer truthfully is skipped, with the reason. */
-import { shownSubcommand } from '../../../shown/shownCall.ts';
+
 import type { DockerHost } from '../../dockerHost.ts';
 import {
   type CommandCall,
@@ -8,6 +8,7 @@ import {
   optionOf,
   parseOptions,
 } from '../../shell/hostCommand.ts';
+import { shownSubcommand } from '../shownCall.ts';
 import { deletePods, drain, rollout, uncordon, wait } from './disruptions.ts';
 import { describe, get } from './get.ts';
 import { exec, logs, portForward } from './podAccess.ts';

@@ -4,19 +4,16 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { type CommandSpec, fitsArity, keysOf, specOf } from '../../../models/redis/syntax/commandSpecs.ts';
 import type { CommandNames } from '../../../models/renaming.ts';
 import { joinShown, MASK, OMITTED } from '../../util/text/shownWords.ts';
-import { cliOptionArity, UNSIMULATED_OPTIONS } from '../redis-cli/cliOptions.ts';
 import { COMMAND_SYNTAX, isRedisTypo, isRedisWord } from './commandSyntax.ts';
 import { redactCommand } from './redactCommands.ts';
 import { NAME, NUMBER, shownSetting } from './shownSetting.ts';
 
-type CommandWords = readonly string[];
-
 const knownWord = (word: string): string => (isRedisWord(word) ? word : OMITTED);
 const knownName = (word: string): string => (isRedisTypo(word) ? word : knownWord(word));
-const ifMatching = (form: RegExp, word: string): string => (form.test(word) ? word : OMITTED);
+export const ifMatching = (form: RegExp, word: string): string => (form.test(word) ? word : OMITTED);
 
 /** For a command that is unknown or malformed. Its name and subcommand may have a typo. */
-function knownWords(words: CommandWords): string[] {
+function knownWords(words: readonly string[]): string[] {
   const hasSubcommands: boolean = specOf(words.slice(0, 1))?.hasSubcommands ?? /^sentinel$/i.test(words[0]!);
   return words.map((word, index) => (index <= Number(hasSubcommands) ? knownName(word) : knownWord(word)));
 }
@@ -27,7 +24,7 @@ function shownAclRule(rule: string): string {
   return bare.replace(/^[+-]/, '').split('|').every(isRedisWord) ? rule : OMITTED;
 }
 
-function shownSettings(words: CommandWords): string[] {
+function shownSettings(words: readonly string[]): string[] {
   return words.map((word, index) => {
     if (index % 2 === 0) return knownName(word);
     const name: string = words[index - 1]!;
@@ -36,18 +33,18 @@ function shownSettings(words: CommandWords): string[] {
 }
 
 /** The placeholders of a syntax from `start` up to its next keyword. */
-function placeholdersAt(syntax: CommandWords, start: number): string[] {
+function placeholdersAt(syntax: readonly string[], start: number): string[] {
   const end: number = syntax.findIndex((part, index) => index >= start && !part.startsWith('<'));
   return syntax.slice(start, end < 0 ? undefined : end);
 }
 
 /** Null if an argument does not fit the syntax. */
-function shownBySyntax(args: CommandWords, syntax: CommandWords): string[] | null {
+function shownBySyntax(args: readonly string[], syntax: readonly string[]): string[] | null {
   const shown: string[] = [];
   let expected: string[] = placeholdersAt(syntax, 0);
   for (const [index, word] of args.entries()) {
     const placeholder: string | undefined = expected.shift();
-    const rest: CommandWords = args.slice(index);
+    const rest: readonly string[] = args.slice(index);
     if (placeholder === '<settings>') return [...shown, ...shownSettings(rest)];
     if (placeholder === '<rules>') return [...shown, ...rest.map(shownAclRule)];
     if (placeholder === '<names>') return [...shown, ...rest.map((name) => ifMatching(NAME, name))];
@@ -64,7 +61,7 @@ function shownBySyntax(args: CommandWords, syntax: CommandWords): string[] | nul
 }
 
 /** The value of a data command is omitted even if it is a word of Redis. */
-function shownKeys(spec: CommandSpec, words: CommandWords): string[] {
+function shownKeys(spec: CommandSpec, words: readonly string[]): string[] {
   const positions: string[] = words.map((word, index) =>
     isPositional(spec, words, index) ? word : `\0${index}`,
   );
@@ -74,18 +71,18 @@ function shownKeys(spec: CommandSpec, words: CommandWords): string[] {
 }
 
 /** Whether a key specification reads the word itself: as the number of keys, or as the keyword before them. */
-function isPositional(spec: CommandSpec, words: CommandWords, index: number): boolean {
+function isPositional(spec: CommandSpec, words: readonly string[], index: number): boolean {
   const word: string = words[index]!.toUpperCase();
   return spec.keySpecs.some(
     (keySpec) => keySpec.endsWith(`:${index}#`) || /:([A-Z]+)/.exec(keySpec)?.[1] === word,
   );
 }
 
-function shownByTable(words: CommandWords): string[] {
+function shownByTable(words: readonly string[]): string[] {
   const spec: CommandSpec | undefined = specOf(words);
   if (spec !== undefined && !fitsArity(spec, words)) return knownWords(words);
   for (const length of [2, 1]) {
-    const name: CommandWords = words.slice(0, length);
+    const name: readonly string[] = words.slice(0, length);
     const syntax: string | undefined = lookUp(COMMAND_SYNTAX, name.join(' ').toLowerCase());
     if (syntax === undefined) continue;
     const args: string[] | null = shownBySyntax(words.slice(length), syntax.split(' '));
@@ -99,11 +96,11 @@ function shownByTable(words: CommandWords): string[] {
  * Returns one word for each word of the command: itself, `MASK` for a password, or `OMITTED`. With the `names` of a
  * deployment, a renamed command gets its original name, because the new one is a secret.
  */
-export function shownCommand(typed: CommandWords, names: CommandNames = new Map()): string[] {
+export function shownCommand(typed: readonly string[], names: CommandNames = new Map()): string[] {
   const [name, ...args] = typed;
   if (name === undefined) return [];
-  const words: CommandWords = [names.get(name.toUpperCase()) ?? name, ...args];
-  const masked: CommandWords = redactCommand(words, (password) => password && MASK, new Map());
+  const words: readonly string[] = [names.get(name.toUpperCase()) ?? name, ...args];
+  const masked: readonly string[] = redactCommand(words, (password) => password && MASK, new Map());
   const isKnown: boolean = isRedisWord(words[0]!);
   return shownByTable(words).map((word, index) => {
     if (masked[index] === words[index]) return word;
@@ -111,47 +108,7 @@ export function shownCommand(typed: CommandWords, names: CommandNames = new Map(
   });
 }
 
-/** The form of the values of redis-cli's options that are shown. */
-const CLI_VALUES: Readonly<Record<string, RegExp>> = {
-  ...Object.fromEntries(['-p', '-n', '-r', '-i', '-t', '--count'].map((name) => [name, NUMBER])),
-  ...Object.fromEntries(
-    [
-      '-h',
-      '-s',
-      '--user',
-      '--pattern',
-      '--rdb',
-      '--eval',
-      '--cert',
-      '--key',
-      '--cacert',
-      '--cacertdir',
-      '--sni',
-    ].map((name) => [name, NAME]),
-  ),
-};
-
-function shownCliValue(option: string, value: string): string {
-  if (option === '-a' || option === '--pass') return MASK;
-  if (option !== '-u') return ifMatching(lookUp(CLI_VALUES, option) ?? /^$/, value);
-  const [, scheme, login, address] =
-    /^((?:redis|valkey)s?:\/\/)(.*@)?([\w.-]+(?::\d{1,5})?(?:\/\d*)?)$/s.exec(value) ?? [];
-  if (scheme === undefined) return OMITTED;
-  return login === undefined ? value : `${scheme}${MASK}@${address}`;
-}
-
-/** Like {@link shownCommand}, for the arguments of redis-cli: its options, then the command. */
-export function shownCliArgs(args: CommandWords, names: CommandNames = new Map()): string[] {
-  const [option, value] = args;
-  if (option === undefined || !option.startsWith('-')) return shownCommand(args, names);
-  const arity: 0 | 1 | null = cliOptionArity(option);
-  // After an unknown option, nothing tells where the command begins.
-  if (arity === null) return args.map((word) => (UNSIMULATED_OPTIONS.has(word) ? word : OMITTED));
-  if (arity === 0 || value === undefined) return [option, ...shownCliArgs(args.slice(1), names)];
-  return [option, shownCliValue(option, value), ...shownCliArgs(args.slice(2), names)];
-}
-
 /** Joins shown words, with quotes where redis-cli needs them. */
-export function shownLine(shown: CommandWords): string {
+export function shownLine(shown: readonly string[]): string {
   return joinShown(shown.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))));
 }

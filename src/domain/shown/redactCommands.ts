@@ -3,9 +3,7 @@
  */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
-import { percentDecoded } from '../../util/text/percentDecoded.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
-import { parseCli } from '../redis-cli/cliOptions.ts';
 
 /** Maps a password to its replacement. */
 export type Redact = (text: string) => string;
@@ -99,26 +97,6 @@ export function redactCommand([name, ...args]: Args, redact: Redact, names: Comm
   if (name === undefined) return [];
   const command = identifyCommand(name, args, names);
   return [name, ...(command === '' ? args : REDACTORS[command]!(args, redact))];
-}
-
-/** Matches the password in `redis://user:password@host`. */
-const PASSWORD_IN_URL = /^((?:redis|valkey)s?:\/\/(?:[^:@/]*:)?)([^@/]+)(?=@)/;
-
-/** Redacts the arguments of redis-cli: its options, then the command. */
-export function redactCliArgs(words: Args, redact: Redact, names: CommandNames): string[] {
-  const parsed = parseCli(words, undefined);
-  const options = words.slice(0, words.length - ('words' in parsed ? parsed.words.length : 0));
-  const redactedOptions = options.map((word, index) => {
-    const before = options[index - 1] ?? '';
-    if (before === '-u')
-      return word.replace(PASSWORD_IN_URL, (whole, start: string, encoded: string) => {
-        const secret = percentDecoded(encoded);
-        const redacted = redact(secret);
-        return redacted === secret ? whole : start + encodeURIComponent(redacted);
-      });
-    return /^(-a|--pass)$/.test(before) ? redact(word) : word;
-  });
-  return [...redactedOptions, ...redactCommand(words.slice(options.length), redact, names)];
 }
 
 /** Redacts the value of `--change user=`, which is a name with its rules. */

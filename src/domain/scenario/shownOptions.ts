@@ -1,17 +1,15 @@
 /** The values of `--set`, `--change` and `--fault`, as an output may repeat them. */
 
 import { range } from 'es-toolkit';
-import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
 import { MASK, OMITTED } from '../../util/text/shownWords.ts';
 import { isHiddenOption, shownClientText } from '../clients/shownClient.ts';
-import { isSecretName } from '../secrets/redactCommands.ts';
-import { shownCliArgs, shownCommand, shownLine } from '../secrets/shownCommand.ts';
-import { shownSetting } from '../secrets/shownSetting.ts';
-import { withoutScope } from './changeScope.ts';
-import type { Change, LoadOptions } from './loadOptions.ts';
-import { WORKLOAD_KEYS } from './workloadKeys.ts';
+import { withoutScope } from '../deployment/changeScope.ts';
+import { shownSettingValue } from '../deployment/changes/shownChange.ts';
+import type { Change, LoadOptions } from '../deployment/loadOptions.ts';
+import { WORKLOAD_KEYS } from '../deployment/workloadKeys.ts';
+import { shownCliArgs } from '../redis-cli/shownArgs.ts';
+import { shownCommand } from '../shown/shownCommand.ts';
 
 /** The keys of `--set` whose values are names or typed settings. Any other is a variable, or has a command or options. */
 const TYPED_KEYS: readonly string[] = [
@@ -24,13 +22,11 @@ export function shownSetValue(key: string, value: string): string {
   return TYPED_KEYS.includes(section) || (section === 'run' && value === 'off') ? value : OMITTED;
 }
 
-/** For a change that has been accepted, so that the value of one of our own settings has its type. */
-export function shownChangeValue({ name, value }: Change): string {
-  const setting = withoutScope(name);
-  if (canonicalDirective(setting) === 'user')
-    return shownLine(shownCommand(['ACL', 'SETUSER', ...(splitRedisArgs(value) ?? [OMITTED])]).slice(2));
-  if (canonicalDirective(setting) !== null || isSecretName(setting)) return shownSetting(setting, value);
-  return isHiddenOption(setting, value) ? OMITTED : shownClientText(value);
+/** Also for the changes of a client. */
+export function shownChangeValue(change: Change): string {
+  const value = shownSettingValue(change);
+  if (value !== change.value) return value;
+  return isHiddenOption(withoutScope(change.name), value) ? OMITTED : shownClientText(value);
 }
 
 /** Whether it is a password, or other free text. */

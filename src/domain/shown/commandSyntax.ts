@@ -5,7 +5,7 @@ import { directiveNames } from '../../../models/redis/config/directives.ts';
 import { commandSpecs } from '../../../models/redis/syntax/commandSpecs.ts';
 import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
 import { lazy } from '../../util/memoize.ts';
-import { editDistance } from '../../util/parsing/typoSuggestion.ts';
+import { editDistance } from '../../util/text/editDistance.ts';
 import { SENTINEL_SETTINGS } from './shownSetting.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { commandNames } from '../../../models/renaming.ts';
-import { shownCliArgs, shownCommand, shownLine } from '../../../src/domain/secrets/shownCommand.ts';
+import { shownCliArgs } from '../../../src/domain/redis-cli/shownArgs.ts';
+import { shownCommand, shownLine } from '../../../src/domain/shown/shownCommand.ts';
 import { splitRedisArgs } from '../../../src/util/text/redisCliQuoting.ts';
 
 const shown = (line: string): string => shownLine(shownCliArgs(splitRedisArgs(line)!));

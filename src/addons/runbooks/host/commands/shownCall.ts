@@ -1,11 +1,11 @@
 /** A call of a program as a report may show it: the words whose meaning we know, and a mark for the others. */
 
 import { posix } from 'node:path';
-import { lookUp } from '../../../../models/lookUp.ts';
-import { shownCliArgs } from '../../../domain/secrets/shownCommand.ts';
-import { isKnownProgram, shownProgram } from '../../../domain/secrets/shownPrograms.ts';
-import { NAME, NUMBER } from '../../../domain/secrets/shownSetting.ts';
-import { OMITTED } from '../../../util/text/shownWords.ts';
+import { lookUp } from '../../../../../models/lookUp.ts';
+import { shownCliArgs } from '../../../../domain/redis-cli/shownArgs.ts';
+import { isKnownProgram, shownProgram } from '../../../../domain/shown/shownPrograms.ts';
+import { NAME, NUMBER } from '../../../../domain/shown/shownSetting.ts';
+import { OMITTED } from '../../../../util/text/shownWords.ts';
 import { PROGRAM_SYNTAX, SAME_SYNTAX, SWITCH } from './programSyntax.ts';
 
 type CallWords = readonly string[];
