@@ -77,7 +77,7 @@ timeline:
     const downloaded = JSON.parse(await download(page, 'Download run result'));
     const { actions, clients } = simulate(prepare(scenarioFile), 1).document;
     expect(downloaded).toMatchObject({ actions, clients });
-    expect(downloaded.actions[1].reply).toEqual(['a', 'b']);
+    expect(downloaded.actions[1].reply).toHaveLength(2);
   });
 
   test('dropped manifests run as on the command line, and a pod can be deleted', async () => {

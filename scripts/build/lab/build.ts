@@ -87,6 +87,8 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/domain/runResult/actions/uncheckedSettings.ts': 'operatorCommands',
   'src/domain/scenario/resourceForecast.ts': 'operatorCommands',
   'src/domain/scenario/resourceShortages.ts': 'operatorCommands',
+  'src/domain/secrets/shownCommand.ts': 'operatorCommands',
+  'src/domain/secrets/shownReply.ts': 'operatorCommands',
 };
 
 const projectPathOf = (file: string): string => relative('.', file).replaceAll(sep, '/');
@@ -100,6 +102,20 @@ const lazyModuleShims: Plugin = {
     });
   },
 };
+
+/** For the modules below `folder`, whose texts the page displays and never exports. */
+function unmaskedCommandsIn(folder: string): Plugin {
+  return {
+    name: 'unmasked-commands',
+    setup({ onResolve }) {
+      onResolve({ filter: /\/secrets\/shown(?:Command|Reply)\.ts$/ }, ({ importer }) =>
+        projectPathOf(importer).startsWith(folder)
+          ? { path: resolve(`${SHIMS_FOLDER}/unmaskedCommands.ts`) }
+          : undefined,
+      );
+    },
+  };
+}
 
 /** The page uses a few functions of modules that also import the file readers or the simulator. This lets esbuild drop what it does not use. */
 const unusedModules: Plugin = {
@@ -209,8 +225,14 @@ const escapeInlineScript = (code: string) =>
 export async function buildLab(folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const plugins = [lazyModuleShims, nodeShims, unusedModules];
-  const script = await bundle({ entryPoints: [`${PAGE_FOLDER}/main.tsx`], plugins });
-  const simulator = await bundle({ entryPoints: [`${PAGE_FOLDER}/worker.ts`], plugins });
+  const script = await bundle({
+    entryPoints: [`${PAGE_FOLDER}/main.tsx`],
+    plugins: [unmaskedCommandsIn('src'), ...plugins],
+  });
+  const simulator = await bundle({
+    entryPoints: [`${PAGE_FOLDER}/worker.ts`],
+    plugins: [unmaskedCommandsIn('src/explain/trace'), ...plugins],
+  });
   writeFileSync(`${folder}/simulator.js`, codeScript(simulator));
   const style = await styleOf(['style.css', 'diagram/diagram.css', 'start.css', 'lesson.css', 'data.css']);
   const page = readFileSync(`${PAGE_FOLDER}/index.html`, 'utf8')

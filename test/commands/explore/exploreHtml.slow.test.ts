@@ -9,6 +9,7 @@ import { worstRunInputs } from '../../../src/commands/explore/yearly/labInputs.t
 import { studyPage } from '../../../src/commands/explore/yearly/report/studyPage.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { embeddedLabLinks } from '../../../src/lab/report/labLinks.ts';
+import { sharedInput } from '../../../src/lab/sharedInput.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { onlyFaults } from '../../support/fewFaults.ts';
@@ -44,7 +45,8 @@ test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a r
   const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
   const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
-  const { links, lab } = embeddedLabLinks(worstRunInputs(answer), labFolder);
+  const inputs = [...worstRunInputs(answer)].map(([file, input]) => [file, sharedInput(input)] as const);
+  const { links, lab } = embeddedLabLinks(new Map(inputs), labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
   expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab).replaceAll(`${folder}/`, ''));
 });
