@@ -20,6 +20,7 @@ const HARM_TEXTS: Readonly<Record<TrialHarm, string>> = {
   'lost-writes': 'lose more writes',
   'out-of-sync': 'leave a node out of sync',
   downtime: 'stop writes for much longer',
+  'false-failover': 'cause a false failover',
 };
 
 /** A clause for a headline. */
@@ -59,6 +60,8 @@ function figureTexts(followUp: FollowUp): [string, string] {
       return outOfSyncTexts(followUp);
     case 'no-master':
       return ['not end with one master that the Sentinels report', 'it would'];
+    case 'false-failover':
+      return [HARM_TEXTS[harm], 'it would not'];
     default:
       return downtimeTexts(followUp);
   }

@@ -36,6 +36,8 @@ export interface CrashTrial {
   readonly splitVotes: number;
   /** Set if a Sentinel's down-after-milliseconds is longer than `waitedMs`. */
   readonly isUndetected?: true;
+  /** Set if a short pause has led to a failover. */
+  readonly isFalseFailover?: true | undefined;
   readonly clients: readonly CrashedClient[];
   /** The writes that this crash lost. Null without a new master. */
   readonly lostWrites: number | null;
@@ -57,6 +59,7 @@ export const TRIAL_HARMS = [
   'lost-writes',
   'out-of-sync',
   'downtime',
+  'false-failover',
 ] as const;
 
 export type TrialHarm = (typeof TRIAL_HARMS)[number];

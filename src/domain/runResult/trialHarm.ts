@@ -64,6 +64,7 @@ export function trialHarmOf(
     'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,
     'out-of-sync': isComparable && (trial.outOfSync?.length ?? 0) > (reference.outOfSync?.length ?? 0),
     downtime: harmedClientsOf(trial, reference, marginMs).length > 0,
+    'false-failover': trial.isFalseFailover === true && reference.isFalseFailover !== true,
   };
   return TRIAL_HARMS.find((harm) => isWorse[harm]);
 }
@@ -91,6 +92,7 @@ export function mayBeWorse(trial: CrashTrial, margins: Margins): boolean {
     lostWrites: 0,
     keys: undefined,
     outOfSync: undefined,
+    isFalseFailover: undefined,
   };
   return trialHarmOf(trial, harmless, margins) !== undefined;
 }

@@ -7,6 +7,7 @@ import { runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.t
 import { isStandIn } from '../../simulation/run/trialClients.ts';
 import {
   hostLossIn,
+  hostTargetOf,
   MASTER_CRASH,
   nodesOnHostOf,
   type TrialFault,
@@ -31,6 +32,23 @@ const MASTER_RESTART: TrialFault = {
       return { verb: containerCrash([master]).begin[0]!, option: `crash-container ${master}` };
     return { verb: { do: 'kill', target: [master], forUs: SECOND_US }, option: `crash ${master} for 1s` };
   },
+};
+
+/** As `MASTER_RESTART`, but the master loads only what was synced to its disk. */
+const MASTER_POWER_LOSS: TrialFault = {
+  aimAt(fault) {
+    const verb = { do: 'power-off', target: hostTargetOf(fault), forUs: SECOND_US } as const;
+    return { verb, option: `down ${fault.master} for 1s` };
+  },
+};
+
+/** As long as a slow command or a fork may take. */
+const MASTER_PAUSE: TrialFault = {
+  needsNoFailover: true,
+  aimAt: ({ master }) => ({
+    verb: { do: 'pause', target: [master], forUs: SECOND_US },
+    option: `pause ${master} for 1s`,
+  }),
 };
 
 /** The master returns when another has taken over, and must become a replica with what its files say. */
@@ -113,6 +131,19 @@ const QUICK_RESTART: FollowUpRow = {
   describe: (master) => `a quick restart of ${master}`,
 };
 
+const POWER_LOSS: FollowUpRow = {
+  name: 'power-loss',
+  faults: [MASTER_POWER_LOSS],
+  contains: [QUICK_RESTART.name],
+  describe: (master) => `a short power loss of ${master}`,
+};
+
+const PAUSE: FollowUpRow = {
+  name: 'pause',
+  faults: [MASTER_PAUSE],
+  describe: (master) => `a pause of ${master} for 1 s`,
+};
+
 const RESTARTS: FollowUpRow = {
   name: 'other-restarts',
   faults: [OTHER_RESTARTS],
@@ -180,9 +211,11 @@ export function followUpsOf(longMs: number, hasChangedFiles = false): FollowUpRo
   const partition = partitionOf(longMs);
   const rows = [
     ...basicFollowUpsOf(longMs),
+    POWER_LOSS,
+    PAUSE,
     rejoin,
     afterRestarts(HOST_LOSS),
-    ...[HOST_LOSS, QUICK_RESTART, partition].map(afterFailover),
+    ...[HOST_LOSS, QUICK_RESTART, POWER_LOSS, partition].map(afterFailover),
   ];
   if (!hasChangedFiles) return rows;
   return [...rows, SENTINEL_RESTARTS, ...[QUICK_RESTART, partition].map(afterFailover).map(afterRestarts)];

@@ -40,6 +40,7 @@ export interface Injection {
   /** The master that it is aimed at. */
   readonly master: string;
   readonly removesMaster: boolean;
+  readonly needsNoFailover: boolean;
   /** The nodes that must be in sync after it. */
   readonly nodes: readonly string[];
 }
@@ -94,6 +95,7 @@ function inject(simulation: TrialSimulation, plan: TrialPlan, fault: TrialFault)
     option: `${aimed.option} at ${seconds}s`,
     master,
     removesMaster: fault.removesMaster === true,
+    needsNoFailover: fault.needsNoFailover === true,
     nodes: [...new Set([...nodesInSyncOf(cluster, group), ...(fault.needsAllServers ? running : [])])],
   };
 }
@@ -248,6 +250,7 @@ function measureFaults(
     ...(injections.length > 1 && promotion?.to && { firstPromoted: promotion.to }),
     failoverMs: promotion === undefined ? null : Math.round(promotion.promotedAt! - atMs),
     splitVotes: countElections({ failovers }).split,
+    ...(last.needsNoFailover && promotion !== undefined && { isFalseFailover: true }),
     ...(isUndetected && { isUndetected }),
     clients: clients.map(
       (client, index): CrashedClient => ({

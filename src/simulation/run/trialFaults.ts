@@ -23,6 +23,8 @@ export interface TrialFault {
   readonly removesMaster?: true;
   /** Set if each running server must be in sync afterwards, and not only those that were before. */
   readonly needsAllServers?: true;
+  /** Set if it is so short that a failover is a harm. */
+  readonly needsNoFailover?: true;
   /** `option` is the same as a value of `--fault`, without its start. Undefined if there is nothing to aim at. */
   aimAt(target: TrialTarget): { readonly verb: Action; readonly option: string } | undefined;
 }
@@ -45,12 +47,16 @@ export function nodesOnHostOf(
   return (host?.nodes ?? [master]).filter((node) => isPresent(cluster, node));
 }
 
+/** What a `power-off` of the master's host names. That of a pod takes its Kubernetes node. */
+export function hostTargetOf(fault: TrialTarget, deployment = fault.cluster.scenario.deployment): string[] {
+  return platformOf(deployment) === 'pods' ? [fault.master] : nodesOnHostOf(fault, deployment);
+}
+
 /** The master's whole host, as this version places it. Default: that of the cluster. */
 export const hostLossIn = (version?: Deployment): TrialFault => ({
   removesMaster: true,
-  aimAt(fault) {
-    const deployment = version ?? fault.cluster.scenario.deployment;
-    const target = platformOf(deployment) === 'pods' ? [fault.master] : nodesOnHostOf(fault, deployment);
-    return { verb: { do: 'power-off', target, forUs: fault.foreverUs }, option: `down ${fault.master}` };
-  },
+  aimAt: (fault) => ({
+    verb: { do: 'power-off', target: hostTargetOf(fault, version), forUs: fault.foreverUs },
+    option: `down ${fault.master}`,
+  }),
 });

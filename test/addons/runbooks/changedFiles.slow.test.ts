@@ -44,6 +44,7 @@ test.each([
   ['ci', inService('redis-1', 'rm appendonlydir/*.incr.aof')],
   ['ci', inService('redis-2', 'echo "port 6380" >> redis.conf')],
   ['kubernetes', inPod('redis-0', 'echo "sentinel novelty 1" >> /data/sentinel.conf')],
+  ['ci', 'docker update --restart=no $(docker compose ps -q redis-1)'],
   ['basic', 'echo "maxmemory 1gb" >> /etc/redis/redis.conf'],
 ])('on %s, %s is not checked', async (example, commands) => {
   expect((await reportOf(example, commands)).knownFailures).toMatchObject([{ code: 'runbook-step' }]);

@@ -23,6 +23,9 @@ test.each([
   ['host-loss', 'writes-stop', ['remove-node sentinel-2']],
   ['host-loss', 'writes-stop', ['command sentinel-3 SENTINEL REMOVE mymaster']],
   ['quick-restart', 'lost-writes', [NO_AOF]],
+  ['power-loss', 'lost-writes', ['command redis-1 CONFIG SET appendfsync no']],
+  ['power-loss-after-failover', 'lost-writes', ['command @replicas CONFIG SET appendfsync no']],
+  ['pause', 'false-failover', ['command @sentinels SENTINEL SET mymaster down-after-milliseconds 100']],
   [
     'other-restarts',
     'downtime',

@@ -27,6 +27,7 @@ const actionsOn = ({ replica, sentinel }) => [
   [`command ${replica} CONFIG SET replica-priority 50`],
   ['command @sentinels SENTINEL SET mymaster parallel-syncs 2'],
   ['command @sentinels SENTINEL SET mymaster down-after-milliseconds 6000'],
+  ['command @sentinels SENTINEL SET mymaster down-after-milliseconds 2000'],
   ['command @sentinels SENTINEL SET mymaster failover-timeout 30000'],
   [`command ${sentinel} SENTINEL RESET mymaster`],
   ['failover'],

@@ -240,6 +240,8 @@ const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   },
   container: ({ args: [sub = '', ...args], ...call }, host) =>
     docker({ ...call, args: [sub === 'ls' ? 'ps' : sub, ...args] }, host),
+  // A restart policy or a memory limit decides what a later fault does.
+  update: (_, host) => host.notSimulated('docker update', 'state'),
   version: (_, host) => {
     host.notSimulated('docker version');
     return successResult('Docker version 27.3.1, build ce12230\n');
@@ -248,7 +250,7 @@ const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
 
 /** Subcommands that do not act on running containers. Any other unknown one may create some. */
 const HARMLESS_SUBCOMMAND =
-  /^(?:pull|push|build|buildx|builder|tag|images?|rmi|info|stats|top|system|login|logout|update|port|events|history|search|save|load|context|diff|wait|prune|scout|help|)$/;
+  /^(?:pull|push|build|buildx|builder|tag|images?|rmi|info|stats|top|system|login|logout|port|events|history|search|save|load|context|diff|wait|prune|scout|help|)$/;
 
 export async function docker(call: CommandCall, host: DockerHost): Promise<CommandResult> {
   const options = parseOptions(call.args, 'c context H host l log-level');
