@@ -124,6 +124,12 @@ export function mayUseChannels({ channels }: Permissions, request: Request): boo
   return request.kind !== 'PSUBSCRIBE' || request.patterns.every((pattern) => channels.includes(pattern));
 }
 
+/** The permissions of a connection that has sent this login, and stays open if it is refused. */
+export function limitsAfterLogin(accounts: Accounts, user: string | null, password: string): Limits {
+  const login = logIn(accounts, { kind: 'AUTH', user, password });
+  return 'limits' in login ? login.limits : defaultLimits(accounts);
+}
+
 /** With several selectors, the one that comes closest to permitting the command gives the error. */
 export function refuseByLimits(
   limits: readonly Permissions[],

@@ -1,5 +1,5 @@
 /** Tells a promotion that cannot succeed from one that is slow or disturbed. */
-import { defaultLimits, logIn, refuseByLimits } from '../../../models/acl/access.ts';
+import { limitsAfterLogin, refuseByLimits } from '../../../models/acl/access.ts';
 import type { Request } from '../../../models/commands.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { requestByName } from '../../../models/renaming.ts';
@@ -18,8 +18,7 @@ function refusesPromotion(
   { state, record }: SentinelFacts,
   replica: Instance,
 ): boolean {
-  const login = logIn(config, { kind: 'AUTH', user: record.authUser || null, password: record.authPass });
-  const limits = 'limits' in login ? login.limits : defaultLimits(config);
+  const limits = limitsAfterLogin(config, record.authUser || null, record.authPass);
   const refuses = (request: Request): boolean => {
     const sent = mapCommand(state, record, request);
     const understood = commandNames === null ? sent : requestByName(commandNames, sent);

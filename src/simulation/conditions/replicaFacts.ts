@@ -1,5 +1,7 @@
 /** How far each server is from being a good replica of a master. */
 
+import { limitsAfterLogin, refuseByLimits } from '../../../models/acl/access.ts';
+import type { Request } from '../../../models/commands.ts';
 import { SECOND_US } from '../../../models/redis/clock.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { S_DOWN } from '../../../models/sentinel/flags.ts';
@@ -105,12 +107,17 @@ function notRepointedText({ cluster }: RunInstant, name: string): string {
   return `${name} ${role}, and no Sentinel knows it, so none repoints it. They learn of replicas only from the master's INFO, every 10 s`;
 }
 
+const PSYNC: Request = { kind: 'PSYNC', replId: '?', offset: -1, failover: false };
+
 function connectingText({ cluster }: RunInstant, name: string, master: string): string {
   const { masteruser, masterauth, replicaof } = redisStateOf(cluster, name).config;
   if (refusesLogin(redisStateOf(cluster, master).config, { user: masteruser || null, password: masterauth }))
     return `${master} rejects the login of ${name} (masterauth)`;
   if (dialledNode(cluster, name, replicaof!) !== master)
     return `${name} cannot reach ${master} at ${replicaof!.host}:${replicaof!.port}`;
+  const limits = limitsAfterLogin(redisStateOf(cluster, master).config, masteruser || null, masterauth);
+  if (limits !== null && refuseByLimits(limits, PSYNC) !== null)
+    return `the ACL of ${master} denies PSYNC to ${name}`;
   return `${name} has not completed its handshake with ${master}`;
 }
 

@@ -73,8 +73,10 @@ function obstacleOf(
   wallUs: number,
 ): Ineligibility['test'] | undefined {
   const test = ineligibility(state, replica, wallUs)?.test;
-  // A Sentinel asks for INFO again before it selects.
-  return test === 'old-info' && replica.infoRefreshUs !== 0 ? undefined : test;
+  if (test !== 'old-info' || replica.infoRefreshUs === 0) return test;
+  // A Sentinel asks for INFO again before it selects, which helps unless the replica has left the last one unanswered.
+  const isUnanswered = wallUs - replica.infoRefreshUs > 2 * 1000 * state.periods.infoMs;
+  return isUnanswered ? test : undefined;
 }
 
 /** Of the running Sentinels that monitor this name. */

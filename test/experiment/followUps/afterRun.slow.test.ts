@@ -5,6 +5,7 @@ import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
 import { worseFollowUpsOf } from '../../../src/experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
+import { conditionNamed } from '../../../src/simulation/conditions/writeConditions.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
 import { afterRunsOf, followUpFailures } from '../../../src/verdict/followUpFailures.ts';
@@ -170,3 +171,11 @@ test("a client on the master's host goes down with it, and a stand-in shows the 
     trial: { clients: [{ isStandIn: true, downtimeMs: null }] },
   });
 });
+
+test.each(['@replicas', '@master,@replicas'])(
+  'the obstacle is no timer if %s deny INFO to the Sentinels',
+  (target) => {
+    const { nextCrash } = after([`command ${target} ACL SETUSER default -@dangerous`], UNFENCED);
+    expect(nextCrash.trial.obstacle).toBe(conditionNamed('no-eligible-replica').text);
+  },
+);
