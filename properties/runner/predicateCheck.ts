@@ -44,6 +44,7 @@ export class PredicateCheck {
   record(outcome: PredicateOutcome, started: StartedRuns): PredicateOutcome {
     const error = errorOf(outcome);
     if (isCheckError(error)) throw error;
+    for (const { end } of started.ofClusters) end();
     if (isSkip(outcome)) return outcome;
     if (outcome === null) {
       this.#addEvidence(started);

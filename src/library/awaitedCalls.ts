@@ -3,11 +3,12 @@
  * of the library returns its result through `mustBeAwaited` or `mustBeIterated`.
  *
  * A result that is kept in a variable may be awaited much later. So a call counts as forgotten only once its unused
- * result has become garbage.
+ * result has become garbage, or when the process ends.
  */
 
 import timers from 'node:timers';
 import { collectGarbage } from '../util/heapGuard.ts';
+import { processWide, realProcess } from '../util/processWide.ts';
 
 /** Read once, because a test runner's fake timers may replace them later. */
 const { setImmediate, setTimeout } = timers;
@@ -29,15 +30,57 @@ export function forgottenCallAmong(calls: UnusedCalls): Error | undefined {
   return [...calls].find(({ result }) => result.deref() === undefined)?.error;
 }
 
+interface CallsOfProcess {
+  /** Of the calls outside any body, those that are still being checked. */
+  readonly polled: Set<UnusedCalls>;
+  /** Of each body that has ended, those that were still held. */
+  readonly leftOver: UnusedCalls[];
+}
+
+function throwIfNeverUsed({ polled, leftOver }: CallsOfProcess): void {
+  const kept = leftOver.splice(0).flatMap((calls) => [...calls]);
+  if (kept.length > 0) collectGarbage();
+  // A result that only the stopped code of its body held is garbage by now, and no mistake.
+  const held = kept.filter(({ result }) => result.deref() !== undefined);
+  const [unused] = [...[...polled].flatMap((calls) => [...calls]), ...held];
+  polled.clear();
+  if (unused !== undefined) throw unused.error;
+}
+
+const callsOfProcess = (): CallsOfProcess =>
+  processWide('unused calls', () => {
+    const calls: CallsOfProcess = { polled: new Set(), leftOver: [] };
+    realProcess.once('exit', (status) => {
+      if (status === 0) throwIfNeverUsed(calls);
+    });
+    return calls;
+  });
+
+// Vitest kills its workers, so there the end is that of the test file. This global is its `import.meta.vitest`.
+Reflect.get(globalThis, '__vitest_index__')?.afterAll(() => throwIfNeverUsed(callsOfProcess()));
+
+/** For the calls of a body that has ended. A variable outside it may hold their results. */
+export function checkAtExit(calls: UnusedCalls): void {
+  if (calls.size === 0) return;
+  // Until it is read, a stack keeps its functions alive, and with them the whole simulation.
+  for (const { error } of calls) void error.stack;
+  callsOfProcess().leftOver.push(calls);
+}
+
 function throwOnceForgotten(calls: UnusedCalls, recheckMs: number): void {
   const error = forgottenCallAmong(calls);
+  if (error === undefined && calls.size > 0) {
+    setTimeout(throwOnceForgotten, recheckMs, calls, 2 * recheckMs).unref();
+    return;
+  }
+  callsOfProcess().polled.delete(calls);
   if (error !== undefined) throw error;
-  if (calls.size > 0) setTimeout(throwOnceForgotten, recheckMs, calls, 2 * recheckMs).unref();
 }
 
 /** No test runner tells us when a test ends, so these calls are checked in the next turn, and then ever more rarely. */
 function polledCalls(): UnusedCalls {
   const calls: UnusedCalls = new Set();
+  callsOfProcess().polled.add(calls);
   setImmediate(throwOnceForgotten, calls, FIRST_RECHECK_MS);
   return calls;
 }

@@ -35,7 +35,7 @@ import { formatMs } from '../util/text/format.ts';
 import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
-import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
+import { assertCommandsAreSound, assertUnsentCommandsAreSound, watchInjected } from './injectedCommands.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
 import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
@@ -92,6 +92,7 @@ export class ConfiguredClusterRun extends RunView {
     started?.ofClusters.push({
       toScenario: () => this.toScenario(),
       isOfMoment: () => hasReadOnlyState(this),
+      end: () => assertUnsentCommandsAreSound(this.#simulation),
       covered: this.#covered,
       setUp: () => this.#setUp,
       reached: () => situationsOf(documentAfter(this.#setUp, this.#simulation), this.#setUp?.endMs),
@@ -125,7 +126,7 @@ export class ConfiguredClusterRun extends RunView {
       undefined,
       (absent) => this.#restart(absent),
     );
-    markAsInjected(action);
+    watchInjected(this.#simulation, action);
   }
 
   advance(duration: Duration): void {

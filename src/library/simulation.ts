@@ -16,7 +16,7 @@ import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
 import { knownFailuresOfRun } from '../verdict/evidence.ts';
-import { assertCommandsAreSound, markAsInjected } from './injectedCommands.ts';
+import { assertCommandsAreSound, watchInjected } from './injectedCommands.ts';
 
 export interface SimulationResult extends RunResult {
   /** The verdict on this run's expectations and test steps. `WARN` if they hold, but a failure is known. */
@@ -71,7 +71,7 @@ export class TargetSimulation extends Simulation {
    * @throws InputError if the entry is invalid, and RangeError if its time has passed.
    */
   inject(entry: InjectedEntry | OperationName): void {
-    markAsInjected(injectEntry(this, entry, 'simulation.inject'));
+    watchInjected(this, injectEntry(this, entry, 'simulation.inject'));
   }
 
   override runTo(atUs: number = this.endUs): void {

@@ -10,6 +10,8 @@ import type { SetUp } from './setUp.ts';
 export interface StartedRun {
   /** The calls of `coverBoth`. */
   readonly covered: readonly (readonly [label: string, isTrue: boolean])[];
+  /** @throws Error for a faulty command that the run has not sent. */
+  end(): void;
   reached(): Situation[];
   /** The run up to now. */
   replay(): ArbitraryRun;

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
@@ -10,7 +10,8 @@ const IMPORTS = `import { forAllFaults, withCluster } from 'sentinelsim/testing'
 import fc from 'fast-check';
 import { assertAsyncProperty } from 'sentinelsim/properties';
 import { explore, studyOf } from 'sentinelsim/study';
-import { test } from 'vitest';`;
+import { defineCluster } from 'sentinelsim';
+let kept;`;
 
 const CALLS = {
   withCluster: "withCluster((cluster) => cluster.sleep('10m'))",
@@ -19,21 +20,27 @@ const CALLS = {
   explore: "await explore(studyOf('example:basic'))",
 };
 
-function runVitest(body) {
-  const cwd = writeFiles({ 'slip.test.mjs': `${IMPORTS}\ntest('slip', async () => { ${body} });` });
+const RUNNERS = { vitest: [resolve('node_modules/vitest/vitest.mjs'), 'run'], 'node:test': ['--test'] };
+
+function runTests(runner, ...bodies) {
+  const tests = bodies.map((body) => `test('slip', async () => { ${body} });`);
+  const cwd = writeFiles({
+    'slip.test.mjs': [`import { test } from '${runner}';`, IMPORTS, ...tests].join('\n'),
+  });
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(resolve('.'), join(cwd, 'node_modules/sentinelsim'));
   for (const name of ['vitest', 'fast-check'])
     symlinkSync(resolve('node_modules', name), join(cwd, 'node_modules', name));
-  return spawnSync(process.execPath, [resolve('node_modules/vitest/vitest.mjs'), 'run'], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...RUNNERS[runner], 'slip.test.mjs'], {
     cwd,
     encoding: 'utf8',
   });
+  return { status, output: stdout + stderr };
 }
 
 test.each(Object.entries(CALLS))('a test that drops the result of %s fails', (name, call) => {
-  const { status, stderr } = runVitest(`const result = ${call};`);
-  expect(stderr).toContain(`${name}() was not`);
+  const { status, output } = runTests('vitest', `const result = ${call};`);
+  expect(output).toContain(`${name}() was not`);
   expect(status).toBe(1);
 });
 
@@ -71,4 +78,23 @@ test('a result may be awaited later, or lose a race', async () => {
   });
   await setTimeout(50);
   expect(await promoted).toMatch(/^r[23]$/);
+});
+
+describe.each(Object.keys(RUNNERS))('under %s', (runner) => {
+  test.each([
+    ['withCluster() was not awaited', `kept = ${CALLS.withCluster};`],
+    ['cluster.sleep() was not awaited', "await withCluster((cluster) => { kept = cluster.sleep('1s'); });"],
+    ['redis-1 rejected the command', "defineCluster().start().inject({ command: ['redis-1', 'AUHT'] });"],
+  ])('the end of the tests tells that %s', (text, body) => {
+    expect(runTests(runner, body)).toMatchObject({ status: 1, output: expect.stringContaining(text) });
+  });
+
+  test('a later test may await a result, and code that its body stops may hold one', () => {
+    const paced = `await withCluster(async (cluster) => {
+      globalThis.cluster = cluster;
+      (async () => { const pace = cluster.sleep('1s'); await cluster.sleep('1h'); await pace; })();
+      await cluster.sleep('2s');
+    });`;
+    expect(runTests(runner, `kept = ${CALLS.withCluster};`, paced, 'await kept;').status).toBe(0);
+  });
 });

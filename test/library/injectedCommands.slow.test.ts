@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runOf } from '../../properties/index.ts';
+import { assertProperty, runOf } from '../../properties/index.ts';
 import { isWrongCommand } from '../../src/domain/runResult/actions/wrongCommands.ts';
 import { defineCluster, Simulation, simulate } from '../../src/index.ts';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
@@ -29,6 +29,20 @@ const DRIVERS = {
         await sleep('1s');
       }
     }),
+  'the last act of a body': (cluster, entries) =>
+    withCluster(cluster, ({ inject }) => {
+      for (const entry of entries) inject(entry);
+    }),
+  'a time after the end of a body': (cluster, entries) =>
+    withCluster(cluster, { timeline: entries.map((entry) => ({ ...entry, at: '1h' })) }, () => {}),
+  'the last act of a predicate': (cluster, entries) =>
+    assertProperty(
+      fc.property(fc.constant(1), (seed) => {
+        const run = cluster.start({ seed });
+        for (const entry of entries) run.inject(entry);
+      }),
+      { numRuns: 1 },
+    ),
   'the timeline of withCluster': (cluster, timeline) =>
     withCluster(cluster, { timeline }, ({ sleep }) => sleep('1s')),
 };

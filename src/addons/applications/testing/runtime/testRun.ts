@@ -2,7 +2,7 @@
 
 import { createStream, drawUint32, type RandomStream } from '../../../../../models/random.ts';
 import type { World } from '../../../../engine/world.ts';
-import { forgottenCallAmong, type UnusedCalls } from '../../../../library/awaitedCalls.ts';
+import { checkAtExit, forgottenCallAmong, type UnusedCalls } from '../../../../library/awaitedCalls.ts';
 import { EventReader } from '../../../../library/clusterEvents.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
@@ -78,7 +78,10 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
       this.#watch = new RealWorkWatch(this);
       const finish = (value: Awaited<Value>) => {
         const forgotten = forgottenCallAmong(this.unusedCalls);
-        this.#end(forgotten === undefined ? { value } : { error: forgotten });
+        if (forgotten !== undefined) return this.fail(forgotten);
+        // A client may outlive the run, and with it the code that waits for its reply and holds a result.
+        if (!this.connections.some(({ isWaiting }) => isWaiting)) checkAtExit(this.unusedCalls);
+        this.#end({ value });
       };
       runInContext(context, async () => {
         try {
