@@ -6,6 +6,7 @@ import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { judgeAfterRun } from '../../experiment/followUps/afterRun.ts';
+import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
 import { obstacleOfNextCrash } from '../../simulation/conditions/trialObstacle.ts';
 import { judgeNextCrash } from '../../simulation/run/nextCrash.ts';
 import { runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.ts';
@@ -53,9 +54,11 @@ const simulatorOn =
 
 /** A drill may end with the master that it stopped. But without its Sentinels, the cluster is left unable to fail over. */
 function withStoppedSentinels(next: NextCrash, host: DockerHost, stage: Stage): NextCrash {
-  const { sentinels } = host.runtime.deployment;
+  const { deployment, simulation } = host.runtime;
   if (next.isSpoilt || next.trial?.promoted !== null || next.unsimulatedCommands) return next;
-  if (!sentinels.some(({ name }) => next.down.includes(name))) return next;
+  if (!deployment.sentinels.some(({ name }) => next.down.includes(name))) return next;
+  const running = sentinelFactsOf(simulation.cluster, next.masterName);
+  if (running.some(({ reached, votesNeeded }) => reached >= votesNeeded)) return next;
   const reference = judgeNextCrash(withoutRestarts(stage.openHost()), null, next.masterName)?.trial;
   return reference?.promoted ? { ...next, isSpoilt: true, harm: 'no-master', reference } : next;
 }

@@ -9,9 +9,12 @@ import { type PlayEnd, playRunbook, type RunbookPlay, type Stage } from './playR
 import type { StepRun } from './stepRun.ts';
 
 const removesCluster = ({ isRestarted, lineResults }: StepRun): boolean =>
-  isRestarted || lineResults.some(({ records }) => records.some(({ isCleanUp }) => isCleanUp));
+  isRestarted ||
+  lineResults.some(({ records }) =>
+    records.some(({ isCleanUp, leftData }) => isCleanUp && !leftData?.length),
+  );
 
-/** A document that removes the whole cluster does not mean to keep its data. */
+/** A document that removes the whole cluster with its volumes does not mean to keep its data. */
 const mayLoseData = ({ runs, stateGap }: PlayEnd): boolean =>
   stateGap === undefined && runs.some(changesCluster) && !runs.some(removesCluster);
 

@@ -57,3 +57,17 @@ test.each([
 ])('on %s, %s makes nothing worse', async (example, commands) => {
   expect((await reportOf(example, commands)).knownFailures).toEqual([]);
 });
+
+const FLUSH = inService('redis-1', 'redis-cli FLUSHALL');
+
+test.each([
+  [FLUSH, ['data-lost']],
+  [`${FLUSH}\ndocker compose down\ndocker compose up -d`, ['data-lost']],
+  ['docker compose down\ndocker compose up -d', []],
+  ['docker compose down -v\ndocker compose up -d', []],
+  ['docker compose stop sentinel-1 sentinel-2', ['survives-next-crash']],
+  // The other Sentinels suffice.
+  ['docker compose stop redis-1 redis-2 sentinel-1', []],
+])('%j leaves the warnings %j', async (commands, codes) => {
+  expect((await reportOf('ci', commands)).knownFailures.map(({ code }) => code)).toEqual(codes);
+});
