@@ -44,6 +44,7 @@ test.each([
   ['ci', inService('redis-1', 'rm appendonlydir/*.incr.aof')],
   ['ci', inService('redis-2', 'echo "port 6380" >> redis.conf')],
   ['kubernetes', inPod('redis-0', 'echo "sentinel novelty 1" >> /data/sentinel.conf')],
+  ['ci', 'docker update --restart=no $(docker compose ps -q redis-1)'],
   ['basic', 'echo "maxmemory 1gb" >> /etc/redis/redis.conf'],
 ])('on %s, %s is not checked', async (example, commands) => {
   expect((await reportOf(example, commands)).knownFailures).toMatchObject([{ code: 'runbook-step' }]);
@@ -55,4 +56,18 @@ test.each([
   ['basic', 'cp redis-2.conf /tmp/old\necho "maxmemmory 1gb" >> redis-2.conf\ncp /tmp/old redis-2.conf'],
 ])('on %s, %s makes nothing worse', async (example, commands) => {
   expect((await reportOf(example, commands)).knownFailures).toEqual([]);
+});
+
+const FLUSH = inService('redis-1', 'redis-cli FLUSHALL');
+
+test.each([
+  [FLUSH, ['data-lost']],
+  [`${FLUSH}\ndocker compose down\ndocker compose up -d`, ['data-lost']],
+  ['docker compose down\ndocker compose up -d', []],
+  ['docker compose down -v\ndocker compose up -d', []],
+  ['docker compose stop sentinel-1 sentinel-2', ['survives-next-crash']],
+  // The other Sentinels suffice.
+  ['docker compose stop redis-1 redis-2 sentinel-1', []],
+])('%j leaves the warnings %j', async (commands, codes) => {
+  expect((await reportOf('ci', commands)).knownFailures.map(({ code }) => code)).toEqual(codes);
 });

@@ -5,6 +5,7 @@ import { longFaultMs } from '../../../src/domain/scenario/timeSpans.ts';
 import { afterRunOf } from '../../../src/experiment/followUps/afterRun.ts';
 import { worseFollowUpsOf } from '../../../src/experiment/followUps/compareStates.ts';
 import { followUpsOf } from '../../../src/experiment/followUps/followUpTable.ts';
+import { conditionNamed } from '../../../src/simulation/conditions/writeConditions.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
 import { simulatorFor } from '../../../src/simulation/run/simulation.ts';
 import { afterRunsOf, followUpFailures } from '../../../src/verdict/followUpFailures.ts';
@@ -23,6 +24,9 @@ test.each([
   ['host-loss', 'writes-stop', ['remove-node sentinel-2']],
   ['host-loss', 'writes-stop', ['command sentinel-3 SENTINEL REMOVE mymaster']],
   ['quick-restart', 'lost-writes', [NO_AOF]],
+  ['power-loss', 'lost-writes', ['command redis-1 CONFIG SET appendfsync no']],
+  ['power-loss-after-failover', 'lost-writes', ['command @replicas CONFIG SET appendfsync no']],
+  ['pause', 'false-failover', ['command @sentinels SENTINEL SET mymaster down-after-milliseconds 100']],
   [
     'other-restarts',
     'downtime',
@@ -167,3 +171,11 @@ test("a client on the master's host goes down with it, and a stand-in shows the 
     trial: { clients: [{ isStandIn: true, downtimeMs: null }] },
   });
 });
+
+test.each(['@replicas', '@master,@replicas'])(
+  'the obstacle is no timer if %s deny INFO to the Sentinels',
+  (target) => {
+    const { nextCrash } = after([`command ${target} ACL SETUSER default -@dangerous`], UNFENCED);
+    expect(nextCrash.trial.obstacle).toBe(conditionNamed('no-eligible-replica').text);
+  },
+);
