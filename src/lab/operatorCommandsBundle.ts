@@ -38,5 +38,5 @@ export { cliOrderOf } from '../domain/redis-cli/cliInvocation.ts';
 export { uncheckedSettingsOf } from '../domain/runResult/actions/uncheckedSettings.ts';
 export { capacityOf } from '../domain/scenario/resourceForecast.ts';
 export { memoryLimitsOf } from '../domain/scenario/resourceShortages.ts';
-export { shownCliArgs, shownCommand, shownLine } from '../domain/secrets/shownCommand.ts';
-export { shownReply } from '../domain/secrets/shownReply.ts';
+export { shownCliArgs, shownCommand, shownLine } from '../domain/shown/shownCommand.ts';
+export { shownReply } from '../domain/shown/shownReply.ts';
