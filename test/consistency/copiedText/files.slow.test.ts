@@ -53,11 +53,6 @@ describe.each(INPUTS)('$kind', ({ files, target, names, program, planted = Objec
           .match(MARKER);
         return [...new Set(found)].map((each) => `${line}  =>  ${each}`);
       });
-      if (process.env.LEAKS)
-        require('node:fs').appendFileSync(
-          process.env.LEAKS,
-          leaks.map((each) => `${file}: ${each}\n`).join(''),
-        );
       expect(leaks).toEqual([]);
     },
     0,

@@ -51,8 +51,6 @@ test.each(CALLS.map((call) => [call.join(' '), call]))(
         .match(MARKER);
       leaks.push(...[...new Set(found)].map((each) => `${text}  =>  ${each}`));
     }
-    if (process.env.LEAKS)
-      require('node:fs').appendFileSync(process.env.LEAKS, leaks.map((each) => `${each}\n`).join(''));
     expect(leaks).toEqual([]);
   },
   0,

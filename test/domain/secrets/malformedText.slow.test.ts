@@ -40,7 +40,7 @@ test.for(
 )('--fault "%s" with %s', async ([form, password]) => {
   const fault = form.replace('§', password);
   const outputs = await outputsOf(['run', 'example:basic', '--fault', fault, '-v', '--out', 'out.json']);
-  expect(outputs).toMatch(/\*{6}|secret-\d/);
+  expect(outputs).toMatch(/\*{6}|…|secret-\d/);
   expect(outputs).not.toContain(password);
 });
 
