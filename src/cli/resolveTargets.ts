@@ -40,12 +40,28 @@ function refersToInput(target: string): boolean {
   return /^deployment:(?:\n .*)*? ["']?-["']?$/m.test(opened.text);
 }
 
+const URL_WITH_LOGIN = /^[a-z][\w+.-]+:\/\/.*@/is;
+/** The fields of a request that may hold the URL of a cluster. */
+const URL_FIELDS: readonly string[] = ['target', 'targets', 'url'];
+
+/** Anywhere else, it would be taken for the name of a file, and be printed. */
+function rejectMisplacedLogins(request: CommandRequest): void {
+  const values: unknown[] = Object.entries(request).flatMap(([key, value]) =>
+    URL_FIELDS.includes(key) ? [] : value,
+  );
+  if (!values.some((value) => typeof value === 'string' && URL_WITH_LOGIN.test(value))) return;
+  throw new UsageError(
+    'error: a URL with a login was given in the place of a file or a name\nFix: Save the cluster with sentinelsim snapshot URL, and pass the folder.',
+  );
+}
+
 /** Makes every target readable as a file: a built-in example, a pipe, or the URL of a running cluster. */
 export async function resolveTargets(
   command: Command,
   parsed: CommandRequest,
   output: Output,
 ): Promise<CommandRequest> {
+  rejectMisplacedLogins(parsed);
   const request = withExamplePaths(parsed);
   const { target = '', targets = [target], file = [] } = request;
   const streams = (command.deploymentPaths?.(request) ?? [...targets, ...file]).filter(isStream);

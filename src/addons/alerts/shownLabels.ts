@@ -6,11 +6,12 @@ import { NAME_LABEL, type SeriesLabels } from './promql/labels.ts';
 
 /** Of a URL, the scheme, the host and the port. */
 function addressOf(instance: string): string {
-  const [, scheme = '', address] = /^(\w+:\/\/)?(?:.*@)?([\w.:[\]-]+)(?:[/?][^@]*)?$/s.exec(instance) ?? [];
+  const [, scheme = '', address] =
+    /^((?:redis|valkey|http)s?:\/\/)?(?:.*@)?([\w.:[\]-]+)(?:[/?][^@]*)?$/s.exec(instance) ?? [];
   return address === undefined ? OMITTED : scheme + address;
 }
 
-/** A rule may shorten the label `instance`, or put any text into it. */
+/** A relabeling may shorten the label `instance`, and a rule may put any text into it. */
 export function shownInstance(instance: string, { targets }: PrometheusSetup): string {
   const addresses: string[] = targets.map(({ labels }) => addressOf(labels.instance ?? ''));
   const address: string = addressOf(instance);

@@ -36,8 +36,9 @@ export interface SnapshotConnectionOptions {
   readonly timeoutMs: number;
 }
 
-/** Another scheme makes an invalid URL. As the name of a missing file, it would be printed with its login. */
-export const isClusterUrl = (text: string) => /^[a-z][\w+.-]+:\/\//i.test(text);
+/** Another scheme, or none, makes an invalid URL. As the name of a missing file, it would be printed with its login. */
+export const isClusterUrl = (text: string) =>
+  /^[a-z][\w+.-]+:\/\/|^[\w.-]*:[^\\/].*@[\w.-]+(?::\d+)?$/i.test(text);
 
 /** Null if it is not `redis[s]://[[user]:password@]host[:port][/db]`. */
 export function parseClusterUrl(text: string): ClusterUrl | null {

@@ -27,7 +27,7 @@ describe('rule files', () => {
     [`${down}, annotations: { a: '{{ if gt $value 1.0 }}' }`, 'has a missing or extra {{ end }}'],
     ["record: down, expr: 'redis_up == 0', for: 1m", 'a recording rule cannot have for'],
     ["record: down, alert: Down, expr: 'redis_up == 0'", 'a rule cannot have both alert and record'],
-    ["alert: Down, expression: 'redis_up == 0'", 'unknown key expression'],
+    ["alert: Down, expression: 'redis_up == 0'", 'unknown key …'],
   ])('%s is rejected', (rule, message) => {
     expect(() => read(rule)).toThrow(message);
   });

@@ -100,12 +100,10 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(await errorMessageFor('{\n  "events": [,]\n}')).toMatch(
       /^\/bad\.json:2:14: error: the file is not JSON\n {2}expected {2}a JSON value/,
     );
-    expect(await errorMessageFor('[1]')).toMatch(
-      /^\/bad\.json:1:2: error: not a run result\n {2}found {5}1\n/,
-    );
+    expect(await errorMessageFor('[1]')).toMatch(/^\/bad\.json:1:2: error: not a run result\n {2}expected /);
     expect(await errorMessageFor('[]')).toContain('this file contains no run result');
     expect(await errorMessageFor('{\n  "durationMs": "x",\n  "events": []\n}')).toMatch(
-      /^\/bad\.json:2:17: error: .*: durationMs is invalid\n {2}found {5}"x"\n {2}expected {2}a value of type number/,
+      /^\/bad\.json:2:17: error: .*: durationMs is invalid\n {2}expected {2}a value of type number/,
     );
     const withUnknownNode = {
       durationMs: 40_000,

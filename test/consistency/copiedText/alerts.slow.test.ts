@@ -7,7 +7,11 @@ import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
 import { MARKER, withMarkers } from './markers.ts';
 
+/** A word in the place of the threshold 0 is the name of a metric. */
 const NAMES = [
+  '0',
+  '__address__',
+  '__param_target',
   'shop',
   'Down',
   'redis_up',
@@ -25,11 +29,12 @@ const FILES = {
   - name: shop
     rules:
       - alert: Down
-        expr: label_replace(redis_up{team!="one"}, "instance", "two", "team", "three") == 0
+        expr: redis_up{team!="one"} == 0
         for: 5s
         labels: { team: four }
         annotations:
           team: "five {{ $value | humanize }}"
+      - { alert: Down, expr: redis_up == 0, labels: { instance: two } }
 `,
   'prometheus.yml': `global: { scrape_interval: 5s, evaluation_interval: 5s }
 scrape_configs:
@@ -52,7 +57,7 @@ scrape_configs:
     s1: [sentinel resolve-hostnames yes, sentinel monitor shop redis-1 6379 1]
 duration: 30s
 timeline:
-  - crash redis-1 at 1s
+  - { at: 1s, kill: redis-1 }
 `,
 };
 
@@ -66,10 +71,7 @@ async function outputsOf(files) {
 }
 
 test('an instance keeps its address, and the value of another label gets a stand-in', async () => {
-  const outputs = await outputsOf({
-    ...FILES,
-    'rules.yml': FILES['rules.yml'].replace('"three"', '"other"'),
-  });
+  const outputs = await outputsOf(FILES);
   expect(outputs).toMatch(/^Down +redis:\/\/redis-1:6379 /m);
   expect(outputs).toMatch(/^redis_up\{instance="redis:\/\/redis-1:6379",job="shop",team="value-1"/m);
   expect(outputs).not.toContain('secret');

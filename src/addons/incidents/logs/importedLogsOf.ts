@@ -1,5 +1,6 @@
 /** Builds the part of a run result that says what the logs cover, and what is known of their lines. */
 
+import { memoize } from 'es-toolkit';
 import type { ImportedLine, ImportedLogs, ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
 import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
 import { formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -51,11 +52,12 @@ function clockOf({ timeline, window }: ImportState, source: LogSource): (localMs
 function linesOf(state: ImportState, source: LogSource): ImportedLine[] {
   const timeOf = clockOf(state, source);
   const node = state.names.sourceName(source);
+  const shown = memoize(shownMessage);
   return source.lines.map(({ localMs, spanMs, role, mark, text, line, count }) => ({
     t: timeOf(localMs + Math.min(0, spanMs)),
     node,
     role: source.kind === 'sentinel' ? 'X' : role,
-    text: shownMessage(text),
+    text: shown(text),
     isStamped: localMs !== 0,
     file: source.file,
     line,

@@ -1,7 +1,7 @@
 /** Parses log files into one source for each node that wrote into them. */
 
 import { basename } from 'node:path';
-import { sum } from 'es-toolkit';
+import { memoize, sum } from 'es-toolkit';
 import { isEventName } from '../../../../models/events.ts';
 import type { LoggedEvent } from '../../../domain/runResult/cutEvents.ts';
 import { EventCompleter } from '../../../domain/runResult/cutEvents.ts';
@@ -170,10 +170,11 @@ function sourceOf(file: string, log: ProcessLog, tally: UnreadLines): LogSource 
   const identity = { ownIds: new Set<string>(), ownAddresses: new Set<string>(), port: null, version: '' };
   const source: LogSource = { ...log, ...identity, file, events: [], isMixed: false };
   const completer = new EventCompleter();
+  const shown = memoize(shownMessage);
   for (const each of log.lines) {
     const { text, localMs, mark, line } = each;
     recordIdentity(source, text);
-    const logged = loggedEventOf(log.kind, each);
+    const logged = loggedEventOf(log.kind, each, shown(text));
     if (logged === 'quiet') continue;
     const event = logged === null ? null : completer.complete(logged);
     if (logged !== null && event?.message !== logged.message) tally.cutOff++;
@@ -187,12 +188,16 @@ function sourceOf(file: string, log: ProcessLog, tally: UnreadLines): LogSource 
 }
 
 /** The message of the event has only what is known of the line. Null for an unknown line or event. */
-function loggedEventOf(kind: LogSource['kind'], { role, text }: BufferedLine): LoggedEvent | 'quiet' | null {
+function loggedEventOf(
+  kind: LogSource['kind'],
+  { role, text }: BufferedLine,
+  shownText: string,
+): LoggedEvent | 'quiet' | null {
   const parse = (line: string): LoggedEvent | 'quiet' | null =>
     kind === 'sentinel' ? parseSentinelLine(line) : parseServerLine({ role, text: line });
   const logged = parse(text);
   if (logged === null || logged === 'quiet') return logged;
-  const shown = parse(shownMessage(text));
+  const shown = parse(shownText);
   if (shown !== null && shown !== 'quiet') return shown;
   if (!isEventName(logged.event)) return null;
   return { event: logged.event, message: logged.message && OMITTED };
