@@ -2,8 +2,7 @@
 
 import { omittedArgs, storedOptions } from '../domain/secrets/storedOptions.ts';
 import { applicationLoginsOf } from '../lint/applicationWirings.ts';
-import { examplesFolder } from '../util/examplesFolder.ts';
-import { isWithin } from '../util/paths.ts';
+import { isShippedFile } from '../util/examplesFolder.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
@@ -152,7 +151,7 @@ function withShippedScripts(deployment: Deployment): Deployment {
   const { path, reading } = source!;
   if (containerSetup === undefined || omittedArgs(storedOptions(reading, deployment)).length > 0)
     return deployment;
-  const isShipped = [path, ...(reading.file ?? [])].every((each) => isWithin(each, examplesFolder()));
+  const isShipped = [path, ...(reading.file ?? [])].every(isShippedFile);
   return isShipped ? { ...deployment, containerSetup: { ...containerSetup, isShipped } } : deployment;
 }
 

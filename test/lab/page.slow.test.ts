@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
+
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -10,6 +11,7 @@ import { embedScenario, runResultJson } from '../../src/lab/embeddedScenario.ts'
 import { inputScriptsOf } from '../../src/lab/inputScripts.ts';
 import { embedLab, runLink } from '../../src/lab/report/embeddedLab.ts';
 import { exportLab } from '../../src/lab/report/exportLab.ts';
+import { decodeShareLink } from '../../src/lab/shareLink.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { html } from '../../src/util/html/markup.ts';
@@ -127,9 +129,21 @@ timeline:
     const { events } = simulate(prepare(manifest), 1).document;
     expect(JSON.parse(await download(page, 'Download run result')).events).toEqual(events);
 
-    const saved = join(temporaryFolder(), 'saved.yaml');
+    const saved = join(dirname(manifest), 'saved.yaml');
     writeFileSync(saved, await download(page, 'Download scenario'));
+    expect(readFileSync(saved, 'utf8')).not.toContain('printf');
     expect(simulate(prepare(saved), 1).document.events).toEqual(events);
+
+    const linked = async () => {
+      await page.click('.pop button:has-text("Copy link")');
+      await page.waitForSelector('.pop small:text-matches("Copied|address bar")');
+      return decodeShareLink(new URL(page.url()).hash);
+    };
+    await page.click('#keep');
+    expect(await linked()).toMatchObject({ prepared: null, ask: expect.stringContaining('pods.yaml') });
+    await page.click('.pop [role=switch]');
+    expect(await linked()).toMatchObject({ withSecrets: true, prepared: { path: 'pods.yaml' } });
+    await page.keyboard.press('Escape');
 
     await page.focus('[data-node="r-2"]');
     await page.keyboard.press('Enter');
