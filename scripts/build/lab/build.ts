@@ -87,8 +87,9 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/domain/runResult/actions/uncheckedSettings.ts': 'operatorCommands',
   'src/domain/scenario/resourceForecast.ts': 'operatorCommands',
   'src/domain/scenario/resourceShortages.ts': 'operatorCommands',
-  'src/domain/secrets/shownCommand.ts': 'operatorCommands',
-  'src/domain/secrets/shownReply.ts': 'operatorCommands',
+  'src/domain/redis-cli/shownArgs.ts': 'operatorCommands',
+  'src/domain/shown/shownCommand.ts': 'operatorCommands',
+  'src/domain/shown/shownReply.ts': 'operatorCommands',
 };
 
 const projectPathOf = (file: string): string => relative('.', file).replaceAll(sep, '/');
@@ -108,7 +109,7 @@ function unmaskedCommandsIn(folder: string): Plugin {
   return {
     name: 'unmasked-commands',
     setup({ onResolve }) {
-      onResolve({ filter: /\/secrets\/shown(?:Command|Reply)\.ts$/ }, ({ importer }) =>
+      onResolve({ filter: /\/shown(?:Args|Command|Reply)\.ts$/ }, ({ importer }) =>
         projectPathOf(importer).startsWith(folder)
           ? { path: resolve(`${SHIMS_FOLDER}/unmaskedCommands.ts`) }
           : undefined,
