@@ -6,6 +6,6 @@
 type AnyWords = readonly string[];
 
 export const shownCommand = (words: AnyWords): string[] => [...words];
-export const shownCliArgs = shownCommand;
+export const shownCliArgs = (words: AnyWords): string[] => [...words];
 export const shownLine = (words: AnyWords): string => words.join(' ');
 export const shownReply = <Reply>(reply: Reply): Reply => reply;

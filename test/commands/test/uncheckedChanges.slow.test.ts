@@ -3,7 +3,7 @@ import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { changedLinesOf, lineAt } from '../../../src/commands/test/baseline/changedLines.ts';
-import { checkOutMergeBase } from '../../../src/commands/test/baseline/gitRevision.ts';
+import { checkOutMergeBase } from '../../../src/util/files/gitRevision.ts';
 import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';

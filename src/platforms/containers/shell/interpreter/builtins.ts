@@ -248,8 +248,6 @@ export function builtinOf({ isBash, dialect }: Shell, name: string): Builtin | u
   return (isBash ? IN_BASH : dialect === 'ash' ? IN_ASH : IN_DASH).get(name);
 }
 
-export const BUILTIN_NAMES: readonly string[] = [...IN_BASH.keys()];
-
 export const isBashBuiltin = (name: string): boolean => IN_BASH.has(name);
 
 /** In `sh`, an error of these ends the script, and the assignments before them stay. */
