@@ -16,6 +16,7 @@ import type { RunAction } from '../domain/runResult/runDocument.ts';
 import { isOperation } from '../domain/scenario/operations.ts';
 import { withActions } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
+import { isRedisWord } from '../domain/shown/commandSyntax.ts';
 import { shownCommand } from '../domain/shown/shownCommand.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { escapeLine } from '../util/text/escapes.ts';
@@ -126,8 +127,13 @@ function triggerOfOperation(entry: TimelineEntry): Trigger {
 
 /** The entry that has the action, or the operation of which it is a step. */
 function entryOf(action: RunAction, timeline: readonly TimelineEntry[]): TimelineEntry | undefined {
-  const hasWords = ({ verb }: TimelineEntry): boolean =>
-    verb.do !== 'command' || shownCommand(verb.words).slice(0, 3).join() === action.args.slice(1, 4).join();
+  // The action has the original name of a renamed command.
+  const hasWords = ({ verb }: TimelineEntry): boolean => {
+    if (verb.do !== 'command') return true;
+    const [name = '', ...args] = verb.words;
+    const shown = shownCommand([isRedisWord(name) ? name : String(action.args[1]), ...args]);
+    return shown.slice(0, 3).join() === action.args.slice(1, 4).join();
+  };
   const hasTarget = ({ verb }: TimelineEntry): boolean =>
     'target' in verb && verb.target.some((name) => action.args.includes(name));
   const likenessOf = (entry: TimelineEntry): number => 2 * Number(hasWords(entry)) + Number(hasTarget(entry));

@@ -31,11 +31,12 @@ export function hitsFromDiagnostics(
 ): readonly (Hit & Pick<Diagnostic, 'code'>)[] {
   return problems
     .filter((problem) => (problem.rule ?? (problem.severity === 'error' ? 'does-not-start' : '')) === rule)
-    .map(({ at, message, hint, severity, code }) => ({
+    .map(({ at, message, found, hint, severity, code }) => ({
       ...(code && { code }),
       at,
       severity: code === 'never-starts' ? 'error' : severity,
-      message: toSentence(message),
+      message:
+        toSentence(message) + (rule === 'bad-directive' && found !== '' ? ` The line is "${found}".` : ''),
       ...(hint === '' ? {} : { fix: capitalizeAdvice(hint) }),
     }));
 }

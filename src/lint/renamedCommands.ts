@@ -7,6 +7,7 @@ import { commandNames, commandOf } from '../../models/renaming.ts';
 import { helloBlocked, renamedCommand } from '../domain/causes/accessCauses.ts';
 import type { RedisDraft } from '../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../util/text/format.ts';
+import { MASK } from '../util/text/shownWords.ts';
 import {
   directivePosition,
   type Monitor,
@@ -41,7 +42,7 @@ function fixFor(command: string, { master }: Monitor, { node }: RedisDraft): str
   const [name] = [...names].find(([, original]) => original === command) ?? [];
   return name === undefined
     ? enablingFix(command)
-    : `Add "sentinel rename-command ${master.name} ${command} ${name}" to every Sentinel.`;
+    : `Add "sentinel rename-command ${master.name} ${command} ${MASK}" to every Sentinel, with the servers' new name.`;
 }
 
 function isDisabled(command: string, { node }: RedisDraft): boolean {

@@ -244,7 +244,7 @@ const SCENARIOS: readonly Case[] = [
   timeline('{ at: 0s, kill: r7 }', 21, 'unknown target r7'),
   timeline('{ at: 0s, kill: [r1, "@masters"] }', 26, 'did you mean @master?'),
   timeline('{ at: 5000, kill: r1 }', 11, '5000 has no unit. Write 5000ms or 5s'),
-  timeline('{ at: 5x, kill: r1 }', 11, '5x is not a duration'),
+  timeline('{ at: 5x, kill: r1 }', 11, 'is not a duration'),
   timeline('{ kill: r1 }', 5, 'at is missing'),
   timeline('{ at: 0s }', 5, 'the entry has no action'),
   timeline('{ at: 0s, kill: r1, start: r1 }', 5, 'the entry has more than one action: kill, start'),
@@ -476,7 +476,7 @@ const COMPOSE: readonly Case[] = [
       '  r9: { image: redis, command: "redis-server --replicaof r1 6379 --masterauth $\u007bPW:?set it}" }\n',
     ),
     read: '.',
-    expect: [['docker-compose.yml:2:32', 'Docker Compose does not start without a value for PW: set it']],
+    expect: [['docker-compose.yml:2:32', 'Docker Compose does not start without a value for PW']],
   },
   {
     name: 'a grace period without a unit',

@@ -1,7 +1,7 @@
 /** Options shared by all commands that take a deployment. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { shownClientText } from '../../domain/clients/shownClient.ts';
+import { HIDDEN, shownClientText } from '../../domain/clients/shownClient.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -21,10 +21,13 @@ export const collectRepeated = (text: string, previous: readonly string[] | unde
 
 /** A suggested command has a mark in the place of a value that no output shows. */
 function assertIsFilledIn(text: string): void {
-  if (text.includes(OMITTED) || text.includes(MASK))
-    throw new InvalidArgumentError(
-      `Put the real value in the place of ${text.includes(MASK) ? MASK : OMITTED}.`,
-    );
+  const mark = [OMITTED, MASK, HIDDEN].find((each) => text.includes(each));
+  if (mark !== undefined) throw new InvalidArgumentError(`Put the real value in the place of ${mark}.`);
+}
+
+export function collectFilledIn(text: string, previous: readonly string[] | undefined): string[] {
+  assertIsFilledIn(text);
+  return collectRepeated(text, previous);
 }
 
 function parseChange(text: string, previous: readonly Change[] | undefined): readonly Change[] {
@@ -89,7 +92,7 @@ export function addClientOption(command: Command): Command {
   return command.option(
     '--client <library>',
     'client library: redis-py@7.4, or "ioredis { socketTimeout: 2000 }" (repeatable)',
-    collectRepeated,
+    collectFilledIn,
   );
 }
 

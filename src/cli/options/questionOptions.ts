@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { type Output, printToStderr } from '../printing.ts';
-import { collectRepeated } from './deploymentOptions.ts';
+import { collectFilledIn, collectRepeated } from './deploymentOptions.ts';
 
 export interface RequireOption {
   /** Thresholds such as `downtime within 15s`. */
@@ -13,7 +13,7 @@ export function addFaultOption(command: Command): Command {
   return command.option(
     '--fault <text>',
     'simulate this fault, such as "pause @master for 8s" (repeatable)',
-    collectRepeated,
+    collectFilledIn,
   );
 }
 

@@ -6,7 +6,7 @@ import { lazy } from '../../util/memoize.ts';
 import { isShownValue } from '../../util/text/shownWords.ts';
 import type { LibraryPlan } from './libraryPlan.ts';
 
-const HIDDEN = 'HIDDEN';
+export const HIDDEN = 'HIDDEN';
 
 /** An option and its value in YAML, or as `--vary` takes it. */
 const OPTION = /(\w+)(["']?\s*[:=]\s*)("(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^,{}\s](?:[^,}]*[^,}\s])?)/g;

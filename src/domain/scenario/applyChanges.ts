@@ -60,7 +60,8 @@ export function applyChanges(
       const { name, value } = requested;
       const next = applySetting(current, requested, isStored === true);
       if (next === undefined) {
-        reportUnknownSetting(problems, fileStart('--change'), name, current);
+        const ordinal = changes.length === 1 ? '' : ` (number ${changes.indexOf(requested) + 1})`;
+        reportUnknownSetting(problems, fileStart(`--change${ordinal}`), name, current);
         return current;
       }
       if ('deployment' in next)

@@ -22,7 +22,7 @@ const OTHER_FILE = /^(?:crontab|authorized_keys|[\w./-]+\.(?:so|crt|pem|key|sock
 
 const isCommand = (text: string): boolean => text.split('|').every(isRedisWord);
 
-function isShownSetting(text: string): boolean {
+function isTypedSetting(text: string): boolean {
   const [name = '', value = ''] = text.split(' ');
   return isRedisWord(name) && shownSetting(name, value) === value;
 }
@@ -45,7 +45,7 @@ export const MESSAGE_FIELDS: Readonly<Record<string, MessageSlot>> = {
   code: { form: /[A-Z]{3,}(?= )/, accepts: (text) => ERROR_CODE.test(`${text} `) },
   command: { form: /[\w|-]+/, accepts: isCommand },
   rule: { form: /[+-]@?[\w|-]+/, accepts: (text) => isCommand(text.slice(1)) },
-  setting: { form: /[\w-]+(?: \S+)?/, accepts: isShownSetting },
+  setting: { form: /[\w-]+(?: \S+)?/, accepts: isTypedSetting },
   flags: { form: /[A-Za-z]{1,4}(?!\w)/ },
   member: { form: /(?:slave|replica|sentinel)\b/ },
   mode: { form: /(?:standalone|sentinel|cluster)\b/ },

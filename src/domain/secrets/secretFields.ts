@@ -4,6 +4,7 @@ import { passwordOfDigest } from '../../../models/acl/access.ts';
 import type { BackendConfig, CheckStep } from '../../../models/haproxy/config.ts';
 import { type CommandNames, commandNames, commandOf, type Renaming } from '../../../models/renaming.ts';
 import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
 import { redactCliArgs } from '../redis-cli/shownArgs.ts';
 import { isRedisWord } from '../shown/commandSyntax.ts';
@@ -16,7 +17,6 @@ import {
 } from '../shown/redactCommands.ts';
 import { isReplyWord } from '../shown/replyWords.ts';
 import { shownCommand } from '../shown/shownCommand.ts';
-import { isFreeText } from './freeText.ts';
 
 type PlainRecord = Readonly<Record<string, unknown>>;
 
@@ -61,14 +61,15 @@ function redactNewName(word: string, { secret, newNames }: Redaction): string {
   return newNames.has(word.toLowerCase()) ? secret(word.toLowerCase()) : word;
 }
 
+/** The commands whose table has every word that the model reads. Others have data, which was written for the run. */
+const ADMIN_COMMAND = /^(?:acl|config|module|replicaof|sentinel|slaveof)$/i;
+
 /** Whether the word of a command is free text, which no reply of the model depends on. */
 function isUnparsed(words: readonly string[], index: number, names: CommandNames): boolean {
   const command = names.get(words[0]!.toUpperCase()) ?? words[0]!;
   if (!isRedisWord(command)) return !isRedisWord(words[index]!);
-  if (/^module$/i.test(command)) return index > 2;
-  return (
-    /^config$/i.test(command) && index > 2 && index % 2 === 1 && isFreeText(words[index - 1]!, words[index]!)
-  );
+  const isHidden = ADMIN_COMMAND.test(command) && shownCommand(words, names)[index] === OMITTED;
+  return isHidden && !/^-?\d{1,5}$/.test(words[index]!);
 }
 
 /** `redacted` are the same words, with their passwords replaced. The command begins at `start`. */

@@ -62,8 +62,7 @@ export function withoutSecrets<Value extends StoredRun>(value: Value): Value {
     ...(reading && { reading: storedOptions(reading, deployment) }),
     ...(namedFaultClients && { namedFaultClients: namedFaultClients.map(clientWithoutFreeText) }),
   };
-  const shipped = secretsOf(
-    deploymentsOf(scenario).filter(({ containerSetup }) => containerSetup !== undefined),
-  );
-  return replaceSecrets(parsed, standInsOf(secretsOf(parsed).filter((each) => !shipped.includes(each))));
+  const scripts = deploymentsOf(scenario).map(({ containerSetup }) => JSON.stringify(containerSetup));
+  const shipped = new Set(scripts.join().match(/[\w-]+/g));
+  return replaceSecrets(parsed, standInsOf(secretsOf(parsed).filter((each) => !shipped.has(each))));
 }

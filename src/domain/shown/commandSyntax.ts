@@ -2,6 +2,7 @@
 
 import { isCategory } from '../../../models/acl/commands.ts';
 import { directiveNames } from '../../../models/redis/config/directives.ts';
+import { DIRECTIVES_BY_VERSION } from '../../../models/redis/config/versionedDirectives.ts';
 import { commandSpecs } from '../../../models/redis/syntax/commandSpecs.ts';
 import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
 import { lazy } from '../../util/memoize.ts';
@@ -82,6 +83,7 @@ const redisWords: () => ReadonlySet<string> = lazy(() => {
     ...NEWER_COMMANDS.map((row) => row.words),
     ...Object.entries(COMMAND_SYNTAX).flat(),
     ...directiveNames(),
+    ...DIRECTIVES_BY_VERSION.map((row) => row.words),
     ...Object.keys(SENTINEL_SETTINGS),
     ACL_WORDS,
   ];

@@ -39,7 +39,7 @@ const VARIABLE_ERROR = new RegExp(
   'g',
 );
 
-function shownLine(line: string): string {
+function knownErrorsIn(line: string): string {
   const [, missing] = /([^\s:]+): (?:command )?not found/.exec(line) ?? [];
   const words = line.match(/[\w./-]*[\w/]/g) ?? [];
   const fileErrors = line.match(FILE_ERROR) ?? [];
@@ -57,7 +57,7 @@ function shownLine(line: string): string {
 
 /** Empty if no line has a known error. */
 export function shownOutput(output: string): string {
-  return uniq(output.split(/\n|; /).map(shownLine).filter(Boolean)).join('; ');
+  return uniq(output.split(/\n|; /).map(knownErrorsIn).filter(Boolean)).join('; ');
 }
 
 /** Adds what may be shown of the output to a sentence. */

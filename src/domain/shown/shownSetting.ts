@@ -49,7 +49,7 @@ export function keywordsOfSetting(name: string): readonly string[] {
 
 function shownDirectiveValue(name: string, value: string): string {
   const type = typeOf(name);
-  if (type === undefined) return OMITTED;
+  if (type === undefined) return SWITCH.test(value) ? value : shownValue(value);
   if (NAMING_DIRECTIVE.test(name) && ['string', 'file name', 'special'].includes(type.type))
     return value.split(' ').every((word) => NAME.test(word)) ? value : OMITTED;
   if (type.type === 'string') return OMITTED;

@@ -52,7 +52,6 @@ export function imageOf(service: ComposeService, builds: ImageBuilds, problems: 
   if (definition !== undefined && isRemote(definition.context)) {
     const hint = 'clone it, and set build to its folder in an override file (-f)';
     addLimit(problems, definition.at, name, 'its build context is remote', {
-      shown: definition.context,
       hint,
     });
     return null;

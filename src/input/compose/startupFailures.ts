@@ -16,7 +16,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
-import { shownValue } from '../../util/text/shownWords.ts';
+import { OMITTED, shownValue } from '../../util/text/shownWords.ts';
 import { hasJoinedDirectives } from '../conf/intendedLines.ts';
 import type { ComposeService } from './composeProject.ts';
 import { limitBehindExit, overrideHint } from './emulationLimits.ts';
@@ -80,9 +80,11 @@ function reportIndentedDelimiter(
 
 /** Hint that lists the service's variables without a value. Empty if there are none. */
 export function unsetHint({ unset }: ComposeService): string {
-  const [first] = unset;
-  if (first === undefined) return '';
-  const which = `${unset.join(', ')} ${unset.length === 1 ? 'has' : 'have'} no value`;
+  const names = unset.filter((name) => name !== OMITTED);
+  const [first] = names;
+  if (unset.length === 0) return '';
+  if (first === undefined) return 'a $ starts a variable without a value; set it in .env, or write $$';
+  const which = `${names.join(', ')} ${names.length === 1 ? 'has' : 'have'} no value`;
   return `set ${first}=... in .env (${which}, and sentinelsim does not read your shell environment)`;
 }
 

@@ -59,6 +59,18 @@ function knownKeys(schema: z.core.$ZodType, path: KeyPath): readonly string[] {
   return [...new Set(keys)];
 }
 
+/** At any depth, because a key is often only in the wrong place. */
+function allKeys(schema: z.core.$ZodType, seen = new Set<z.core.$ZodType>()): string[] {
+  return schemasAt(schema, []).flatMap((each) => {
+    if (seen.has(each)) return [];
+    seen.add(each);
+    if (each instanceof z.ZodArray) return allKeys(each.element, seen);
+    if (each instanceof z.ZodRecord) return allKeys(each.valueType, seen);
+    if (!(each instanceof z.ZodObject)) return [];
+    return Object.entries(each.shape).flatMap(([key, field]) => [key, ...allKeys(field, seen)]);
+  });
+}
+
 /**
  * Finds an object schema at `path` that knows every key of the mapping. If there is one, the real error is
  * not an unknown key.
@@ -121,14 +133,15 @@ function reportUnknownKeys(
   problems: Problems,
 ): void {
   const known = knownKeys(schema, path);
+  const keywords = [...allKeys(schema), 'at', 'for'];
   const expected = known.length > 0 ? `one of ${known.join(', ')}` : '';
   for (const key of keys.slice(0, MAX_ERRORS)) {
     const hint = /^[\w-]+:\S/.test(key)
       ? 'put a space after the colon'
       : typoSuggestion(key, known, 'these keys, or remove this one');
-    addError(problems, keyPosition(locate(root, path), key), `unknown key ${shownValue(key, known)}`, {
+    addError(problems, keyPosition(locate(root, path), key), `unknown key ${shownValue(key, keywords)}`, {
       found: key,
-      keywords: known,
+      keywords,
       expected,
       hint,
     });

@@ -1,12 +1,11 @@
 /** The form in which jobs leave this machine, and the key under which their results are stored. */
 
 import { createHash } from 'node:crypto';
+import { uniq } from 'es-toolkit';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import { hasUserScripts, scriptsText, withoutScripts } from '../../../domain/secrets/userScripts.ts';
 import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
-import { isReplyWord } from '../../../domain/shown/replyWords.ts';
-import { isKnownProgram } from '../../../domain/shown/shownPrograms.ts';
 import { deserializeCached } from '../../../experiment/pool/serializeCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
@@ -46,37 +45,31 @@ export function assertRunsWithoutFiles(scenarios: readonly Scenario[]): void {
   throwIfErrors(problems);
 }
 
-const SHELL_WORD =
-  /^(?:\d{1,5}|.{1,2}|then|else|elif|for|while|until|done|case|esac|exit|return|break|continue|export)$/;
+/** The name of a variable or a file that holds a secret. */
+const SECRET_NAME = /pass|pwd?\b|secret|token|auth\b|key\b/i;
 
-const isKnownWord = (word: string): boolean =>
-  SHELL_WORD.test(word) || isReplyWord(word) || isKnownProgram(word);
-
-/**
- * Shows an edit of the scripts, without letting anyone test a guess of a password in them: a word that we do not know
- * counts only by the places in which it is repeated.
- */
-const scriptShapeOf = memoize(({ deployment }: Scenario): string => {
-  const { containerSetup, kubernetes } = deployment;
+/** The user's scripts, whose every edit must change the key. A key must not let anyone test a guess of a password. */
+const scriptsWithoutPasswords = memoize(({ deployment }: Scenario): string => {
   if (!hasUserScripts(deployment)) return '';
-  const passwords = secretsOf(deployment);
-  const others = new Map<string, number>();
-  const shapeOf = (word: string): string => {
-    if (!passwords.includes(word) && isKnownWord(word)) return word;
-    if (!others.has(word)) others.set(word, others.size);
-    return `<${others.get(word)}>`;
-  };
+  const { containerSetup, kubernetes } = deployment;
+  const files = containerSetup!.volumes.flatMap((volume) => Object.entries(volume.files));
+  const named = [
+    ...containerSetup!.containers.flatMap(({ environment }) => Object.entries(environment)),
+    ...files.map(([name, { text }]) => [name, text.trim()] as const),
+  ].filter(([name, value]) => SECRET_NAME.test(name) && /^(?!(?:yes|no|true|false)$)\S+$/i.test(value));
+  const passwords = uniq([...secretsOf(deployment), ...named.map(([, value]) => value)]);
+  // One password may be a part of another.
+  const longestFirst = passwords.toSorted((a, b) => b.length - a.length);
   return JSON.stringify([containerSetup, kubernetes], (key, value) => {
-    // The numbers of a parsed manifest, and the keys, stay.
-    if (typeof value === 'string') return value.replace(/[\p{L}\d]+/gu, shapeOf);
-    return key === 'at' ? undefined : value;
+    if (typeof value !== 'string') return key === 'at' ? undefined : value;
+    return longestFirst.reduce((text, each) => text.replaceAll(each, `<${passwords.indexOf(each)}>`), value);
   });
 });
 
 export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
   const { seed, first, count } = fields;
   const { cluster, fault } = storedTexts(fields);
-  const scripts = scriptShapeOf(deserializeCached(fields.cluster));
+  const scripts = scriptsWithoutPasswords(deserializeCached(fields.cluster));
   const text = [VERSION, build, cluster, scripts, fault, seed, first, count].join('\n');
   return { key: createHash('sha256').update(text).digest('hex').slice(0, 32), ...fields };
 }

@@ -2,6 +2,8 @@
 
 import { cloneRedisConfig } from '../../../../models/redis/config/config.ts';
 import { getDirectives, setDirective } from '../../../../models/redis/config/directives.ts';
+import { OMITTED } from '../../../util/text/shownWords.ts';
+import { SERVER_DIRECTIVE_COVERAGE } from '../../deployment/config/directiveCoverage.ts';
 import { uncheckedDirectivesOf } from '../../deployment/config/uncheckedDirectives.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 
@@ -22,7 +24,13 @@ export function uncheckedSettingsOf(pairs: readonly string[], deployment: Deploy
       ({ config }, index) =>
         `${getDirectives(config, name)}` !== `${getDirectives(deployment.redis[index]!.config, name)}`,
     );
+  // A value that the run has not recorded may be a risky one.
+  const mayBeRisky = (name: string, index: number): boolean =>
+    pairs[2 * index + 1] === OMITTED && SERVER_DIRECTIVE_COVERAGE.get(name)?.class === 'not-checked';
   return names.filter(
-    (name) => unchecked.includes(name) || (LISTENER_DIRECTIVE.test(name) && isChanged(name)),
+    (name, index) =>
+      mayBeRisky(name, index) ||
+      unchecked.includes(name) ||
+      (LISTENER_DIRECTIVE.test(name) && isChanged(name)),
   );
 }

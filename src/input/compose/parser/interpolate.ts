@@ -23,7 +23,7 @@ export interface Interpolation {
 /** A literal dollar sign, as in `ab$CD` or `$ecret1`, makes a variable of the rest of a password. */
 function isPlainlyVariable(name: string, text: string): boolean {
   if (text.includes(`\${${name}`)) return true;
-  return /^(?:[A-Z_][A-Z\d_]*|[a-z_]+)$/.test(name) && !new RegExp(String.raw`\w\$${name}`).test(text);
+  return /^(?:[A-Z_][A-Z\d_]*|[A-Za-z_]+)$/.test(name) && !new RegExp(String.raw`\w\$${name}`).test(text);
 }
 
 function interpolateScalar(node: YamlScalar, interpolation: Interpolation): YamlNode {

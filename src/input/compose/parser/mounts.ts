@@ -49,7 +49,6 @@ function deviceOf(node: YamlNode, name: string, context: ServiceContext): string
       device.at,
       `the folder of the volume ${name} does not exist, and Docker does not create it`,
       {
-        shown: textOf(device),
         hint: 'create the folder before you start the containers',
       },
     );

@@ -88,7 +88,7 @@ function exchange(server: RunningServer, query: ScriptQuery, client: ScriptClien
 }
 
 /** The start of a reply, as far as it is a known error or a word of the protocol. */
-function shownReply(reply: string): string {
+function statusOf(reply: string): string {
   const [status = OMITTED] = /^(?:PONG|OK|ERR|DENIED|LOADING|master|slave)\b/.exec(reply.trim()) ?? [];
   return shownOutput(reply) || status;
 }
@@ -121,7 +121,7 @@ export function answerStartupQuery(query: ScriptQuery, client: ScriptClient): Qu
   const last = outcome.replies.at(-1);
   if (last !== undefined) {
     const words = commands[outcome.replies.length - 1] ?? [];
-    const detail = shownReply(formatCliReply(last, words));
+    const detail = statusOf(formatCliReply(last, words));
     const name = target?.container.placement.name ?? null;
     state.lastQuery = { host, port, container: name, why: 'answers', detail };
   }

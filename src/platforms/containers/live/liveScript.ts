@@ -13,7 +13,7 @@ import type { RunningScript } from './stepCache.ts';
 
 const MAX_OUTPUT_LENGTH = 2000;
 
-function shownOutput(text: string): string {
+function outputForLog(text: string): string {
   return text.replaceAll(MASK, '…').slice(-MAX_OUTPUT_LENGTH);
 }
 
@@ -34,7 +34,7 @@ export class LiveScript implements RunningScript {
         this.#end = {
           do: 'exit',
           status: exitCode,
-          output: shownOutput(stdout + stderr),
+          output: outputForLog(stdout + stderr),
           ...(isAttached && { result: { exitCode, stdout, stderr } }),
         };
         // The script may have failed only for want of the command.
@@ -77,7 +77,7 @@ export class LiveScript implements RunningScript {
     }
     if (this.#tracker.isActive && (this.#tracker.isInspected || JSON.stringify(step).includes(MASK)))
       return null;
-    const output = shownOutput(host.output);
+    const output = outputForLog(host.output);
     host.output = '';
     return output === '' ? step : { ...step, output };
   }
