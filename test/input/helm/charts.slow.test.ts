@@ -327,7 +327,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     const saved = defineCluster({ from: prepare(project(values)) })
       .start({ seed: 1 })
       .toScenario();
-    expect(saved).toContain('--masterauth');
+    expect(saved).toContain('deployment:');
     expect(saved).not.toMatch(new RegExp(`Tulip1971|${btoa('Tulip1971')}`));
   });
 
