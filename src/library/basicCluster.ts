@@ -70,6 +70,7 @@ const readFiles = memoizeText((server): { readonly path: string; readonly deploy
     addresses: draft.addresses,
     containers: false,
     wiring: draft.wiring,
+    source: { path, reading: { sentinelsOptional: true, fault: [], change: [] } },
     notes: draft.problems,
   };
   return { path, deployment };

@@ -2,7 +2,7 @@
 
 import { Command, CommanderError } from 'commander';
 import { formatList } from '../../util/text/format.ts';
-import { shownValue } from '../../util/text/shownWords.ts';
+import { isShownValue, OMITTED } from '../../util/text/shownWords.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import { UsageError } from '../usageError.ts';
 
@@ -37,13 +37,14 @@ function withoutArguments(errorText: string, args: readonly string[], { commands
     ...commands.map((command) => command.name()),
     ...options.flatMap(({ long = '', argChoices = [] }) => [long, ...argChoices]),
   ];
-  const shown = (text: string): string => (/^-\w$/.test(text) ? text : shownValue(text, keywords));
-  const values = args.flatMap((arg) => [arg, arg.slice(arg.indexOf('=') + 1)]);
-  return values.reduce(
-    (text, value) =>
-      text.replace(`'${value}'`, () => `'${shown(value.startsWith('--') ? value.split('=')[0]! : value)}'`),
-    errorText.replace(/(?<=but got \d+):.*/s, '.'),
-  );
+  let text = errorText.replace(/(?<=but got \d+):.*/s, '.');
+  for (const [index, arg] of args.entries())
+    for (const value of [arg, arg.slice(arg.indexOf('=') + 1)]) {
+      const word = value.startsWith('--') ? value.split('=')[0]! : value;
+      const isShown = /^-\w$/.test(word) || isShownValue(word, keywords);
+      text = text.replace(`'${value}'`, () => (isShown ? `'${word}'` : `'${OMITTED}' (word ${index + 1})`));
+    }
+  return text;
 }
 
 export function createQuietProgram(name: string): QuietProgram {

@@ -41,11 +41,12 @@ export const FAULT_WORD = /"(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^\s,[\]{}]+/g;
 /** The action and the targets of a command, in the short form or in YAML. */
 const BEFORE_COMMAND = /\b(command|redis-cli)(?::\s*\[\s*(?:\[[^\]]*\]|[^,]*)|:?\s+(?:\s*,\s*|\S)*)/;
 
-/** For a fault that has been accepted, in which only a command can have free text. */
+/** For a fault that has been accepted, in which only a command or a login can have free text. */
 export function shownFault(fault: string): string {
   const text = fault.replace(/\s#[^"']*$/, '');
   const head = BEFORE_COMMAND.exec(text);
-  if (head === null) return text;
+  // The action `login` has a password, like a client's options.
+  if (head === null) return shownClientText(text);
   const start = head.index + head[0].length;
   const words = (text.slice(start).match(FAULT_WORD) ?? []).map((word) =>
     word.replace(/^(["'])(.*)\1$/s, '$2'),

@@ -20,7 +20,8 @@ function knownWords(words: readonly string[]): string[] {
 
 function shownAclRule(rule: string): string {
   const bare: string = rule.replace(/^\(|\)$/g, '');
-  if (/^(?:~|%[rw]+~|&)/i.test(bare) && NAME.test(bare.replace(/^.*?[~&]/, ''))) return rule;
+  if (/^(?:~|%[rw]+~|&)/i.test(bare) && (bare.endsWith('~') || NAME.test(bare.replace(/^.*?[~&]/, ''))))
+    return rule;
   return bare.replace(/^[+-]/, '').split('|').every(isRedisWord) ? rule : OMITTED;
 }
 

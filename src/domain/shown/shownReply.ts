@@ -13,7 +13,13 @@ const DESCRIBES_SERVER =
   /^(?:info|role|sentinel|hello|time|command|keys|scan|p?(?:un)?subscribe|client|acl (?:whoami|users))\b/i;
 /** Their number is a value that a command has given, and no count. */
 const RETURNS_VALUE = /^(?:\w*(?:incr|decr|ttl|expiretime)\w*|bitfield\w*)\b/i;
+const LISTS_USERS = /^acl list$/i;
 const PLAIN_STATUS = /^(?:OK|PONG|QUEUED)$/;
+
+function shownUserLine(line: string): string {
+  const [, , ...user] = shownCommand(['ACL', 'SETUSER', ...line.split(' ').slice(1)]);
+  return ['user', ...user].join(' ');
+}
 
 /** `words` are the command that got the reply. */
 export function shownReply(
@@ -35,6 +41,7 @@ export function shownReply(
     if (value.kind === 'error') return { ...value, text: shownError(value.text, words, names) };
     if (READS_SETTINGS.test(command))
       return before?.kind === 'bulk' ? { ...value, text: shownSetting(before.text, value.text) } : value;
+    if (LISTS_USERS.test(command)) return { ...value, text: shownUserLine(value.text) };
     if (DESCRIBES_SERVER.test(command) || (value.kind === 'status' && PLAIN_STATUS.test(value.text)))
       return value;
     const isValue: boolean =

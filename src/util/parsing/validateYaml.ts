@@ -92,7 +92,7 @@ const TYPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   int: 'a whole number',
   boolean: 'true or false',
   array: 'a list',
-  tuple: 'a list of two items',
+  tuple: 'a list',
   object: 'a mapping',
   record: 'a mapping',
 };

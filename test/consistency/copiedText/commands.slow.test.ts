@@ -31,7 +31,7 @@ const CALLS = [
     ...['json', 'sarif', 'junit', 'github'].map((each) => `check TARGET --format ${each}`),
   ],
   ['check TARGET --fix --unsafe-fixes'],
-  [`test TARGET ${QUICK} --verbose --junit junit.xml`],
+  [`test TARGET ${QUICK} --verbose --junit junit.xml`, `test TARGET ${QUICK} --json`],
   [
     `test TARGET --baseline BASELINE CRASH ${QUICK} --verbose`,
     `test TARGET --baseline BASELINE CRASH ${QUICK} --md`,

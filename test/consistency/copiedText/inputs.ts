@@ -265,6 +265,7 @@ timeline:
   - { at: 1s, pause: one, for: 3s }
   - { at: 2s, command: [two, CONFIG, SET, masterauth, second] }
 duration: 9s
+expect: [{ failover: true }]
 `,
 };
 

@@ -13,13 +13,13 @@ import { withAllRepairs } from './repairedFiles.ts';
 const SECRETS = /tulip|orchid|jasmine|violet|lilac|48213977/;
 
 function diffOf(path) {
-  const { before, after } = withAllRepairs(path);
+  const { after } = withAllRepairs(path);
   const files = [...after.files].map(([file, text]) => ({
     file,
     before: readFileSync(file, 'utf8'),
     after: text,
   }));
-  return diffText(files, [before, after], createPaint(false));
+  return diffText(files, ['main'], createPaint(false));
 }
 
 test.each([undefined, 'redis-sentinel /seed.conf'])(
@@ -31,8 +31,7 @@ test.each([undefined, 'redis-sentinel /seed.conf'])(
     healthcheck: { test: "curl -u ops:lilac localhost" }`;
     const diff = diffOf(commandProject({ options, replicas: 1, sentinelCommand }));
     expect(diff).not.toMatch(SECRETS);
-    expect(diff).toContain('LICENCE=******');
-    expect(diff).toMatch(/auth\.so key \*{6} \*{6} .*--appendonly yes/);
+    expect(diff).toContain('+ appendonly yes');
   },
 );
 

@@ -65,12 +65,12 @@ const swapping = (timeline, server) =>
   });
 
 test.each([
-  ['redis:7.0', 'value:3'],
+  ['redis:7.0', '1'],
   ['redis:6.2', 'LOADING'],
 ])('%s with swapdb answers %s while it loads, and cannot be promoted (R-FULL-14)', (server, reply) => {
   const { actions } = swapping(
     [
-      { at: '4s', command: ['r2', 'GET', 'key:3'] },
+      { at: '4s', command: ['r2', 'EXISTS', 'key:3'] },
       { at: '5s', command: ['r2', 'REPLICAOF', 'NO', 'ONE'] },
     ],
     server,

@@ -75,14 +75,14 @@ test('1 master, 1 replica, 1 Sentinel: an operator has to use the new names (R-N
     { at: '1s', command: ['r1', 'CONFIG', 'GET', 'port'] },
     { at: '1s', command: ['r1', 'x-config', 'get', 'port'] },
     { at: '1s', command: ['r1', 'X-Set', 'a', '1'] },
-    { at: '2s', command: ['r2', 'GET', 'a'] },
+    { at: '2s', command: ['r2', 'EXISTS', 'a'] },
   ]);
   const replies = run.actions.map((action) => action.reply);
   expect(replies).toEqual([
-    "ERR unknown command 'CONFIG', with args beginning with: 'GET' 'port' ",
+    "ERR unknown command 'CONFIG', with args beginning with: …",
     ['port', '6379'],
     'OK',
-    '1',
+    1,
     undefined,
   ]);
 });
