@@ -42,12 +42,13 @@ function internalErrorText(error: unknown): string {
       ?.split('\n')
       .find((line) => line.trim().startsWith('at '))
       ?.trim() ?? '';
-  // A queue address may contain a password.
-  const args = process.argv.slice(2).map((arg) => arg.replace(/\/\/.*@/s, '//'));
+  // The other words may hold a password.
+  const [command, ...rest] = process.argv.slice(2);
+  const args = [command, ...rest.filter((arg) => /^--[a-z-]+$/.test(arg))];
   return [
     `sentinelsim: internal error: ${name}: ${message}`,
     `  ${topFrame}`,
-    'This is a bug in sentinelsim. Please report it with this output and your input files:',
+    'This is a bug in sentinelsim. Please report it with this output, your command and your input files, without their secrets:',
     `  sentinelsim ${VERSION}, node ${process.version}, ${process.platform}: ${args.join(' ')}`,
   ].join('\n');
 }

@@ -4,6 +4,7 @@ import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { addWarning, CHOICE_RULE } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 import { textOf } from '../compose/parser/yamlNodes.ts';
 import type { BitnamiChart } from './helmChart.ts';
 
@@ -55,7 +56,7 @@ export function chartInVersion(newest: BitnamiChart, named: YamlNode, problems: 
     addNotChecked(problems, named.at, 'chart-version', `${text}; to check it, pipe in helm template`);
   if (version === newest.version) return newest;
   if (newest.product !== 'redis' || !isIn('19.0.0', newest.version)) {
-    const message = `the chart version ${version} differs from the modelled ${newest.version}`;
+    const message = `the chart version ${/^[\dvx.*^~<>=\s|-]+$/.test(version) ? version : OMITTED} differs from the modelled ${newest.version}`;
     // The templates of later versions are not public, and their default image has the tag `latest`.
     if (rankOf(version) > rankOf(newest.version)) {
       report(message);

@@ -2,6 +2,7 @@
  * Parses YAML into a tree in which every value has its source position, with aliases and merge keys resolved.
  * The node count is limited, so that a few lines of nested aliases cannot expand without bound.
  */
+
 import {
   type Alias,
   type Document,
@@ -15,6 +16,7 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { LIMITS } from '../limits.ts';
+import { shownKey } from '../text/shownWords.ts';
 import { type Position, positionAt } from './diagnostic.ts';
 import { addError, hasErrors, type Problems } from './problems.ts';
 import { parseYamlDocuments, tooDeepError, tooLargeError, YamlLimitError } from './yamlDocuments.ts';
@@ -126,7 +128,7 @@ function localTag(node: unknown): { readonly tag?: string } {
 }
 
 function reportDuplicateKey(context: YamlParseContext, at: Position, key: string): void {
-  addError(context.problems, at, `invalid YAML: duplicate key ${key}`, {
+  addError(context.problems, at, `invalid YAML: duplicate key ${shownKey(key)}`, {
     code: 'duplicate-key',
     expected: 'unique keys',
     hint: 'remove one of the entries, or merge them',

@@ -255,7 +255,7 @@ export function memberOf(object: JinjaValue, key: JinjaValue): JinjaValue {
   else if (object instanceof LazyDict) member = object.get(toText(key));
   else if ((Array.isArray(object) || typeof object === 'string') && typeof key === 'number')
     member = object.at(key);
-  if (member === undefined) throw new Undefined(`the undefined item ${toText(key)}`);
+  if (member === undefined) throw new Undefined('an undefined item');
   return known(member);
 }
 
