@@ -74,7 +74,7 @@ test('command-renamed: the fix maps a renamed command and notes that a disabled 
     'sentinel.conf': SENTINEL,
   };
   const { fix } = findingFor(files, 'command-renamed')!;
-  expect(fix).toContain('sentinel rename-command m SLAVEOF FOLLOW');
+  expect(fix).toContain('sentinel rename-command m SLAVEOF ******');
   expect(fix).toContain('Enable CONFIG on every server');
 });
 

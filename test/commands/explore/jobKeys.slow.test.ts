@@ -13,6 +13,6 @@ function keyOf({ wait = '1s', password = 'tulip', token = 'orchid' }) {
 }
 
 test("a job's key changes with any other word of a script, but not with a password", () => {
-  expect(keyOf({ wait: '90s' })).not.toBe(keyOf({}));
-  expect(keyOf({ password: 'violet', token: 'jasmine' })).toBe(keyOf({}));
+  expect(keyOf({ wait: '9s' })).not.toBe(keyOf({}));
+  expect(keyOf({ password: 'lilac', token: 'violet' })).toBe(keyOf({}));
 });

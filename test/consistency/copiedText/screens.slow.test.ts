@@ -17,7 +17,7 @@ test.each([
   ['maxmemory-policy noeviction', 'maxmemory-policy … …'],
 ])('check names the directive of the refused line %j', async (base, shown) => {
   const script =
-    'cp /in/base.conf /tmp/r.conf; echo "requirepass tulip" >>/tmp/r.conf; exec redis-server /tmp/r.conf';
+    'cp /in/base.conf /tmp/r.conf; echo "requirepass tulip" >>/tmp/r.conf; exec redis-server /tmp/r.conf --replicaof r1 6379';
   const cwd = composeProject(replica(['sh', '-c', script]), { 'in/base.conf': base });
   const { text } = await screenOf(['check', '.'], cwd);
   expect(text).toContain(`The line is "${shown}"`);
@@ -28,7 +28,7 @@ test.each([
   [
     'the new name of a command',
     replica('redis-server --replicaof r1 6379 --rename-command CONFIG tulip'),
-    '******',
+    'rename-command',
   ],
   ['the login of a build', replica('redis-server', { build: 'https://a:tulip@example.org/b.git' }), 'remote'],
 ])('check does not show %s', async (_, services, told) => {
@@ -64,5 +64,5 @@ test('Markdown for a pull request has a role only in a code span', async () => {
   const args = ['example:defaults', '--baseline', 'example:basic', '--fault', 'crash @master', '--runs', '1'];
   const { out } = await runCli(['test', ...args, '--workers', '1', '--md']);
   expect(out).toContain('@master');
-  expect(out.replace(/(`+)[^]*?\1/g, ' ')).not.toMatch(/(?<!\w)@[a-z]/);
+  expect(out.replace(/(`+).*?\1/gs, ' ')).not.toMatch(/(?<!\w)@[a-z]/);
 });
