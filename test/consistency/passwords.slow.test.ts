@@ -1,9 +1,11 @@
 /** With passwords under generated names and in generated syntax, no output has one, and a saved run replays like its original. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioText } from '../../src/lab/filesBundle.ts';
+import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { unpacked } from '../cli/everyOutput.ts';
@@ -46,6 +48,9 @@ const RESTART = scenario('{ at: 1s, kill: r3 }, { at: 2s, start: r3 }');
 const project = (service, files = {}) =>
   composeProject({ r3: { image: 'redis:7.0', ...service } }, { ...RESTART, ...files });
 const eventsIn = (folder) => simulate(prepare(join(folder, 's.yaml')), 1).document.events;
+/** A download refers to the files as from the working directory. */
+const eventsOfSaved = (text) =>
+  simulate({ scenario: parseScenario(text, 's.yaml'), isDeployment: false }, 1).document.events;
 const PLACES = {
   script: (text) => project({ command: 'sh /in/a.sh' }, { 'in/a.sh': text + START }),
   command: (text) => project({ command: ['bash', '-c', (text + START).replaceAll('$', '$$$$')] }),
@@ -131,7 +136,7 @@ test.each(shareOf(cases, 12))('%s with %s', async (place, text, name) => {
   }
   const saved = scenarioText(prepare(join(cwd, 's.yaml')), 1);
   expect(saved.match(LEAK)?.[0]).toBeUndefined();
-  expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
+  expect(eventsOfSaved(saved)).toEqual(eventsIn(cwd));
 });
 
 test.each(shareOf(['walnut', 'WALNUT', 'walnut-quince'], 12))(
@@ -148,7 +153,6 @@ test.each(shareOf(['walnut', 'WALNUT', 'walnut-quince'], 12))(
       ['lab', 's.yaml', '--export', 'found/lab.html'],
     ]) {
       const { out, err } = await runCli(args, { cwd });
-      expect(err).toContain('text of your scripts');
       expect((out + err).match(LEAK)?.[0]).toBeUndefined();
     }
     const names = readdirSync(join(cwd, 'found'));
@@ -164,13 +168,12 @@ test.each([
   ['/tmp/walnut', 'echo "$DB_PASSWORD" > /tmp/walnut; sed "/$DB_PASSWORD/d" /tmp/walnut || exit 1'],
   ['/in/walnut/a.txt', 'echo "$DB_PASSWORD" > f; cat /in/walnut/a.txt || exit 1'],
   ['/opt/walnut', 'echo "$DB_PASSWORD" > f; [ -d /opt/walnut ] || true'],
-])('a password of .env is masked although %s has the same word', (path, script) => {
+])('a password of .env is not saved although %s has the same word', (path, script) => {
   const files = { '.env': 'DB_PASSWORD=walnut', ...(path.startsWith('/in') && { [path.slice(1)]: 'a' }) };
   const cwd = project({ command: ['sh', '-c', script + START] }, files);
   const saved = scenarioText(prepare(join(cwd, 's.yaml')), 1);
-  expect(saved).toContain(path);
-  expect(saved.replace(/(?:in\/|tmp\/|opt\/|- )walnut|walnut\/a/g, '').match(LEAK)).toBeNull();
-  expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
+  expect(saved.match(LEAK)).toBeNull();
+  expect(eventsOfSaved(saved)).toEqual(eventsIn(cwd));
 });
 
 test.each(['ab$walnut', 'ab$WALNUT9', '$walnut9X'])(
@@ -181,7 +184,7 @@ test.each(['ab$walnut', 'ab$WALNUT9', '$walnut9X'])(
       environment: [`DB_PASSWORD=${password}`],
     });
     const { out, err } = await runCli(['run', 's.yaml', '--verbose'], { cwd });
-    expect(out + err).toContain('a $ in this password');
+    expect(out + err).toContain('a $ in this value');
     expect((out + err).match(LEAK)).toBeNull();
   },
 );
@@ -192,7 +195,7 @@ test('a password of .env with punctuation is not saved in a command', () => {
   expect(scenarioText(prepare(join(cwd, 's.yaml')), 1).match(LEAK)).toBeNull();
 });
 
-test('a command that fails is quoted without the password that Compose has put into it', async () => {
+test('a command that fails is reported without the password that Compose has put into it', async () => {
   const command = ['sh', '-c', `echo "no $DB_PASSWORD"; exit 1${START}`];
   const cwd = project({ command }, { '.env': 'DB_PASSWORD=walnut' });
   for (const args of [

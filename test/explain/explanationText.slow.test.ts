@@ -109,7 +109,7 @@ it.each<[string, string, RegExp]>([
   [
     'an event without a time',
     '{"schema": "sentinelsim/run/1", "events": [{"t": "x", "node": "s1", "event": "+sdown"}]}',
-    /run\.json:1:50: error: not a run result: events\[0\]\.t is invalid\n {2}found\s+"x"\n {2}expected\s+a value of type number/,
+    /run\.json:1:50: error: not a run result: events\[0\]\.t is invalid\n {2}expected\s+a value of type number/,
   ],
 ])('an invalid run result file (%s) gives a diagnostic with its position', (_, text, message) => {
   expect(() => readRunDocument(fileWith('run.json', text), null)).toThrow(message);

@@ -68,19 +68,19 @@ it('1 master, 2 replicas, 3 sentinels: saves a counterexample, and the replay co
   expect(prepare(file!).scenario.timeline.map(({ atUs }) => atUs % 1_000_000)).toEqual([0]);
 });
 
-it('a counterexample of a scenario file keeps its content, and fails again with --faults none', async () => {
+it('a counterexample of a scenario file keeps its content but no comment, and fails again with --faults none', async () => {
   const scenario = join(folder, 'mine.yaml');
   const from = relative(folder, WITH_WARNINGS);
   writeFileSync(
     scenario,
-    `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
+    `# own\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
   const args = [scenario, '--runs', '4', '--faults', 'isolate', '--property', 'one-writable-master'];
   const { text, status } = await outcomeOf([...args, '--json']);
   const { file, replay } = JSON.parse(text).laws[0].counterexample;
   const saved = readFileSync(file, 'utf8');
   expect([status, file]).toEqual([1, join(out, 'counterexample-one-writable-master.yaml')]);
-  expect(saved).toContain('# kept');
+  expect(saved).not.toContain('# own');
   expect(parse(saved).clients[0].name).toBe('web');
   const rerun = parseOutput(await runWithoutFix([...replay.split(' ').slice(1), '--json']));
   expect(rerun).toMatchObject({ status: 1, runs: 1, laws: [{ verdict: 'falsified', violations: 1 }] });

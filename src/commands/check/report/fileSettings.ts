@@ -5,7 +5,7 @@ import { canonicalDirective } from '../../../../models/redis/config/directives.t
 import { shownConfLine } from '../../../domain/deployment/config/shownConfLine.ts';
 import { isSecretName } from '../../../domain/shown/redactCommands.ts';
 import { NAME } from '../../../domain/shown/shownSetting.ts';
-import { readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { readYaml, toPlain, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 
 export interface FileSetting {
@@ -55,9 +55,11 @@ function variablesIn(text: string, index: number): FileSetting[] {
 
 /** The keys of a Compose file under which there are only names, addresses and numbers. */
 const NAMING_KEY =
-  /^(?:volumes\.[^.]+|networks\.[^.]+(?:\.ipam\.config\.(?:subnet|ip_range))?|services\.[^.]+(?:\.(?:image|container_name|hostname|scale|deploy\.replicas|ports|volumes(?:\.source|\.target)?|networks(?:\.[^.]+\.ipv4_address)?))?)$/;
+  /^(?:volumes\.[^.]+|networks\.[^.]+(?:\.ipam\.config\.(?:subnet|ip_range))?|services\.[^.]+(?:\.(?:image|container_name|hostname|scale|restart|deploy\.replicas|ports|volumes(?:\.source|\.target)?|networks(?:\.[^.]+\.ipv4_address)?))?)$/;
 
 function namesIn(node: YamlNode, path: string, line: number): FileSetting[] {
+  if (/^services\.[^.]+\.entrypoint$/.test(path))
+    return [{ lines: [line], written: JSON.stringify(toPlain(node)), shown: `${path}: ${OMITTED}` }];
   if (node.kind === 'list') return node.items.flatMap((item) => namesIn(item, path, item.at.line));
   const value = node.kind === 'scalar' && NAME.test(node.text) && node.value !== null ? `: ${node.text}` : '';
   const isShown = NAMING_KEY.test(path) && (value !== '' || path.split('.').length === 2);

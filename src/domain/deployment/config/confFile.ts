@@ -184,7 +184,7 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
   }
   // The first argument of a server may be a password whose option is missing.
   const shown = isFileName(path) ? path : OMITTED;
-  const details = { shown, expected: 'a config file', hint };
+  const details = { found: path, shown, expected: 'a config file', hint };
   const fatal = `Fatal error, can't open config file '${shown}': ${reason}`;
   // Redis opens a directory without an error and reads no settings from it.
   if (isFolder) addError(problems, at, `Redis finds no settings at ${path}: ${reason}`, details);
