@@ -35,8 +35,8 @@ export function hitsFromDiagnostics(
       ...(code && { code }),
       at,
       severity: code === 'never-starts' ? 'error' : severity,
-      message:
-        toSentence(message) + (rule === 'bad-directive' && found !== '' ? ` The line is "${found}".` : ''),
+      message: toSentence(message),
+      ...(rule === 'bad-directive' && found !== '' && { detail: `The line is "${found}".` }),
       ...(hint === '' ? {} : { fix: capitalizeAdvice(hint) }),
     }));
 }

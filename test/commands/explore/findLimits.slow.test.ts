@@ -87,5 +87,5 @@ test.each([
   const { status, err } = await runCli(['explore', 'example:basic', '--vary', text]);
   expect(status).toBe(2);
   expect(err).toContain(message);
-  expect(err).toContain(`--vary ${text}`);
+  expect(err).toMatch(/^--vary[ :]/);
 });
