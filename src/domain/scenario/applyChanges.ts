@@ -1,5 +1,6 @@
 import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
@@ -10,7 +11,7 @@ import {
   isChangeableIn,
 } from '../deployment/changes/changes.ts';
 import { placeOfChange } from '../deployment/changes/shownChange.ts';
-import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
+import { isShownSettingName, reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
@@ -60,13 +61,14 @@ export function applyChanges(
       const { name, value } = requested;
       const next = applySetting(current, requested, isStored === true);
       if (next === undefined) {
-        const ordinal = changes.length === 1 ? '' : ` (number ${changes.indexOf(requested) + 1})`;
-        reportUnknownSetting(problems, fileStart(`--change${ordinal}`), name, current);
+        const ordinal = `(number ${changes.indexOf(requested) + 1})`;
+        const shown = isShownSettingName(name) ? `${name}=${OMITTED}` : ordinal;
+        reportUnknownSetting(problems, fileStart(`--change ${shown}`), name, current);
         return current;
       }
       if ('deployment' in next)
         return isStored ? next.deployment : withOrigin(current, next.deployment, name);
-      addError(problems, fileStart(`--change ${name}`), next.refusal.message, {
+      addError(problems, fileStart(`--change ${name}=${OMITTED}`), next.refusal.message, {
         found: value,
         keywords: keywordsOfSetting(withoutScope(name)),
         expected: next.refusal.expected,

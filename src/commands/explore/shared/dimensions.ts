@@ -9,10 +9,10 @@ import {
   applyChange,
   CHANGEABLE_NAMES,
   type Change,
-  isChangeable,
   isChangeableIn,
 } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
+import { isShownSettingName } from '../../../domain/deployment/changes/unknownSetting.ts';
 import { readCondition } from '../../../domain/scenario/conditionSettings.ts';
 import { inConfigUnits } from '../../../domain/scenario/configUnits.ts';
 import { withConditions } from '../../../domain/scenario/runConditions.ts';
@@ -61,9 +61,7 @@ export function parseDimension(text: string, problems: Problems): Dimension | nu
   const equals = text.indexOf('=');
   const values = text.slice(equals + 1).split(',');
   const name = text.slice(0, Math.max(equals, 0)).trim();
-  const nameAt = fileStart(
-    isChangeable(withoutScope(name)) || Object.hasOwn(SETTINGS, name) ? `--vary ${name}` : '--vary',
-  );
+  const nameAt = fileStart(isShownSettingName(name, [HOSTS]) ? `--vary ${name}` : '--vary');
   if (equals < 1 || values.some((value) => value.trim() === '')) {
     addError(problems, nameAt, '--vary needs a setting and its values', {
       found: text,

@@ -23,6 +23,10 @@ function nearestScopedName(name: string, deployment: Deployment): string | null 
   return fits ? `${scope}.${setting}` : setting;
 }
 
+export function isShownSettingName(name: string, known: readonly string[] = []): boolean {
+  return isShownValue(withoutScope(name), [...known, ...Object.keys(SETTINGS), ...directiveNames()]);
+}
+
 export function reportUnknownSetting(
   problems: Problems,
   at: Position,
@@ -45,7 +49,6 @@ export function reportUnknownSetting(
     addError(problems, at, `${setting} is a setting of the whole deployment, not of ${scope}`, { hint });
     return;
   }
-  const keywords = known ?? [...Object.keys(SETTINGS), ...directiveNames()];
-  const shown = isShownValue(setting, keywords) ? name : OMITTED;
+  const shown = isShownSettingName(name, known) ? name : OMITTED;
   addError(problems, at, `unknown setting ${shown}`, { found: name, expected: expectedSettings(), hint });
 }
