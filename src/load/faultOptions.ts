@@ -83,13 +83,14 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
   const { deployment } = scenario;
   const hosts = placementOf(deployment).hosts.map(({ name }) => name);
   const targets = [...new Set(['@master', '@replicas', '@sentinels', ...namesInUse(deployment), ...hosts])];
+  // A form may have words of the text, so it is suggested only if it can be shown whole.
   const works = (form: string): boolean =>
-    unlessInputError(() => readEntries(form, scenario, firstActionUs)) !== null;
+    shownFault(form) === form && unlessInputError(() => readEntries(form, scenario, firstActionUs)) !== null;
   const hintFor = ({ code, found, hint }: Diagnostic): string => {
     if (code === 'unknown-target' && found.startsWith('site') && deployment.sites === undefined)
       return 'add sites, as with --change sites=2';
     const { corrections, examples } = nearbyForms(text, targets);
-    const correction = corrections.find((form) => shownFault(form) === form && works(form));
+    const correction = corrections.find(works);
     if (correction !== undefined) return `write ${shellCommand([correction])}`;
     const example = examples.find(works);
     if (example === undefined) return hint;

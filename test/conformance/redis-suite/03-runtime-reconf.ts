@@ -56,9 +56,12 @@ export const runtimeReconf: SuiteUnit = {
     },
 
     'a bad value is rejected and changes nothing (S-CMD-SET-1)': (run) => {
-      for (const value of ['-20', 'abc']) {
+      for (const [value, shown] of [
+        ['-20', '-20'],
+        ['abc', '…'],
+      ]) {
         const refused = replyOf(run, 35, 's1', `${SET} down-after-milliseconds ${value}`);
-        expect(refused).toBe(`ERR Invalid argument '${value}' for SENTINEL SET 'down-after-milliseconds'`);
+        expect(refused).toBe(`ERR Invalid argument '${shown}' for SENTINEL SET 'down-after-milliseconds'`);
       }
       expect(masterField(run, 36, 's1', 'down-after-milliseconds')).toBe('2000');
     },
@@ -67,7 +70,7 @@ export const runtimeReconf: SuiteUnit = {
       const short = replyOf(run, 40, 's1', `${SET} fakeoption`);
       expect(short).toBe("ERR wrong number of arguments for 'sentinel|set' command");
       const unknown = replyOf(run, 40, 's1', `${SET} fakeoption fakevalue`);
-      expect(unknown).toBe("ERR Unknown option or number of arguments for SENTINEL SET 'fakeoption'");
+      expect(unknown).toBe("ERR Unknown option or number of arguments for SENTINEL SET '…'");
     },
 
     'SENTINEL SET fails while the configuration file cannot be saved, and succeeds afterwards (S-PERSIST-2)':

@@ -2,8 +2,10 @@
  * Shared by the ported Redis tests: the type of a test unit, and helpers that read and assert the replies to
  * timeline commands.
  */
+
 import { expect } from 'vitest';
 import type { RespJson, RunDocument, RunEvent } from '../../../src/domain/runResult/runDocument.ts';
+import { shownCommand } from '../../../src/domain/shown/shownCommand.ts';
 
 /**
  * One ported test file. Its checks are keyed by title and throw on failure; its scenario is the YAML file of
@@ -24,7 +26,8 @@ const MASTER = 'SENTINEL MASTER mymaster';
 
 /** Returns the reply of every node that was sent `command` at second `atS`. A dead node's reply is null. */
 export function repliesTo(run: RunDocument, atS: number, command: string): NodeReply[] {
-  const asked = run.actions.filter(({ t, args }) => t === atS * 1000 && args.slice(1).join(' ') === command);
+  const shown = shownCommand(command.split(' ')).join(' ');
+  const asked = run.actions.filter(({ t, args }) => t === atS * 1000 && args.slice(1).join(' ') === shown);
   expect(asked, `nobody was asked ${command} at ${atS} s`).not.toEqual([]);
   return asked.map(({ args, reply }) => ({ node: String(args[0]), reply: reply ?? null }));
 }
