@@ -52,10 +52,7 @@ interface CheckFlags extends Partial<Omit<CheckRequest, 'command'>> {
 }
 
 export function registerCheck(program: Command, accept: (request: CheckRequest) => void): void {
-  addVerboseOption(
-    addDeploymentOptions(program.command('check')),
-    'every finding in full',
-  )
+  addVerboseOption(addDeploymentOptions(program.command('check')), 'every finding in full')
     .description('Lint the configuration for failover risks')
     .argument('[target]', 'Compose, .conf files, manifests (or -), a chart, Ansible, a redis:// URL')
     .option('--notes', 'show every finding in full, including notes')

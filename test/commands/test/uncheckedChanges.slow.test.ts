@@ -3,7 +3,6 @@ import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { changedLinesOf, lineAt } from '../../../src/commands/test/baseline/changedLines.ts';
-import { checkOutMergeBase } from '../../../src/util/files/gitRevision.ts';
 import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
@@ -12,6 +11,7 @@ import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rollo
 import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
 import { prepare } from '../../../src/index.ts';
 import { imageFromName } from '../../../src/platforms/containers/images/knownImages.ts';
+import { checkOutMergeBase } from '../../../src/util/files/gitRevision.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { runCli } from '../../support/cli.ts';
 import { copyOf, versionLoader } from '../../support/editedExamples.ts';

@@ -25,7 +25,7 @@ const CALLS = [
     'explain run.json --verbose',
     'lab run.json --export stored.html',
   ],
-  ['run TARGET CRASH --json --trace messages', 'explain TARGET CRASH --json', 'lab TARGET --export lab.html'],
+  ['run TARGET CRASH --trace messages', 'explain TARGET CRASH --json', 'lab TARGET --export lab.html'],
   [
     'check TARGET --verbose --save saved',
     ...['json', 'sarif', 'junit', 'github'].map((each) => `check TARGET --format ${each}`),
@@ -45,7 +45,7 @@ const withMarkers = (files, version) =>
 
 const cases = INPUTS.flatMap((input) => CALLS.map((calls) => ({ ...input, calls, call: calls[0] })));
 
-test.for(shareOf(cases, 11))(
+test.for(shareOf(cases, 27))(
   '$kind: $call',
   async ({ files, target, program, calls, kind }, { skip }) => {
     skip(program !== undefined && !hasProgram(program, '', 'version'));

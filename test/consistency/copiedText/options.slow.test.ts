@@ -22,7 +22,7 @@ const CALLS = [
   ['run', ...FAULT, '--seed', '3'],
   ['run', ...FAULT, '--fail-on=never'],
   ['run', '--fault', 'pause one at 1s for 1s'],
-  ['run', '--fault', 'network latency 5ms for 1s'],
+  ['run', '--fault', 'network one latency=5ms for 1s'],
   ['run', '--fault', 'command one CONFIG SET masterauth first at 1s'],
   ['run', '--fault', 'command one AUTH watcher first at 1s'],
   ['run', '--fault', '{ at: 1s, command: [one, CONFIG, SET, requirepass, first] }'],
@@ -42,7 +42,7 @@ test.each(CALLS.map((call) => [call.join(' '), call]))(
     const call = (last, format) => runCli([command, '.', ...args.slice(0, -1), last, format], { cwd });
     expect((await call(args.at(-1), '--quiet')).status).toBeLessThan(2);
     const leaks = [];
-    for (const { text } of shareOf(withMarkers(args.at(-1), names), 7)) {
+    for (const { text } of shareOf(withMarkers(args.at(-1), names), 25)) {
       const screen = await call(text, '--verbose');
       const json = screen.status === 2 ? screen : await call(text, '--json');
       const found = [screen.out, screen.err, json.out, json.err]
