@@ -121,11 +121,12 @@ function redactAction(action: PlainRecord, redaction: Redaction): PlainRecord {
 /** HAProxy sends and expects any text. What is no word of Redis, number or name of a server counts as a secret. */
 function redactCheck({ check, servers }: BackendConfig, redaction: Redaction): CheckStep[] {
   const { secret, names } = redaction;
-  const hosts = servers.flatMap(({ host }) => host.split(/[^a-z]+/i));
-  const isKnown = (word: string): boolean => word.length <= 2 || isReplyWord(word) || hosts.includes(word);
+  const hosts = servers.flatMap(({ host }) => host.split(/[^a-z\d]+/i));
+  const isKnown = (word: string): boolean =>
+    /^[a-z]{0,2}\d{0,5}$/i.test(word) || isReplyWord(word.replace(/\d$/, '')) || hosts.includes(word);
   return check.map((step) => {
     if (step.do === 'expect')
-      return step.text.split(/[^a-z]+/i).every(isKnown) ? step : { ...step, text: secret(step.text) };
+      return step.text.split(/[^a-z\d]+/i).every(isKnown) ? step : { ...step, text: secret(step.text) };
     const shown = shownCommand(step.words, names).map((word) => word.toLowerCase());
     const hasSecret = redactCommand(step.words, () => '', names).map((word) => word === '');
     const words = step.words.map((word, index) => {
@@ -154,9 +155,11 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   if (value instanceof Map)
     return new Map([...value].map(([name, each]) => [name, redactDeep(each, redaction, key, isSecret)]));
   if (key === 'renamedCommands') {
-    const lines = renamingsIn(value, key)[0]!.map((line) =>
-      line.map((word) => redactNewName(word, redaction)),
-    );
+    // Sentinel takes any word as the command, so the two may be swapped.
+    const lines = renamingsIn(value, key)[0]!.map(([command, name]) => [
+      isRedisWord(command) ? command : redaction.secret(command),
+      redactNewName(name, redaction),
+    ]);
     return Array.isArray(value) ? lines : Object.fromEntries(lines);
   }
   if (Array.isArray(value)) return value.map((each) => redactDeep(each, redaction, key, isSecret));

@@ -4,6 +4,7 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { addNotChecked, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { shownKey } from '../../util/text/shownWords.ts';
 import { COMPOSE_COVERAGE } from './composeCoverage.ts';
 import type { ComposeProject } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
@@ -171,7 +172,13 @@ function reportKeys(
     if (why === null || lookUp(HARMLESS, path)?.(value, facts)) continue;
     if ([...COMPOSE_COVERAGE.keys()].some((each) => each.startsWith(`${path}.`)))
       reportKeys(value, `${path}.`, facts, problems);
-    else addNotChecked(problems, keyAt, path, `${path} of ${facts.origin.instance.service.name}: ${why}`);
+    else
+      addNotChecked(
+        problems,
+        keyAt,
+        shownKey(path),
+        `${shownKey(path)} of ${facts.origin.instance.service.name}: ${why}`,
+      );
   }
 }
 

@@ -34,7 +34,7 @@ export function shownValue(value: string, keywords: readonly string[] = []): str
 
 /** For a key that the user has chosen. Without the space after its colon, a value is a part of the key. */
 export const shownKey = (key: string): string =>
-  /^[A-Za-z_][\w./-]*$/.test(key) && !key.includes('./') ? key : OMITTED;
+  /^[A-Za-z_][\w./-]*$/.test(key) && !/\.(?:\/|\d{4})/.test(key) ? key : OMITTED;
 
 /** Joins words, of which several omitted ones in a row become one. */
 export function joinShown(words: readonly string[]): string {

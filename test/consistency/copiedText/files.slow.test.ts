@@ -13,9 +13,9 @@ import { shareOf } from '../../support/share.ts';
 import { INPUTS } from './inputs.ts';
 import { MARKER, withMarkers } from './markers.ts';
 
-/** Where the reader has parsed a marker as the name of a service, a variable, a value of a chart or a key. */
+/** Where the reader has parsed a marker as the name of a service, a variable or function, a user, a value of a chart or a key. */
 const AS_NAME =
-  /(?:the service|variable|a function,|the lookup|the value) [\w ]*(?:qvz|7391)\w*|\b(?:auth|replica|sentinel)\.[\w.]*qvz\w*|"(?:%\w+)?[~&][^"]*"/gi;
+  /(?:the service|variable|a function,|a filter,|the lookup|the value) [\w /]*(?:qvz|7391)[\w/]*|\w+: parameter not set|"AUTH","[^"]*","secret|\b(?:auth|replica|sentinel)\.[\w.]*qvz\w*|"(?:%\w+)?[~&][^"]*"/gi;
 
 /** What the reports of all commands are made from. The law on every output covers the rest. */
 function outputsOf(path) {

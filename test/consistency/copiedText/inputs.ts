@@ -270,7 +270,7 @@ expect: [{ failover: true }]
 };
 
 const NAMES =
-  'shop one two watch watcher web back kv server front proxy base redis latest TAG LOGIN KEY URL LEVEL MASTER';
+  'shop one two watch watcher web back kv server front proxy base redis latest None open-to-network TAG LOGIN KEY URL LEVEL MASTER';
 
 /** `planted` are the files that get markers, if not all. */
 export const INPUTS = [
