@@ -171,7 +171,10 @@ function assertOnDrawnRuns(
   const sample = sampleText(details);
   if (details.failed) {
     const run = details.counterexample?.[0];
-    if (!run || !violated) throw failureError(details.errorInstance, [fc.defaultReportMessage(details)]);
+    if (!run || !violated)
+      throw failureError(details.errorInstance, run ? [run.prepared.scenario] : [], [
+        fc.defaultReportMessage(details),
+      ]);
     const { name } = violated.property;
     const draws =
       options.endOnFailure || catalogue.includes(violated.property)

@@ -3,6 +3,9 @@
 import fc from 'fast-check';
 import { sha256 } from '../../models/acl/sha256.ts';
 import { zeroSituationCounts } from '../../src/domain/metrics/situations.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
+import { isDrawnRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { failureSiteOf } from '../../src/experiment/shrinking/failureSite.ts';
 import { DEFAULT_RUN_FOLDER } from '../../src/input/scenarioWriter/runFolder.ts';
 import { failedRunLines } from '../../src/library/failedRunLines.ts';
@@ -17,14 +20,14 @@ import { saveCounterexample } from './saveCounterexample.ts';
 const NOT_REPEATED =
   'The predicate starts its own runs, so only its arguments were shrunk, and no other seed was tried.';
 
-/** An error whose message has what the predicate threw, if anything, then these lines, and then the saved runs. */
+/** An error whose message has what the predicate threw in runs of these scenarios, if anything, and then these lines. */
 export function failureError(
   thrown: unknown,
+  scenarios: readonly Scenario[],
   lines: readonly unknown[],
-  saved: readonly string[] = [],
 ): Error {
-  const parts = thrown === undefined || thrown === null ? lines : [thrown, ...lines];
-  return new Error([...parts, ...saved].join('\n'), { cause: thrown });
+  const own = thrown === undefined || thrown === null ? [] : [withoutPasswordsOf(scenarios, String(thrown))];
+  return new Error([...own, ...lines].join('\n'), { cause: thrown });
 }
 
 export class PredicateCheck {
@@ -96,7 +99,15 @@ export class PredicateCheck {
       ...ofApplications.flatMap(({ accountLines }) => accountLines()),
       fc.defaultReportMessage(details),
     ];
-    return failureError(details.errorInstance, lines, [
+    const runs = [
+      ...ofClusters.map(({ replay }) => replay()),
+      ...[details.counterexample].flat().filter(isDrawnRun),
+    ];
+    const scenarios = [...runs.map(({ prepared }) => prepared), ...ofApplications].map(
+      ({ scenario }) => scenario,
+    );
+    return failureError(details.errorInstance, scenarios, [
+      ...lines,
       ...(this.#hasOwnRuns() && !endOnFailure ? [NOT_REPEATED] : drawnLines),
       // The files are named by hash: the property has no name, and the tests of a suite must not overwrite each
       // other's files.

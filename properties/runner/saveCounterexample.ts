@@ -1,6 +1,7 @@
 /** Shrinks and saves the failing runs of `assertProperty`. */
 
 import { sha256 } from '../../models/acl/sha256.ts';
+import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
 import {
   type ArbitraryRun,
   originOfDrawnRun,
@@ -83,12 +84,14 @@ export function shrinkAndSave(
 ): { readonly failure: Failure; readonly text: string } {
   // A check may throw on a shrunk run, such as one without a failover. That run then counts as passing.
   const errors = new Set<string>();
+  const shown = (message: string) => withoutPasswordsOf([drawn.prepared.scenario], message);
   const tolerant = cachedJudge((run) => {
     try {
-      return judge(run);
+      const failure = judge(run);
+      return failure && { ...failure, violation: shown(failure.violation) };
     } catch (error) {
       if (error instanceof PendingVerdict) throw error;
-      errors.add(String(Object(error).message ?? error));
+      errors.add(shown(String(Object(error).message ?? error)));
       return null;
     }
   });

@@ -56,7 +56,9 @@ function tlsOptionsOf({ isTls }: ClusterUrl, { cacert, cert, key, sni }: UrlOpti
   try {
     createSecureContext(tls);
   } catch (error) {
-    throw new UsageError(`error: cannot use --cert and --key: ${(error as Error).message}`);
+    throw new UsageError(
+      `error: cannot use --cert and --key: ${(error as NodeJS.ErrnoException).code}\nFix: Give a certificate and its own key, without a passphrase.`,
+    );
   }
   return tls;
 }

@@ -2,6 +2,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Situation } from '../domain/metrics/situations.ts';
+import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { processWide } from '../util/processWide.ts';
 import type { SetUp } from './setUp.ts';
@@ -23,6 +24,7 @@ export interface StartedRun {
 
 /** A run of `withCluster`. It cannot be simulated again without the code under test, so it reports on itself. */
 export interface ApplicationRun {
+  readonly scenario: Scenario;
   isOver(): boolean;
   reached(): readonly Situation[];
   accountLines(): string[];

@@ -93,8 +93,7 @@ test('a run with a real client is saved without its password', async () => {
   );
   expect(message).toMatch(/redis-master crashes.*Counterexample: \[2\].*sentinelsim lab /s);
   expect(JSON.parse(files[0]).failovers).toHaveLength(1);
-  // The first line is the predicate's own error.
-  expect(message.replace(/.*/, '') + files[0]).not.toContain('odoo19_redis_pass');
+  expect(message + files[0]).not.toContain('odoo19_redis_pass');
 });
 
 test('the runs of withCluster count for mustReach', async () => {

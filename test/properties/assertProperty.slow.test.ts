@@ -147,3 +147,21 @@ test('a failure that needs no fault is reported as such, and keeps the fault tha
     /It also fails without any fault.*pause: /s,
   );
 });
+
+test("the message and the file of a failure lack a password that the user's error quotes", () => {
+  const runs = runOf(
+    defineCluster({ settings: { requirepass: 'qvz', masterauth: 'qvz', 'auth-pass': 'qvz' } }),
+    {
+      maxFaults: 1,
+      durationMs: 2000,
+      untilMs: 1000,
+    },
+  );
+  const options = { seed: 1, out: temporaryFolder() };
+  const own = defineProperty({ name: 'own', check: ({ atEnd, fail }) => atEnd(() => fail('login qvz')) });
+  const predicate = fc.property(runs, () => expect.fail('login qvz'));
+  for (const check of [() => assertProperty(own, runs, options), () => assertProperty(predicate, options)]) {
+    expect(check).toThrow('login ******');
+    expect(check).not.toThrow('qvz');
+  }
+});

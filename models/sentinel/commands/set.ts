@@ -113,10 +113,10 @@ const OPTIONS: Readonly<Record<string, Apply>> = {
   }),
 };
 
-/** The `+set` payload after the instance; a password is not shown. Unlike in Redis, nor is the new name of a command. */
+/** The `+set` payload after the instance; a password is not shown. */
 function shown(option: string, setting: SetOption, hasSecond: boolean): string {
   const value = option === 'auth-pass' ? '******' : setting.value;
-  return hasSecond ? `${setting.option} ${value} ******` : `${setting.option} ${value}`;
+  return hasSecond ? `${setting.option} ${value} ${setting.second}` : `${setting.option} ${value}`;
 }
 
 /** Returns the error of an option, after saving the options before it, which stay in effect (S-CMD-SET-1). */

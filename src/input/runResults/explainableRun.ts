@@ -14,7 +14,7 @@ import type {
   RunClient,
   RunDocument,
 } from '../../domain/runResult/runDocument.ts';
-import { shownAction, shownEvent } from './shownRecords.ts';
+import { shownAction, shownEvent } from '../../domain/runResult/shownRecords.ts';
 
 /**
  * The Sentinel settings of a run recorded from real Redis. A field is null if the recording does not state

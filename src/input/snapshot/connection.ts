@@ -2,7 +2,9 @@
 
 import { createClient, ErrorReply } from '@redis/client';
 import type { HostPort } from '../../../models/network/address.ts';
+import { connectionErrorText } from '../../domain/secrets/connectionError.ts';
 import { shownMessage } from '../../domain/secrets/shownMessage.ts';
+import { EnvironmentError } from '../../util/environmentError.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import type { SnapshotConnectionOptions } from './connectionOptions.ts';
@@ -14,26 +16,6 @@ export type Send = (
 
 /** The library allocates an array as soon as it reads its length. */
 const HUGE_ARRAY = /(?:^|\n)[*%~>]\d{6}/;
-
-const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'connection refused',
-  ECONNRESET: 'it closed the connection',
-  EPIPE: 'it closed the connection',
-  ENOTFOUND: 'the name does not resolve',
-  EAI_AGAIN: 'the name does not resolve',
-  EHOSTUNREACH: 'no route to host',
-  ENETUNREACH: 'no route to host',
-};
-
-function failureText(error: unknown): string {
-  const { code = '', message, reason } = error as NodeJS.ErrnoException & { reason?: string };
-  if (message.includes('Socket closed unexpectedly')) return 'it closed the connection';
-  if (message.includes('RESP type')) return 'its reply is not in the protocol of Redis';
-  return (
-    SYSTEM_ERRORS[code] ??
-    (/CERT|SSL|TLS|SIGN/.test(code) ? `TLS failed: ${reason ?? message}` : message || code)
-  );
-}
 
 /** Connects, calls `talk`, and disconnects. Returns why that failed, or null. */
 export async function withConnection(
@@ -61,7 +43,10 @@ export async function withConnection(
     fail = reject;
   });
   client.on('error', fail);
-  const timer = setTimeout(() => fail(new Error(`no reply within ${formatExactMs(timeoutMs)}`)), timeoutMs);
+  const timer = setTimeout(
+    () => fail(new EnvironmentError(`no reply within ${formatExactMs(timeoutMs)}`)),
+    timeoutMs,
+  );
 
   // The library has no option for the size of replies.
   const { decoder } = client._getQueue();
@@ -70,7 +55,7 @@ export async function withConnection(
   decoder.write = (chunk: Buffer) => {
     bytes += chunk.length;
     if (bytes > LIMITS.nodeReplyBytes || HUGE_ARRAY.test(chunk.toString('latin1')))
-      throw new Error('its replies are too large');
+      throw new EnvironmentError('its replies are too large');
     return decode(chunk);
   };
 
@@ -84,7 +69,7 @@ export async function withConnection(
     await Promise.race([failed, client.connect().then(() => talk(send))]);
     return null;
   } catch (error) {
-    return failureText(error);
+    return connectionErrorText(error as Error);
   } finally {
     clearTimeout(timer);
     if (client.isOpen) client.destroy();

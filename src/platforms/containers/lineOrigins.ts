@@ -33,7 +33,7 @@ export class LineOrigins {
 
   /**
    * The position of the exact line or, since variables may have been substituted, of the most similar line
-   * with the same first two words.
+   * with the same first two words, or with the same directive before a variable or a field of `printf`.
    */
   placeOf(line: string): Position {
     const text = line.trim();
@@ -43,10 +43,11 @@ export class LineOrigins {
       const own = candidate.split(/[\s'"\\]+/);
       return words.filter((word) => own.includes(word)).length;
     };
-    // A single word must match a whole word: `port` does not match `ports:`.
+    // A word must match a whole word: `port` does not match `ports:` or `tls-port $PORT`.
     const matches = ({ text: candidate }: { readonly text: string }, part: string) =>
-      candidate.includes(part) && (words.length > 1 || countSharedWords(candidate) > 0);
-    for (const part of start.includes(' ') ? [text, start] : [text]) {
+      candidate.includes(part) && countSharedWords(candidate) > 0;
+    const templates = ['$', '"$', '%', '`'].map((sign) => `${words[0]} ${sign}`);
+    for (const part of start.includes(' ') ? [text, start, ...templates] : [text]) {
       const all = this.#lines.filter((candidate) => matches(candidate, part));
       // Prefer lines that are not comments. Use a comment only if nothing else matches, since a script may
       // have uncommented it.

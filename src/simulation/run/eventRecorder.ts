@@ -7,6 +7,7 @@ import { EVENTS, isLogged, isPodEvent } from '../../../models/events.ts';
 import { linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { downReason } from '../../../models/sentinel/subjectiveDown.ts';
 import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { shownEvent } from '../../domain/runResult/shownRecords.ts';
 import { activeStateEvents } from '../../domain/runResult/stateSpans.ts';
 import type { SimulationEvent, World } from '../../engine/world.ts';
 import { toMs } from '../../util/time.ts';
@@ -124,6 +125,7 @@ export function createEventConverter(
     const { event, message } = simulationEvent;
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
     if (isPodEvent(event)) return message;
+    if (event === '+set') return shownEvent({ event, message: withNodeNames(simulationEvent) }).message;
     const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(simulationEvent);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };

@@ -41,8 +41,14 @@ function runGit(
   return spawnSync('git', args, { cwd: folder, env, encoding: 'utf8', maxBuffer: Infinity });
 }
 
-const reasonOf = ({ error, stderr }: SpawnSyncReturns<string>): string =>
-  error?.message ?? stderr.trim().split('\n', 3).join(' ');
+/** Git's other messages may quote a URL, or the output of a filter. */
+const KNOWN_ERROR =
+  /not a git repository|dubious ownership|must be run in a work tree|failed to unpack tree object|unable to read \w+|smudge filter \w+ failed|could not fetch|No space left on device|Permission denied/;
+
+function reasonOf({ error, stderr, status }: SpawnSyncReturns<string>): string {
+  if (error !== undefined) return 'git cannot be started';
+  return KNOWN_ERROR.exec(stderr)?.[0] ?? `git exits with status ${status}`;
+}
 
 /** Null if git fails, or is not installed. */
 function git(folder: string, args: readonly string[]): string | null {

@@ -74,7 +74,7 @@ describe('1 Sentinel: SENTINEL SET', () => {
     const harness = scriptedCluster({ replicas: 0, peers: 0 });
     const table = () => harness.master('s1').renamedCommands;
     harness.ask('s1', ...set('rename-command', 'ping', 'PONGER'));
-    expect(harness.lines('s1', '+set')[0]!.message).toContain('rename-command ping ******');
+    expect(harness.lines('s1', '+set')[0]!.message).toContain('rename-command ping PONGER');
     harness.ask('s1', ...set('rename-command', 'PING', 'OTHER'));
     expect(table()).toEqual({ PING: 'OTHER' });
     harness.ask('s1', ...set('rename-command', 'Ping', 'pinG'));

@@ -1,13 +1,13 @@
 /** The form in which jobs leave this machine, and the key under which their results are stored. */
 
-import { createHash } from 'node:crypto';
+import { createHash, scryptSync } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { secretsOf } from '../../../domain/secrets/secretFields.ts';
 import { hasUserScripts, scriptsText, withoutScripts } from '../../../domain/secrets/userScripts.ts';
 import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
 import { deserializeCached } from '../../../experiment/pool/serializeCluster.ts';
-import { memoize } from '../../../util/memoize.ts';
+import { memoize, memoizeText } from '../../../util/memoize.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { VERSION } from '../../../util/version.ts';
@@ -66,10 +66,15 @@ const scriptsWithoutPasswords = memoize(({ deployment }: Scenario): string => {
   });
 });
 
+/** A script may hold another secret, so this is a hash for passwords. */
+const slowDigestOf = memoizeText((scripts: string) => scryptSync(scripts, VERSION, 16).toString('hex'));
+
 export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
   const { seed, first, count } = fields;
   const { cluster, fault } = storedTexts(fields);
   const scripts = scriptsWithoutPasswords(deserializeCached(fields.cluster));
-  const text = [VERSION, build, cluster, scripts, fault, seed, first, count].join('\n');
+  const text = [VERSION, build, cluster, scripts && slowDigestOf(scripts), fault, seed, first, count].join(
+    '\n',
+  );
   return { key: createHash('sha256').update(text).digest('hex').slice(0, 32), ...fields };
 }

@@ -3,7 +3,9 @@
  * BullMQ queue, because results differ between builds. The coordinator and the workers (peers) find each
  * other through `CLIENT LIST`, if the server allows it. The queue works without.
  */
+
 import type * as BullMq from 'bullmq';
+import { connectionErrorText } from '../../../domain/secrets/connectionError.ts';
 import { InterruptedError } from '../../../util/environmentError.ts';
 import { VERSION } from '../../../util/version.ts';
 import type { Job, JobResult } from '../jobs/jobs.ts';
@@ -58,7 +60,7 @@ function connectTimeout(): Promise<never> {
     `the queue did not answer within ${STUDY_CONNECT_TIMEOUT_SEC} s\n` +
     'Fix: Check the address and start its Redis, or leave out --on to run the study on this machine.';
   return new Promise((_, reject) => {
-    setTimeout(() => reject(new Error(message)), 1000 * STUDY_CONNECT_TIMEOUT_SEC).unref();
+    setTimeout(() => reject(new QueueError(message)), 1000 * STUDY_CONNECT_TIMEOUT_SEC).unref();
   });
 }
 
@@ -95,7 +97,7 @@ export async function connectToQueue(
     isOpen = false;
     client.disconnect();
   };
-  const logError = (error: Error) => log(`${address.text}: ${error.message}; retrying`);
+  const logError = (error: Error) => log(`${address.text}: ${connectionErrorText(error)}; retrying`);
   const loginFailure = new Promise<never>((_, reject) => {
     client.on('error', (error) => (isLoginFailure(error) ? reject(error) : logError(error)));
   });

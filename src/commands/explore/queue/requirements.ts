@@ -1,5 +1,7 @@
 /** Checks that a Redis can hold the queue, because BullMQ would retry a refused command for ever. */
+
 import type { Redis } from 'ioredis';
+import { connectionErrorText } from '../../../domain/secrets/connectionError.ts';
 
 /** The ACL rules that the queue's user needs. `+client|list` is optional. */
 const ACL_RULES = '~bull:sentinelsim-* +@all -@admin -@dangerous +info +client|list';
@@ -12,7 +14,7 @@ export const isLoginFailure = ({ message }: Error) => /^(WRONGPASS|NOAUTH)/.test
 
 /** The server's error, with a fix if its cause is known. */
 export function withFix(error: Error): string {
-  const { message } = error;
+  const message = connectionErrorText(error);
   if (isLoginFailure(error))
     return `${message}\nFix: put a valid login in the address: redis://user:password@host`;
   if (isRefusal(error)) return `${message}\nFix: give the queue's user these ACL rules: ${ACL_RULES}`;

@@ -85,6 +85,7 @@ function write(result: TestResult, replay: Replay, folder: string): { file: stri
 export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationRun {
   const result = lazy(() => testResultOf(run));
   return {
+    scenario: run.simulation.cluster.scenario,
     isOver: () => run.isOver,
     reached: () => testSummaryOf(run).reached,
     accountLines: () => [

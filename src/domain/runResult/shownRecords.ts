@@ -1,9 +1,9 @@
-/** Recordings, and the results of earlier releases, have passwords in their commands and `+set` events. */
+/** The commands and `+set` events of a run as an output may show them. Those of a stored run may have passwords. */
 
-import { shownCliArgs } from '../../domain/redis-cli/shownArgs.ts';
-import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
-import { shownCommand } from '../../domain/shown/shownCommand.ts';
-import { shownError } from '../../domain/shown/shownError.ts';
+import { shownCliArgs } from '../redis-cli/shownArgs.ts';
+import { shownCommand } from '../shown/shownCommand.ts';
+import { shownError } from '../shown/shownError.ts';
+import type { RunAction, RunEvent } from './runDocument.ts';
 
 /** `master NAME HOST PORT` comes before the setting. */
 const INSTANCE_WORDS = 4;
