@@ -56,8 +56,18 @@ const callsOfProcess = (): CallsOfProcess =>
     return calls;
   });
 
-// Vitest kills its workers, so there the end is that of the test file. This global is its `import.meta.vitest`.
-Reflect.get(globalThis, '__vitest_index__')?.afterAll(() => throwIfNeverUsed(callsOfProcess()));
+/** The hooks of the test file that is being loaded, under a runner that ignores the exit status of its workers. */
+function testRunner(): { afterAll?(hook: () => void): void } | undefined {
+  const jestState = Object.getOwnPropertySymbols(globalThis).find(
+    ({ description }) => description === 'JEST_STATE_SYMBOL',
+  );
+  // This global is Vitest's `import.meta.vitest`.
+  if (jestState === undefined) return Reflect.get(globalThis, '__vitest_index__');
+  // Jest fails a test that adds a hook.
+  return Reflect.get(globalThis, jestState).hasStarted ? undefined : (globalThis as object);
+}
+
+testRunner()?.afterAll?.(() => throwIfNeverUsed(callsOfProcess()));
 
 /** For the calls of a body that has ended. A variable outside it may hold their results. */
 export function checkAtExit(calls: UnusedCalls): void {
