@@ -1,10 +1,12 @@
 /** Parses the text of a requirement, such as `p99 downtime within 15s of app`. */
 
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
+import { shownFault } from '../../domain/scenario/shownOptions.ts';
 import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { SPELT_DURATION, withShortUnits } from '../../util/text/durations.ts';
+import { MASK } from '../../util/text/shownWords.ts';
 
 interface ConditionSource {
   /** The equivalent entry of a scenario's `expect` list. */
@@ -88,7 +90,8 @@ function mergeKeywords(tokens: readonly RequirementToken[]): RequirementToken[] 
 }
 
 /** What diagnostics show in place of a file name. */
-export const requireOption = (text: string): string => `--require "${text}"`;
+export const requireOption = (text: string): string =>
+  `--require "${text.replace(/(?<=\swhen\s).*/is, shownFault)}"`;
 
 /** The only reader of a requirement's text. Returns null and adds an error to `problems` if it is invalid. */
 export function parseRequirement(text: string, problems: Problems = []): ParsedRequirement | null {
@@ -108,6 +111,17 @@ export function parseRequirement(text: string, problems: Problems = []): ParsedR
     addError(problems, { file, line: 1, column }, message, {
       expected: 'a threshold such as: no failover when pause @master for 2s',
     });
+    return null;
+  }
+  if (faults.some((fault) => shownFault(fault).includes(MASK))) {
+    addError(
+      problems,
+      { file, line: 1, column },
+      'a threshold is printed as it is, so it cannot hold a password',
+      {
+        hint: 'give this fault with --fault, and the threshold without it',
+      },
+    );
     return null;
   }
   return {

@@ -55,3 +55,39 @@ test.each(CALLS.map((call) => [call.join(' '), call]))(
   },
   0,
 );
+
+const SECRET_FAULT = 'command one CONFIG SET masterauth qvz at 1s';
+const STUDY = ['explore', '.', '--runs', '1', '--workers', '1'];
+
+test.each(
+  [
+    ...['run', 'test', 'explain'].map((command) => [command, '.', '--fault', SECRET_FAULT]),
+    ['test', '.', '--baseline', '.', '--fault', SECRET_FAULT],
+    [...STUDY, '--vary', 'appendonly=yes,no', '--fault', SECRET_FAULT],
+    [
+      ...STUDY,
+      '--vary',
+      'appendonly=yes,no',
+      '--fault',
+      SECRET_FAULT,
+      '--fault',
+      'pause one for 2s',
+      '--require',
+      'downtime within 1s',
+    ],
+    [...STUDY, '--fault', `${SECRET_FAULT}..3s`, '--require', 'no failover'],
+    [...STUDY, '--fault', `${SECRET_FAULT}..never`],
+    ...[['run', '.'], ['test', '.'], STUDY].map((call) => [
+      ...call,
+      '--require',
+      `no failover when ${SECRET_FAULT}`,
+    ]),
+  ].map((call) => [call.join(' '), call]),
+)('%s shows no password of its fault', async (_, call) => {
+  const cwd = writeFiles(files);
+  for (const format of ['--verbose', '--json']) {
+    const { out, err } = await runCli([...call, format], { cwd });
+    expect(out + err).not.toBe('');
+    expect((out + err).match(MARKER)).toBeNull();
+  }
+});

@@ -5,6 +5,7 @@ import { isAllowed } from '../../../domain/deployment/allowedRules.ts';
 import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
+import { shownFault } from '../../../domain/scenario/shownOptions.ts';
 import { RUN_RULES } from '../../../domain/verdict/acceptance.ts';
 import { startFailuresOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict, isAccepted } from '../../../domain/verdict/verdict.ts';
@@ -257,7 +258,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...(end === 'firm' ? rangesOf(study, intervals, slower) : { ranges: [] }),
     searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },
     variants: end === 'firm' ? await interruptibly(() => withExplainedFailure(judged, study)) : variants,
-    faults: study.fault,
+    faults: study.fault.map(shownFault),
     ...(timelines.includes(true) && { hasTimeline: true }),
     end,
     setup: commonAssumptions(judged.length === 0 ? [typical] : judged.map(({ trial }) => trial.prepared)),

@@ -1,6 +1,7 @@
 /** The question and the answer of a study with named faults or a range, in words. */
 
 import { fittingWording } from '../../../cli/screen.ts';
+import { shownFault } from '../../../domain/scenario/shownOptions.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { durationCell } from '../../../verdict/measuredValues.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
@@ -34,7 +35,10 @@ export function scopeOf({ fault }: FaultStudy, timelines: readonly boolean[]): F
   const own = timelines.length === 1 ? 'the timeline' : 'their timelines';
   if (fault.length > 0) {
     const brief = fault.length === 1 ? 'the given fault' : 'the given faults';
-    return [`under ${quoted(fault)}${timelines.includes(true) ? ` and ${own}` : ''}`, `under ${brief}`];
+    return [
+      `under ${quoted(fault.map(shownFault))}${timelines.includes(true) ? ` and ${own}` : ''}`,
+      `under ${brief}`,
+    ];
   }
   const text = `under ${[...new Set(timelines)].map((hasOwn) => (hasOwn ? own : 'single faults')).join(' or ')}`;
   return [text, text];
@@ -67,11 +71,11 @@ export function fullNameOf({ name, configuration, value }: FaultVariant): string
 export function questionOf(study: FaultStudy): string {
   const { question, range, fault } = study;
   if (range === null && fault.length > 0 && study.require.length === 0)
-    return question ?? `How do the variants compare under ${quoted(fault)}?`;
+    return question ?? `How do the variants compare under ${quoted(fault.map(shownFault))}?`;
   const subject = range === null ? 'variants' : `values of ${range.name}`;
   return (
     question ??
-    `Which ${subject} meet ${goalText(study)}${fault.length > 0 ? ` under ${quoted(fault)}` : ''}?`
+    `Which ${subject} meet ${goalText(study)}${fault.length > 0 ? ` under ${quoted(fault.map(shownFault))}` : ''}?`
   );
 }
 
@@ -125,7 +129,7 @@ export function rangeSentences(
 /** A goal tries more settings than the few variants that have failed. */
 export function goalHint({ range, fault, require, isComparison }: FaultStudy): string[] {
   if (range !== null || isComparison || fault.length === 0 || require.length === 0) return [];
-  const options = require.map((text) => `--require "${text} when ${fault.join(' and ')}"`);
+  const options = require.map((text) => `--require "${text} when ${fault.map(shownFault).join(' and ')}"`);
   return [`To search all settings, give explore only ${options.join(' ')}.`];
 }
 

@@ -8,6 +8,7 @@ import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';
+import { shownFault } from '../../../domain/scenario/shownOptions.ts';
 import { isSecretName } from '../../../domain/shown/redactCommands.ts';
 import { withShortTimes } from '../../../load/faultText/faultWords.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
@@ -164,7 +165,7 @@ export function parseRange(
 export function parseFaultRanges(text: string, problems: Problems): ValueRange[] {
   const fault = withShortTimes(text);
   return [...fault.matchAll(/(?<=\s(at|for)\s+)\S*\.\.\S*/g)].flatMap(({ 0: value, 1: keyword, index }) => {
-    const at = { file: `--fault "${fault}"`, line: 1, column: index + 1 };
+    const at = { file: `--fault "${shownFault(fault)}"`, line: 1, column: index + 1 };
     const setting = {
       name: keyword === 'at' ? 'fault start' : 'fault length',
       value,

@@ -19,6 +19,7 @@ import { UsageError } from '../../../cli/usageError.ts';
 import { isAllowed } from '../../../domain/deployment/allowedRules.ts';
 import { isRestartRequirement, SURVIVES_ROLLOUT } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { shownFault } from '../../../domain/scenario/shownOptions.ts';
 import { narrowId, RUN_RULES } from '../../../domain/verdict/acceptance.ts';
 import { scenarioNotesOf, startFailuresOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -202,7 +203,7 @@ function resultOf(
     ],
     acceptance: acceptance?.isAccepted ? null : acceptance,
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
-    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}${request.fault ? `, only under ${request.fault.join(' and ')}` : ''}`,
+    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}${request.fault ? `, only under ${request.fault.map(shownFault).join(' and ')}` : ''}`,
     next,
   };
 }
