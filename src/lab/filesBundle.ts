@@ -1,5 +1,6 @@
 /** Reads dropped files and exports scenarios. The page loads this on demand, in `files.js`. */
 
+import { escapeRegExp } from 'es-toolkit';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { counterexampleText, scenarioTextWithSecrets } from '../input/scenarioWriter/counterexampleFile.ts';
@@ -9,12 +10,14 @@ import {
   savedSourcesOf,
 } from '../input/scenarioWriter/savedSource.ts';
 import { prepare } from '../load/prepare.ts';
+import { decodeText } from '../util/parsing/decodeText.ts';
+import { formatList } from '../util/text/format.ts';
 import { sentinelsimCommand } from '../util/text/shellCommand.ts';
 import { createLabInput } from './createLabInput.ts';
 import { embedScenario, runResultJson } from './embeddedScenario.ts';
 import type { LabInput } from './labInput.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
-import { mount } from './shims/fs.ts';
+import { missingPaths, mount } from './shims/fs.ts';
 import { missingScriptOf } from './shims/lazyBundle.ts';
 
 interface ScenarioExport {
@@ -61,6 +64,28 @@ function targetPathOf(paths: readonly string[]): string {
   return paths.every((path) => path.startsWith(`${top}/`)) ? top : '.';
 }
 
+const MAX_NAMED_PATHS = 3;
+
+/**
+ * A reader takes what the page was not given for a fault of the project. Null unless a file refers to such a path: by
+ * `./` if no whole folder was chosen, or else by `../`.
+ */
+function incompleteChoiceText(files: ReadonlyMap<string, Uint8Array>): string | null {
+  const paths = [...files.keys()];
+  if (paths.length === 0) return 'error: the folder has no files\n  Choose the folder of your project.';
+  const isFolder = paths[0]!.startsWith(`${targetPathOf(paths)}/`);
+  const texts = [...files.values()].map((bytes) => decodeText(bytes));
+  const named = missingPaths()
+    .map((path) => (isFolder ? `..${path}` : path.slice(1)))
+    .filter((path) => {
+      const reference = new RegExp(`(?<![\\w/.-])(?:\\./|(?:\\.\\./)*)${escapeRegExp(path)}(?![\\w.-])`);
+      return texts.some((text) => reference.test(text));
+    });
+  if (named.length === 0) return null;
+  const listed = [...named.slice(0, MAX_NAMED_PATHS), ...(named.length > MAX_NAMED_PATHS ? ['more'] : [])];
+  return `error: the page sees only what you chose, and your files also need ${formatList(listed)}\n  Drop the folder that holds them all, or choose it with Open a project folder.`;
+}
+
 /**
  * Loads a lab input from file contents keyed by path. Returns an error message if that fails.
  * @throws MissingScriptError if it needs the shell for start scripts.
@@ -69,9 +94,12 @@ export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string 
   mount(files);
   try {
     const target = targetPathOf([...files.keys()]);
-    return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target));
+    if (isRunDocument(target)) return loadDocumentInput(target, null);
+    const { scenario, ...prepared } = prepare(target);
+    // A deployment is named after its folder, which single files lack.
+    return createLabInput({ ...prepared, scenario: { ...scenario, name: scenario.name || 'project' } });
   } catch (error) {
     if (missingScriptOf(error) !== null) throw error;
-    return error instanceof Error ? error.message : String(error);
+    return incompleteChoiceText(files) ?? (error instanceof Error ? error.message : String(error));
   }
 }

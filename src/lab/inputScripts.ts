@@ -15,6 +15,7 @@ const ON_DEMAND_SCRIPTS = [
   'typed.js',
   'live.js',
   'sandbox.js',
+  'changes.js',
   'rules.js',
   'files.js',
 ];
@@ -46,6 +47,10 @@ export function inputScript(input: PageInput): string {
   return `sentinelsimLab.exhibit(${JSON.stringify(json)});\n`;
 }
 
+export function listEntryOf({ title, course, chapter }: PageInput, file: string): InputListEntry {
+  return { title, course, chapter, file };
+}
+
 /** Returns a script that passes the list of lessons or runs to the page. */
 export function inputListScript(entries: readonly InputListEntry[], kind: InputListKind): string {
   return `sentinelsimLab.list(${JSON.stringify(entries)}, ${JSON.stringify(kind)});\n`;
@@ -64,7 +69,7 @@ export function inputScriptsOf(inputs: readonly PageInput[]): ScriptOverrides {
   const start = ['start.js', inputScript(first)] as const;
   if (inputs.length === 1) return new Map([start]);
   const files = inputs.map((input, index) => ({ input, file: `runs/${index + 1}.js` }));
-  const list = files.map(({ input: { title, chapter }, file }): InputListEntry => ({ title, chapter, file }));
+  const list = files.map(({ input, file }) => listEntryOf(input, file));
   return new Map([
     start,
     ['lessons.js', inputListScript(list, isLesson(first) ? 'Lesson' : 'Run')],

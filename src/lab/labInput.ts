@@ -34,6 +34,8 @@ export type QuizChoice = number | 'skipped';
 
 interface LabInputBase {
   readonly title: string;
+  /** Of a lesson: the name of its folder, under which a browser keeps the progress. */
+  readonly course?: string | undefined;
   /** Of a lesson in a course. Default: that of the previous lesson. */
   readonly chapter?: string;
   /** Lessons with an order come first in a course. */
@@ -49,6 +51,10 @@ interface LabInputBase {
   readonly isExploring?: boolean;
   /** A sandbox, whose run grows while it plays. */
   readonly isLive?: boolean;
+  /** Set in a link whose sender had paused the sandbox. */
+  readonly isPaused?: boolean;
+  /** Set in a link whose sender was looking at the run without the changes. */
+  readonly showsOriginal?: boolean;
   readonly prediction: Prediction | null;
   /** Set in a link that was copied after the question was answered. */
   readonly quizChoice?: QuizChoice | null;
@@ -83,7 +89,7 @@ export interface RecordedInput extends LabInputBase {
 export type LabInput = SimulatedInput | RecordedInput;
 
 /** A layout for the editor. */
-export interface LayoutInput extends Pick<LabInputBase, 'title' | 'ask' | 'chapter' | 'order'> {
+export interface LayoutInput extends Pick<LabInputBase, 'title' | 'ask' | 'course' | 'chapter' | 'order'> {
   readonly layout: ClusterLayout;
   readonly exercise: Exercise | null;
 }
@@ -93,6 +99,7 @@ export type PageInput = LabInput | LayoutInput;
 /** An entry in the page's list of lessons or runs. `file` is the script that holds the input. */
 export interface InputListEntry {
   readonly title: string;
+  readonly course?: string | undefined;
   readonly chapter?: string | undefined;
   readonly file: string;
 }

@@ -3,32 +3,29 @@
  * an explanation and steps. An exercise has a `goal` and a solution instead.
  */
 
-import { dirname } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import * as z from 'zod';
-import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { targetFrom } from '../util/parsing/examples.ts';
-import {
-  addError,
-  addWarning,
-  fileStart,
-  type Problems,
-  throwIfErrors,
-  toInputError,
-} from '../util/parsing/problems.ts';
+import { addError, fileStart, type Problems, throwIfErrors, toInputError } from '../util/parsing/problems.ts';
 import { requireText } from '../util/parsing/readFiles.ts';
 import { validateYaml } from '../util/parsing/validateYaml.ts';
 import { child, childText, readYaml, type YamlNode } from '../util/parsing/yamlTree.ts';
+import { exampleNameOf } from '../util/text/exampleNames.ts';
 import type { LayoutInput, SimulatedInput } from './labInput.ts';
 import { layoutOfScenario } from './layout/layoutScenario.ts';
 import { readArrows } from './lessonArrows.ts';
 import { type LessonBody, parseLessonBody } from './lessonBody.ts';
+import {
+  checkedAgainstRuns,
+  type Simulate,
+  warnOfMissingAnswer,
+  warnOfUnusablePlaceholders,
+} from './lessonChecks.ts';
 import { readConditions } from './lessonConditions.ts';
-import { acceptedChoices, conditionsOf } from './lessonRun.ts';
-import { allHold, type LessonStep, timeSteps } from './lessonSteps.ts';
+import type { LessonStep } from './lessonSteps.ts';
 import { parseTimeMs } from './parseTime.ts';
 import { type PartList, readPartLists } from './partLists.ts';
-import { heldConditionsOf } from './runView.ts';
 import { PART_KEYS, type VisibleParts } from './visibleParts.ts';
 
 const timeSchema = z
@@ -93,37 +90,6 @@ function parseLesson(text: string, file: string, problems: Problems): ParsedLess
     });
   throwIfErrors(problems);
   return { ...body, head: head! };
-}
-
-/** Warns where a lesson is not true of its own run. A step that the run does not reach is shown as text. */
-function checkedAgainst(
-  run: RunDocument,
-  input: SimulatedInput,
-  { steps, choices }: LessonBody,
-  warnings: Problems,
-): SimulatedInput {
-  const held = heldConditionsOf(conditionsOf(input), run, input.prepared.scenario);
-  const accepted = input.prediction === null ? [] : acceptedChoices(input.prediction, held, true);
-  for (const [index, { isTrue, position }] of choices.entries())
-    if (isTrue !== accepted.includes(index))
-      addWarning(
-        warnings,
-        position,
-        `the conditions make this choice ${isTrue ? 'wrong' : 'right'} in the lesson's own run`,
-        {
-          expected: '[x] on the choice whose conditions hold',
-        },
-      );
-  const reached = new Set(timeSteps(input.steps!, run, held).map(({ index }) => index));
-  const checked = input.steps!.map((step, index) => {
-    if (reached.has(index) || !allHold(step.when, held)) return step;
-    addWarning(warnings, steps[index]!.position, 'the run does not reach this step, so it is shown as text', {
-      expected: 'an event or time between the previous step and the end of the run',
-      hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
-    });
-    return { ...step, at: null, text: steps[index]!.wholeText };
-  });
-  return { ...input, steps: checked };
 }
 
 function partListsOf(head: YamlNode): PartList[] {
@@ -195,7 +161,7 @@ function exerciseOf(
 export function loadLesson(
   file: string,
   prepare: (path: string) => PreparedRun,
-  simulate?: (prepared: PreparedRun, seed: number) => { readonly document: RunDocument },
+  simulate?: Simulate,
   warnings: Problems = [],
 ): SimulatedInput | LayoutInput {
   const lesson = parseLesson(requireText(file, 'a readable text file'), file, warnings);
@@ -203,8 +169,12 @@ export function loadLesson(
   const prepared = prepare(targetFrom(dirname(file), childText(head, 'scenario')!));
   const goal = child(head, 'goal');
   const [chapter, order] = [childText(head, 'chapter'), childText(head, 'order')];
-  const place = { ...(chapter && { chapter }), ...(order && { order: Number(order) }) };
+  const folder = resolve(dirname(file));
+  const course = exampleNameOf(folder) ?? basename(folder);
+  const place = { course, ...(chapter && { chapter }), ...(order && { order: Number(order) }) };
+  warnOfUnusablePlaceholders(lesson, goal === undefined ? prepared.scenario : null, warnings);
   if (goal !== undefined) return { ...exerciseOf(lesson, goal, prepared), ...place };
+  warnOfMissingAnswer(lesson, warnings);
   const timeMsOf = (key: string) => parseTimeMs(childText(head, key) ?? '');
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   const seed = Number(childText(head, 'seed') ?? 1);
@@ -228,6 +198,5 @@ export function loadLesson(
     at: lesson.steps[0]?.at == null ? startAt : null,
     changes: [],
   };
-  const isCheckable = simulate !== undefined && (steps.length > 0 || conditionsOf(input).length > 0);
-  return isCheckable ? checkedAgainst(simulate(prepared, seed).document, input, lesson, warnings) : input;
+  return simulate === undefined ? input : checkedAgainstRuns(input, lesson, simulate, warnings);
 }

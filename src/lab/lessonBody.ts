@@ -33,6 +33,12 @@ export interface LessonBody {
   readonly answer: RichText[];
   readonly solution: RichText[];
   readonly steps: ParsedStep[];
+  readonly placeholders: Placeholder[];
+}
+
+export interface Placeholder {
+  readonly name: string;
+  readonly position: Position;
 }
 
 interface ParsedStep extends LessonStep {
@@ -46,6 +52,7 @@ interface LessonSource {
   readonly file: string;
   readonly blocks: readonly RootContent[];
   readonly problems: Problems;
+  readonly placeholders: Placeholder[];
 }
 
 const TAG_BY_TYPE: Partial<Record<Nodes['type'], RichElement['tag']>> = {
@@ -58,6 +65,9 @@ const TAG_BY_TYPE: Partial<Record<Nodes['type'], RichElement['tag']>> = {
   blockquote: 'blockquote',
 };
 
+/** For a text that is read a second time, or is not shown. */
+const quietly = (source: LessonSource): LessonSource => ({ ...source, problems: [], placeholders: [] });
+
 function positionOf({ position }: Nodes, { file }: LessonSource, linesBelow = 0): Position {
   return { ...fileStart(file), line: position!.start.line + linesBelow };
 }
@@ -66,8 +76,9 @@ function richTextOf(node: Nodes, source: LessonSource): RichText {
   if (node.type === 'definition') return [];
   if (node.type === 'text') {
     for (const { 0: found, 1: name, index } of node.value.matchAll(PLACEHOLDER)) {
-      if (isParameterName(name!) || isFigureName(name!)) continue;
       const position = positionOf(node, source, node.value.slice(0, index).split('\n').length - 1);
+      source.placeholders.push({ name: name!, position });
+      if (isParameterName(name!) || isFigureName(name!)) continue;
       addError(source.problems, position, 'unknown setting', {
         shown: found,
         expected: Object.keys({ ...PARAMETERS, ...FIGURES }).join(', '),
@@ -171,7 +182,7 @@ function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: L
   for (const block of step.children) warnOfUnreadKey(block, keys, source);
   for (const block of step.children.filter((each) => each.type === 'list'))
     for (const item of block.children) {
-      const text = richTextOf(item, { ...source, problems: [] });
+      const text = richTextOf(item, quietly(source));
       const { word, value } = keyLineOf(plainTextOf(text));
       const key = keys.find((each) => each === word);
       if (key === undefined) {
@@ -200,6 +211,22 @@ const markdownOf = (item: ListItem): string =>
     .map((each) => (each.type === 'text' ? each.value : each.type === 'inlineCode' ? '`' : ' '))
     .join('');
 
+/** A title names the lesson in the list and in the stored progress, so it cannot follow an edit. */
+function titleOf(heading: RootContent, source: LessonSource): string {
+  const own = quietly(source);
+  const title = plainTextOf(richTextOf(heading, own));
+  for (const { name, position } of own.placeholders)
+    addWarning(
+      source.problems,
+      position,
+      `{${name}} is shown as it is, because a title has no placeholders`,
+      {
+        hint: 'write the value, and move the placeholder to the text below',
+      },
+    );
+  return title;
+}
+
 export function parseLessonBody(
   markdown: string,
   file: string,
@@ -208,10 +235,19 @@ export function parseLessonBody(
 ): LessonBody {
   const blocks = fromMarkdown(markdown).children;
   warnOfUnrenderedMarkdown(blocks, file, problems);
-  const source: LessonSource = { file, blocks, problems };
-  const body: LessonBody = { title: '', ask: [], choices: [], answer: [], solution: [], steps: [] };
+  const placeholders: Placeholder[] = [];
+  const source: LessonSource = { file, blocks, problems, placeholders };
+  const body: LessonBody = {
+    title: '',
+    ask: [],
+    choices: [],
+    answer: [],
+    solution: [],
+    steps: [],
+    placeholders,
+  };
   const headingOf = (block?: RootContent) =>
-    block?.type === 'heading' ? plainTextOf(richTextOf(block, { ...source, problems: [] })) : '';
+    block?.type === 'heading' ? plainTextOf(richTextOf(block, quietly(source))) : '';
   const isStepList = (index: number, block = blocks[index]) =>
     !isExercise &&
     block?.type === 'list' &&
@@ -221,12 +257,13 @@ export function parseLessonBody(
   let questionIndex = -1;
   for (const [index, block] of blocks.entries()) {
     if (block.type === 'definition' || isStepList(index + 1)) continue;
-    if (block.type === 'heading' && block.depth === 1 && body.title === '') body.title = headingOf(block);
+    if (block.type === 'heading' && block.depth === 1 && body.title === '')
+      body.title = titleOf(block, source);
     else if (isExercise && /^solution:?$/i.test(headingOf(block))) section = body.solution;
     else if (block.type === 'list' && isStepList(index))
       for (const item of block.children) {
         const lists = takeKeyLines(item, STEP_KEYS, source);
-        const wholeText = item.children.map((each) => richTextOf(each, { ...source, problems: [] }));
+        const wholeText = item.children.map((each) => richTextOf(each, quietly(source)));
         const at = takeStepTime(item, source);
         const text = item.children.map((each) => richTextOf(each, source));
         body.steps.push({ at, text, wholeText, lists, position: positionOf(item, source) });

@@ -5,9 +5,9 @@ import { failoverTimeMs, lostWritesOf, promotionsOf } from '../domain/metrics/ru
 import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { formatRoughTime, pluralize } from '../util/text/format.ts';
-import type { LabInput, Prediction } from './labInput.ts';
+import type { LabInput, Prediction, QuizChoice } from './labInput.ts';
 import { allHold, type LessonCondition } from './lessonSteps.ts';
-import { PLACEHOLDER } from './richText.ts';
+import { PLACEHOLDER, plainTextOf } from './richText.ts';
 
 export function conditionsOf({ prediction, steps = [] }: LabInput): LessonCondition[] {
   return [
@@ -29,6 +29,11 @@ export function acceptedChoices(
   return choices.flatMap(({ when, isTrue }, index) =>
     (when === undefined ? isTrue && isOriginal : allHold(when, held)) ? index : [],
   );
+}
+
+/** An answer as the page stores it: by its text, so that it outlasts a change of the other choices. */
+export function choiceTextOf(prediction: Prediction | null, choice: QuizChoice | null = null): string | null {
+  return choice === 'skipped' ? null : plainTextOf(prediction?.choices[choice ?? -1]?.text ?? '');
 }
 
 /** The event or time of the step whose text is shown. */
@@ -57,9 +62,11 @@ export const FIGURES = {
 
 export const isFigureName = (name: string): name is keyof typeof FIGURES => Object.hasOwn(FIGURES, name);
 
+export const NO_VALUE = '(none in this run)';
+
 /** Leaves the placeholders of settings in place. */
 export function withFigures(text: string, run: RunDocument, moment: Moment = {}): string {
   return text.replaceAll(PLACEHOLDER, (placeholder, name: string) =>
-    isFigureName(name) ? (FIGURES[name](run, moment) ?? '(none in this run)') : placeholder,
+    isFigureName(name) ? (FIGURES[name](run, moment) ?? NO_VALUE) : placeholder,
   );
 }

@@ -60,34 +60,48 @@ export interface SteppedRun {
   readonly durationMs: number;
 }
 
+type EventTime = Extract<LessonStep['at'], object>;
+
+const isEventTime = (at: LessonStep['at']): at is EventTime => typeof at === 'object' && at !== null;
+
 /**
  * The steps that apply to a run: their conditions hold, and the run has their event or time from the previous step on.
- * Once a step is at an event, only a step `after` it can refer to the same event.
+ * Once a step is at an event, only a step `after` it can refer to the same event. An edit may bring an event forward,
+ * so unless `keepsTimes`, a step at a time gives way to the next event of the lesson.
  */
 export function timeSteps(
   steps: readonly LessonStep[],
   { events, durationMs }: SteppedRun,
   held: readonly string[] = [],
+  keepsTimes = false,
 ): TimedStep[] {
   const used = new Set<RunEvent>();
-  let t = Number.NEGATIVE_INFINITY;
-  return steps.flatMap((step, index): TimedStep | [] => {
-    const { at } = step;
-    if (!allHold(step.when, held)) return [];
-    if (at === null || typeof at === 'number') {
-      if (at !== null && (at < t || at > durationMs)) return [];
-      t = at ?? t;
-      return { ...step, index, t };
-    }
-    const { event, node, offsetMs = 0 } = at;
-    const found = events.find(
+  const eventFrom = (from: number, { event, node, offsetMs = 0 }: EventTime): RunEvent | undefined =>
+    events.find(
       (each) =>
-        each.t >= t &&
+        each.t >= from &&
         each.event === event &&
         (node ?? each.node) === each.node &&
         (offsetMs > 0 || !used.has(each)),
     );
+  let t = Number.NEGATIVE_INFINITY;
+  const beforeNextEvent = (ms: number, later: readonly LessonStep[]): number => {
+    const next = later.flatMap(({ at, when }) => (isEventTime(at) && allHold(when, held) ? at : []))[0];
+    if (keepsTimes || next === undefined || eventFrom(ms, next) !== undefined) return ms;
+    const early = eventFrom(Math.max(0, t), next);
+    return early === undefined ? ms : (Math.max(0, t) + early.t) / 2;
+  };
+  return steps.flatMap((step, index): TimedStep | [] => {
+    const { at } = step;
+    if (!allHold(step.when, held)) return [];
+    if (!isEventTime(at)) {
+      if (at !== null && (at < t || at > durationMs)) return [];
+      if (at !== null) t = beforeNextEvent(at, steps.slice(index + 1));
+      return { ...step, index, t };
+    }
+    const found = eventFrom(t, at);
     if (found === undefined) return [];
+    const { offsetMs = 0 } = at;
     if (offsetMs === 0) used.add(found);
     t = clamp(found.t + offsetMs, t, durationMs);
     return { ...step, index, t, node: found.node };

@@ -1,5 +1,6 @@
 /** Says for the status line how a changed run differs from the original. */
 
+import { lostKeysOf } from '../domain/metrics/lostDataset.ts';
 import { countResyncs } from '../domain/metrics/resyncs.ts';
 import { type MetricName, RUN_METRICS } from '../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
@@ -29,7 +30,7 @@ const TOLERANCE_MS = 50;
 
 const fullResyncsOf = ({ trace }: TracedAnalysis) => countResyncs(trace.document).full;
 
-export function compareOutcomes(before: TracedAnalysis, after: TracedAnalysis): OutcomeChange {
+function compareMetrics(before: TracedAnalysis, after: TracedAnalysis): OutcomeChange {
   for (const [name, format, describe] of COMPARED_METRICS) {
     const [old, value] = [before.figures[name], after.figures[name]];
     if (old === null || value === null) continue;
@@ -45,4 +46,18 @@ export function compareOutcomes(before: TracedAnalysis, after: TracedAnalysis): 
   return old === value
     ? { now: '', before: '' }
     : { now: pluralize(value, 'full resync'), before: formatNumber(old) };
+}
+
+/** Saving the earlier keys often costs writes, so both are told. */
+export function compareOutcomes(
+  before: TracedAnalysis,
+  after: TracedAnalysis,
+  datasetKeys = 0,
+): OutcomeChange {
+  const change = compareMetrics(before, after);
+  const [old, value] = [before, after].map(({ trace }) => lostKeysOf(trace.document, datasetKeys));
+  if (old == null || value == null || old === value) return change;
+  const keys = { now: `${pluralize(value, 'earlier key')} lost`, before: formatNumber(old) };
+  if (change.now === '') return keys;
+  return { now: `${keys.now} instead of ${keys.before}. ${change.now}`, before: change.before };
 }

@@ -1,13 +1,16 @@
 /** The actions that end the lasting faults of a node. */
 
-import type { Action, TimelineEntry } from '../domain/scenario/scenario.ts';
+import { groupsOf } from '../domain/deployment/placement.ts';
+import { linkOverridesOf } from '../domain/scenario/runConditions.ts';
+import type { Action, Scenario, TimelineEntry } from '../domain/scenario/scenario.ts';
+import { PARAMETERS } from './parameters.ts';
 
 const REPAIRS = [
   {
     label: 'Resume',
     fault: 'pause',
     repair: 'resume',
-    alsoEndedBy: ['kill', 'power-off', 'crash-container', 'delete-pod'],
+    alsoEndedBy: ['kill', 'stop', 'power-off', 'crash-container', 'delete-pod'],
   },
   { label: 'Reconnect', fault: 'isolate', repair: 'rejoin', alsoEndedBy: [] },
 ] as const;
@@ -28,4 +31,16 @@ export function repairsOf(node: string, timeline: readonly TimelineEntry[], nowU
     const isLasting = last?.do === fault && 'forUs' in last && last.forUs === null;
     return isLasting ? { label, fault, action: { do: repair, target: [node] } } : [];
   });
+}
+
+/** The latency between two nodes at the start. */
+export function initialLatencyUs(scenario: Scenario, node: string, peer: string): number {
+  const groups = groupsOf(scenario.deployment);
+  const has = (names: readonly string[], name: string): boolean =>
+    names.some((each) => each === name || groups.get(each)?.includes(name));
+  const link = linkOverridesOf(scenario).findLast(
+    ({ between: [a, b], latencyUs }) =>
+      latencyUs !== undefined && ((has(a, node) && has(b, peer)) || (has(a, peer) && has(b, node))),
+  );
+  return link?.latencyUs ?? PARAMETERS.latency.read(scenario);
 }

@@ -18,6 +18,7 @@ import { TRACE_LEAD_MS, type Trace, type Track } from '../explain/trace/recordTr
 import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
 import type { UnmetCondition } from '../simulation/conditions/breakdown.ts';
 import { judgeExpectation } from '../simulation/run/evaluateExpectations.ts';
+import { inconclusiveReasons } from './inconclusive.ts';
 import type { LessonCondition } from './lessonSteps.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
 import { type OutageBreakdown, outagesOf } from './outages.ts';
@@ -36,6 +37,8 @@ export interface RunAnalysis {
   readonly assumptions: readonly string[];
   /** The texts of the lesson's conditions that are true of the run. */
   readonly heldConditions: readonly string[];
+  /** Why `run` would call it INCONCLUSIVE, as sentences. */
+  readonly inconclusive: readonly string[];
   readonly pods: readonly PodHistory[];
   /** Empty for a recorded run. */
   readonly outages: readonly OutageBreakdown[];
@@ -73,6 +76,7 @@ export function analyzeRun(
     ...analysisWithoutNarration(document),
     assumptions: [...assumptionItems(assumptionsOfRun(prepared), { hasCommandLine: false }), `seed ${seed}`],
     heldConditions: heldConditionsOf(conditions, document, prepared.scenario),
+    inconclusive: inconclusiveReasons(prepared, document),
     outages: outagesOf(prepared, document),
     pods: podHistoriesOf(document, prepared.scenario.deployment),
     narration: narrationOf(explanation, startMs, {
@@ -131,6 +135,7 @@ export function analysisWithoutNarration(document: RunDocument, fromMs = -TRACE_
     remarks: [],
     assumptions: [],
     heldConditions: [],
+    inconclusive: [],
     pods: [],
     outages: [],
     figures: runMetricsOf(document),

@@ -37,6 +37,7 @@ export function sandboxOf(input: SimulatedInput): SimulatedInput {
     title: 'Try a cluster',
     isLive: true,
     isExploring: false,
+    isPaused: false,
     parts: { panels: ['hosts', 'timeline'] },
     prepared: prepareScenario({
       ...scenario,

@@ -26,7 +26,7 @@ export async function encodeShareLink(input: PageInput): Promise<string> {
 /** Decodes a URL fragment. Null if it does not start with `#run=`. */
 export async function decodeShareLink(hash: string): Promise<PageInput | null> {
   if (!hash.startsWith(PREFIX)) return null;
-  const bytes = fromBase64url(hash.slice(PREFIX.length));
+  const bytes = fromBase64url(hash.slice(PREFIX.length).split('&')[0]!);
   const text = new TextDecoder().decode(await pipeBytes(new DecompressionStream('deflate-raw'), bytes));
   return parseStoredInput(text);
 }

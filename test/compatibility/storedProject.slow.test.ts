@@ -5,8 +5,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { parseScenario, prepare, simulate } from '../../src/index.ts';
 import { layoutScenarioText } from '../../src/lab/layout/layoutScenario.ts';
 import { loadLesson } from '../../src/lab/lesson.ts';
-import { courseProgress, loadCourseProgress } from '../../src/lab/page/savedPlace.ts';
-import { inputList } from '../../src/lab/page/store.ts';
+import { takeOverProgress } from '../../src/lab/page/earlierProgress.ts';
+import { lessonKey, positionOf, workOf } from '../../src/lab/page/work.ts';
 import { decodeShareLink } from '../../src/lab/shareLink.ts';
 import { runCli } from '../support/cli.ts';
 
@@ -83,14 +83,14 @@ test('a link to a layout gives its cluster', async () => {
   expect([redis.length, sentinels.length, boxes.size]).toEqual([3, 3, 3]);
 });
 
-test("a student's progress is read from the browser's storage", () => {
+test("a student's progress is read from the browser's storage", async () => {
   const items = JSON.parse(read('localStorage.json'));
   vi.stubGlobal('localStorage', { getItem: (key) => items[key] ?? null });
   onTestFinished(() => {
     vi.unstubAllGlobals();
-    inputList.value = [];
   });
-  inputList.value = [{ title: LESSON_TITLE }];
-  loadCourseProgress();
-  expect(courseProgress.value).toMatchObject({ done: [LESSON_TITLE], place: { progress: { stepIndex: 1 } } });
+  const lesson = { title: LESSON_TITLE, seed: 3, prediction: { choices: [{ text: 'Yes' }] } };
+  await takeOverProgress([lesson], () => lesson);
+  expect(workOf(lessonKey(lesson))).toMatchObject({ isDone: true, choice: 'Yes' });
+  expect(positionOf(lessonKey(lesson))).toMatchObject({ stepIndex: 1 });
 });

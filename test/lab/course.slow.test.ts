@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { keyFigureLines } from '../../src/cli/runScreen/keyFigures.ts';
 import { recordTrace } from '../../src/explain/trace/recordTrace.ts';
+import { applyChanges } from '../../src/lab/changedRun.ts';
 import { dataNotesOf } from '../../src/lab/dataNotes.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../src/lab/lessonRun.ts';
 import { allHold, timeSteps } from '../../src/lab/lessonSteps.ts';
@@ -10,7 +11,6 @@ import { compareOutcomes } from '../../src/lab/outcomeSummary.ts';
 import { isParameterName, parameterChoices } from '../../src/lab/parameters.ts';
 import { PLACEHOLDER, plainTextOf } from '../../src/lab/richText.ts';
 import { analysisWithoutNarration, heldConditionsOf } from '../../src/lab/runView.ts';
-import { applyChanges } from '../../src/lab/scenarioChanges.ts';
 import { discoveryTableAt, selectionTableAt } from '../../src/lab/sentinelTables.ts';
 import { talliesAt } from '../../src/lab/tallies.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -171,4 +171,13 @@ test('a frozen master applies the writes that have timed out, and a crashed one 
   expect(errorsOf(crashed)).not.toHaveProperty('TIMEOUT');
   expect(errorsOf(frozen)).not.toHaveProperty('REFUSED');
   expect(keysAt(30_100) - keysAt(29_900)).toBeGreaterThanOrEqual(errorsOf(frozen).TIMEOUT);
+});
+
+test('saving the keys is told before the writes that it costs', () => {
+  const [before, after] = [[], [{ kind: 'value', dial: 'down-after', value: 2000 }]]
+    .map((changes) => traceOf('container crash', changes).trace)
+    .map((trace) => ({ trace, ...analysisWithoutNarration(trace.document) }));
+  expect(compareOutcomes(before, after, 1000).now).toMatch(
+    /^0 earlier keys lost instead of 1,000\. \d+ acknowledged/,
+  );
 });

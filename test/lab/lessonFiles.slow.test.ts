@@ -1,13 +1,19 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { applyChanges } from '../../src/lab/changedRun.ts';
 import { lessonFilesIn, loadCourse } from '../../src/lab/course.ts';
 import type { SimulatedInput } from '../../src/lab/labInput.ts';
 import { loadLesson } from '../../src/lab/lesson.ts';
+import { acceptedChoices, conditionsOf } from '../../src/lab/lessonRun.ts';
+import { timeSteps } from '../../src/lab/lessonSteps.ts';
+import { parameterChoices } from '../../src/lab/parameters.ts';
 import { plainTextOf } from '../../src/lab/richText.ts';
+import { heldConditionsOf } from '../../src/lab/runView.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { formatDiagnostic } from '../../src/util/parsing/diagnostic.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const HEAD = '---\nscenario: example:master-kill\n---\n# Why?\n';
@@ -150,4 +156,44 @@ test.each([
   const warnings = [];
   load(`${body}\n\n\`\`\`\n${body}\n\`\`\``, warnings);
   expect(warnings).toMatchObject([{ message: `a lesson does not render ${kind}`, at: { line: 5 } }]);
+});
+
+test.each([
+  ['The clocks jump by {clock-jump}.', 6, '{clock-jump} does not apply'],
+  ['It is {time}.', 6, '{time} does not apply'],
+  ['Well?\n\n- [ ] Yes\n- [ ] No', 8, 'the question has no answer'],
+  [
+    '## Steps\n\n1. It is {down-after}.\n   - goal: downtime within 100ms',
+    9,
+    'no values of {down-after} meet it',
+  ],
+  ['## Steps\n\n1. Try it.\n   - goal: downtime within 3s', 9, 'the lesson has no value to edit'],
+])('%j gets a warning with its line', (body, line, text) => {
+  const warnings = [];
+  load(`\n${body}`, warnings);
+  expect(warnings).toMatchObject([{ at: { line }, message: expect.stringContaining(text) }]);
+});
+
+test('a placeholder in a title, and each lesson that is left out of a course, get a warning', () => {
+  const folder = writeFiles({
+    'a.md': HEAD.replace('Why', '{quorum}'),
+    'b.md': '# Plain?\n',
+    'more/c.md': HEAD,
+  });
+  const warnings = [];
+  for (const file of lessonFilesIn(folder, warnings)) loadLesson(file, prepare, simulate, warnings);
+  expect(warnings.map(({ at }) => `${basename(at.file)}:${at.line}`)).toEqual(['b.md:1', 'c.md:1', 'a.md:4']);
+});
+
+test('the sample of the manual has all its steps, and one answer, with every value', () => {
+  const file = join(temporaryFolder(), 'sample.md');
+  writeFileSync(file, /```markdown\n(.*?)```/s.exec(readFileSync('docs/teaching.md', 'utf8'))[1]);
+  const lesson = loadLesson(file, prepare);
+  for (const value of parameterChoices('down-after', lesson.prepared.scenario)) {
+    const prepared = applyChanges(lesson.prepared, [{ kind: 'value', dial: 'down-after', value }]);
+    const { document } = simulate(prepared, 1);
+    const held = heldConditionsOf(conditionsOf(lesson), document, prepared.scenario);
+    expect(timeSteps(lesson.steps, document, held), `${value}`).toHaveLength(5);
+    expect(acceptedChoices(lesson.prediction, held, false), `${value}`).toHaveLength(1);
+  }
 });

@@ -19,8 +19,7 @@ describeLab('edits and progress in Chromium', () => {
     while (await continueLesson(page));
     await pickMenuItem(page, '[data-dial=sentinels]', '5 Sentinels');
     await page.waitForSelector('.goal[data-met=true]');
-    await page.goto(page.url());
-    await page.click('#course');
+    await page.reload();
     await page.waitForSelector('.goal');
     while (!(await page.isVisible('.chosen'))) await page.keyboard.press('ArrowLeft');
     expect(await textOf(page, '.guess')).toMatch(new RegExp(`^${mark}.*The answer is now: Yes`));
@@ -41,21 +40,12 @@ describeLab('edits and progress in Chromium', () => {
     await page.waitForSelector('.goal[data-met=false]');
     expect(await page.locator('.price').count()).toBe(0);
 
-    // Release 0.6.0 stored the same without a version.
-    const versions = await page.evaluate(() =>
-      Object.entries(localStorage).flatMap(([key, text]) => {
-        if (!key.startsWith('sentinelsim course')) return [];
-        const { version, ...progress } = JSON.parse(text);
-        localStorage.setItem(key, JSON.stringify(progress));
-        return version;
-      }),
-    );
-    expect(versions).toEqual([1]);
     const later = await page.context().newPage();
     await later.goto(address);
     await later.click('#course:has-text("1 of 27 done")');
     await waitForTitle(later, 'How does a replica catch up?');
     await pickMenuItem(later, '#list', 'Reset progress');
+    await later.click('.pop button:has-text("Erase")');
     await waitForTitle(later, 'Who replaces a failed master?');
     expect(await later.locator('[data-client=app]').count()).toBe(1);
     await later.click('#list');

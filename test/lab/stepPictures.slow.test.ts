@@ -1,6 +1,8 @@
 /** The picture of every step of the built-in course, as data. */
+
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../src/explain/trace/recordTrace.ts';
+import { applyChanges } from '../../src/lab/changedRun.ts';
 import { arrowsImpliedBy } from '../../src/lab/lessonArrows.ts';
 import { conditionsOf } from '../../src/lab/lessonRun.ts';
 import { timeSteps, withKeptArrows } from '../../src/lab/lessonSteps.ts';
@@ -9,10 +11,13 @@ import { layOutArrows, overlap } from '../../src/lab/page/diagram/arrowLayout.ts
 import { layoutOf } from '../../src/lab/page/diagram/diagramLayout.ts';
 import { MessageAnimator } from '../../src/lab/page/diagram/messageAnimation.ts';
 import { covers, sideAreasOf } from '../../src/lab/page/diagram/partitionAreas.ts';
+import { isParameterName, parameterChoices } from '../../src/lab/parameters.ts';
+import { PLACEHOLDER, plainTextOf } from '../../src/lab/richText.ts';
 import { heldConditionsOf } from '../../src/lab/runView.ts';
 import { messageRoundsOf } from '../../src/lab/stepMessages.ts';
 import { talliesAt } from '../../src/lab/tallies.ts';
-import { course } from './builtInCourse.ts';
+import { shareOf } from '../support/share.ts';
+import { course, textOf } from './builtInCourse.ts';
 
 const REAL_TIME = {
   toScreen: (t) => t / 1000,
@@ -153,3 +158,36 @@ test('an election shows the count of its candidate, and vote requests lose their
   const firstVoteAfter = (t) => labels.findIndex((label, row) => label?.topic === 'vote' && sentAt[row] > t);
   expect([0, elected.t + 500].map(firstVoteAfter).map(isLabelled)).toEqual([true, false]);
 });
+
+test.each(course.filter(({ steps }) => steps))(
+  '$title: with each offered value, a step draws all its arrows',
+  (lesson) => {
+    const names = [...plainTextOf(textOf(lesson)).matchAll(PLACEHOLDER)].map(([, name]) => name);
+    const edits = [...new Set(names)]
+      .filter(isParameterName)
+      .flatMap((dial) =>
+        parameterChoices(dial, lesson.prepared.scenario).map((value) => ({ kind: 'value', dial, value })),
+      );
+    for (const edit of shareOf(edits, 3)) {
+      const { trace, steps } = runOf({ ...lesson, prepared: applyChanges(lesson.prepared, [edit]) });
+      for (const position of steps.keys()) {
+        const step = withKeptArrows(steps, position);
+        const where = `${edit.dial} ${edit.value}, step ${position + 1}`;
+        expect.soft(messageRoundsOf(trace, step).length > 0, where).toBe(step.arrows.length > 0);
+      }
+    }
+  },
+);
+
+test.each([500, 1000, 2000, 3000, 5000, 10_000, 30_000])(
+  'with a down-after of %i ms, ODOWN shows the reply that made the quorum',
+  (value) => {
+    const prepared = applyChanges(course[0].prepared, [{ kind: 'value', dial: 'down-after', value }]);
+    const { trace, steps } = runOf({ ...course[0], prepared });
+    const step = steps.find(({ at }) => at?.event === '+odown');
+    const replies = messageRoundsOf(trace, step)
+      .flat()
+      .filter(({ state }) => state === 'answered');
+    expect(replies.map(({ label }) => label.answer)).toContain('yes');
+  },
+);

@@ -2,9 +2,9 @@
 
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { applyChanges } from '../../src/lab/changedRun.ts';
 import { createLabInput } from '../../src/lab/createLabInput.ts';
 import { endingAt, sandboxOf, windowAround } from '../../src/lab/sandbox.ts';
-import { applyChanges } from '../../src/lab/scenarioChanges.ts';
 import { prepare } from '../../src/load/prepare.ts';
 
 export const LECTURE_MS = 30 * 60_000;

@@ -32,6 +32,8 @@ export const HELM = process.env.HELM ?? '/opt/helm/bin/helm';
 /** The Compose client, which reads projects without an engine. */
 export const COMPOSE = process.env.COMPOSE ?? '/opt/compose/bin/docker-compose';
 
+export const FIREFOX = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
+
 /** Null if Chromium is not installed. */
 export function findChromium(): string | null {
   const path = CHROMIUM_PATHS.find((each) => existsSync(each)) ?? null;

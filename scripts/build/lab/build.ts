@@ -8,7 +8,7 @@ import { relative, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { lessonFilesIn, loadCourse } from '../../../src/lab/course.ts';
 import { createLabInput } from '../../../src/lab/createLabInput.ts';
-import { inputListScript, inputScript } from '../../../src/lab/inputScripts.ts';
+import { inputListScript, inputScript, listEntryOf } from '../../../src/lab/inputScripts.ts';
 import type { InputListEntry } from '../../../src/lab/labInput.ts';
 import { loadLesson } from '../../../src/lab/lesson.ts';
 import { codeScript, SHARED_SCRIPTS } from '../../../src/lab/report/labFiles.ts';
@@ -186,7 +186,7 @@ function writeLessons(folder: string): void {
   const lessons = course.map((labInput, index): InputListEntry => {
     const file = `lessons/${index + 1}.js`;
     writeFileSync(`${folder}/${file}`, inputScript(labInput));
-    return { title: labInput.title, chapter: labInput.chapter, file };
+    return listEntryOf(labInput, file);
   });
   writeFileSync(`${folder}/lessons.js`, inputListScript(lessons, 'Lesson'));
 }
@@ -208,14 +208,11 @@ async function writeEditor(folder: string): Promise<void> {
   writeFileSync(`${folder}/editor.js`, editor);
 }
 
-async function writeSandbox(folder: string): Promise<void> {
-  const page = await bundle({
-    entryPoints: ['src/lab/sandboxBundle.ts'],
-    globalName: 'sentinelsimSandbox',
-    plugins: [nodeShims, unusedModules],
-  });
-  writeFileSync(`${folder}/sandbox.js`, page);
-  writeFileSync(`${folder}/live.js`, await lazyModuleScript('src/lab/liveRun.ts', 'sentinelsimLive'));
+async function writePageScript(file: string, entry: string, globalName: string): Promise<void> {
+  writeFileSync(
+    file,
+    await bundle({ entryPoints: [entry], globalName, plugins: [nodeShims, unusedModules] }),
+  );
 }
 
 /** Escapes code so that it cannot end the inline script element. */
@@ -241,7 +238,9 @@ export async function buildLab(folder: string): Promise<void> {
     .replace('/*script*/', () => escapeInlineScript(script));
   writeLessons(folder);
   await writeEditor(folder);
-  await writeSandbox(folder);
+  await writePageScript(`${folder}/sandbox.js`, 'src/lab/sandboxBundle.ts', 'sentinelsimSandbox');
+  await writePageScript(`${folder}/changes.js`, 'src/lab/changedRun.ts', 'sentinelsimChanges');
+  writeFileSync(`${folder}/live.js`, await lazyModuleScript('src/lab/liveRun.ts', 'sentinelsimLive'));
   writeFileSync(
     `${folder}/libraries.js`,
     await lazyModuleScript('src/lab/librariesBundle.ts', 'sentinelsimLibraries'),

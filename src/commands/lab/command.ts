@@ -136,5 +136,5 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
   // The answer and the steps are only known to be true of the lesson's own run.
   return seed === lesson.seed && !hasLoadOptions(request)
     ? lesson
-    : { ...lesson, seed, prediction: null, steps: [], parts: {} };
+    : { ...lesson, course: undefined, seed, prediction: null, steps: [], parts: {} };
 }

@@ -1,5 +1,6 @@
 import { allocatedBytes, EMPTY_SERVER_BYTES } from '../../../models/redis/memory/keyMemory.ts';
 import type { Deployment, RedisNode, RunConditions } from '../deployment/deployment.ts';
+import { placementOf } from '../deployment/placement.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
 import { keptKeysOf } from './eviction.ts';
 import { keyMemoryOf } from './keyLayout.ts';
@@ -67,6 +68,19 @@ export function withConditions(scenario: Scenario, conditions: RunConditions | u
       library && client.discover !== null ? { ...client, library } : client,
     ),
   };
+}
+
+/** The links between sites, and then those that the scenario names. The last that covers a link wins. */
+export function linkOverridesOf({ deployment, network }: Scenario): Scenario['network']['overrides'] {
+  const { siteLatencyUs: latencyUs } = deployment;
+  if (latencyUs === undefined) return network.overrides;
+  const { sites } = placementOf(deployment);
+  const all = sites.flatMap(({ nodes }) => nodes);
+  const siteLinks = sites.map(({ nodes }) => ({
+    between: [nodes, all.filter((node) => !nodes.includes(node))] as const,
+    latencyUs,
+  }));
+  return [...siteLinks, ...network.overrides];
 }
 
 /** A deployment under its own conditions, without clients or faults. */

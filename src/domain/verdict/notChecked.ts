@@ -135,8 +135,16 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: ClientsWit
 export const unreadFilesOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(({ isUnreadFile }) => isUnreadFile);
 
+export const refutingNotesOf = (deployment: Deployment): Diagnostic[] =>
+  deployment.notes.filter(
+    (note) =>
+      note.notChecked !== undefined &&
+      refutationBy(note).mayRefute &&
+      !allowsNotChecked(deployment, note.notChecked),
+  );
+
 export const refutingInputOf = (deployment: Deployment): KnownFailure[] =>
-  notCheckedOf(deployment).filter(({ mayRefute }) => mayRefute);
+  refutingNotesOf(deployment).flatMap((note) => failuresOfNote(note, deployment));
 
 /** Any harm may then come from the roles that the simulation lacks, so no cause or advice can be given. */
 export const hasUnknownRoles = (deployment: Deployment): boolean =>

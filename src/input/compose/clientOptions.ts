@@ -4,7 +4,8 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { planOfUsed } from '../../domain/clients/libraryChoice.ts';
 import type { UsedLibrary } from '../../domain/deployment/deployment.ts';
 import { checkOptions } from '../../domain/scenario/clientLibrary.ts';
-import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, toPlain } from '../../util/parsing/yamlTree.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
@@ -19,7 +20,20 @@ export function librariesWithOptions(
   const declared = entriesOf(child(extension ?? undefined, 'clientOptions'));
   const withOptions = declared.flatMap(([name, { keyAt, value }]): UsedLibrary[] => {
     if (inactive.some((service) => service.name === name)) return [];
-    const [used, ...others] = usedLibraries(applications.filter((service) => service.name === name));
+    const own = applications.filter((service) => service.name === name);
+    if (own.some(({ build }) => build !== null && pathKind(build.context) === 'missing')) {
+      addWarning(
+        problems,
+        keyAt,
+        `the build folder of ${name} is missing, so its client library is not simulated`,
+        {
+          hint: 'add that folder',
+          notChecked: 'clientOptions',
+        },
+      );
+      return [];
+    }
+    const [used, ...others] = usedLibraries(own);
     if (used === undefined) {
       const names = applications.map((service) => service.name);
       addError(problems, keyAt, `no simulated client library was found for ${name}`, {

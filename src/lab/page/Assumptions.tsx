@@ -1,6 +1,6 @@
 /** One line on what the simulation assumed, with a button that runs the next seed. */
 import type { JSX } from 'preact';
-import { changeSeed, seed, shownView } from './store.ts';
+import { addNextSeed, shownView } from './store.ts';
 
 export function Assumptions(): JSX.Element | null {
   const items = shownView.value?.assumptions ?? [];
@@ -10,7 +10,7 @@ export function Assumptions(): JSX.Element | null {
       <summary>Assumptions</summary>
       <p>
         Assumes {items.join(' · ')}.{' '}
-        <button type="button" id="seed" onClick={() => void changeSeed(seed.value + 1)}>
+        <button type="button" id="seed" onClick={addNextSeed}>
           Next seed
         </button>
       </p>

@@ -18,13 +18,15 @@ import {
   lessonStepIndex,
   lessonSteps,
 } from './lessonProgress.ts';
-import { showEditor } from './loadInput.ts';
-import { NextButton, openInputList, openMainMenu } from './menus.tsx';
+import { isSingleClick, NextButton, openInputList, openMainMenu } from './menus.tsx';
 import { Mark, Quiz } from './Quiz.tsx';
 import { renderRichText } from './renderRichText.tsx';
 import { openShareMenu } from './ShareMenu.tsx';
+import { showLayout } from './screens.ts';
 import { shortenNames } from './shortNames.ts';
 import {
+  canUndo,
+  changedRun,
   changes,
   currentChapter,
   errorMessage,
@@ -32,6 +34,7 @@ import {
   inputList,
   inputListKind,
   isEditorShown,
+  isLive,
   isLoading,
   isQuizOpen,
   labInput,
@@ -39,6 +42,7 @@ import {
   listIndex,
   outcomeChange,
   question,
+  shownView,
   showsOriginal,
   undo,
 } from './store.ts';
@@ -120,13 +124,14 @@ export function Header(): JSX.Element {
       <div class="actions">
         {step !== undefined && <StepButtons />}
         {input !== null && layout !== null && (
-          <button type="button" id="back" onClick={() => showEditor(layout)}>
+          <button type="button" id="back" onClick={showLayout}>
             Back to the layout
           </button>
         )}
         {input !== null && <ExploreButton />}
         {(input !== null || errorMessage.value !== '') && <StatusLine />}
       </div>
+      {input !== null && <Notices />}
     </header>
   );
 }
@@ -167,6 +172,9 @@ function ExploreButton(): JSX.Element | null {
 function StepButtons(): JSX.Element {
   const [index, count] = [lessonStepIndex.value, lessonSteps.value.length];
   const isAsking = isQuizOpen.value && lessonStep.value!.text === null;
+  const goOn = (event: MouseEvent): void => {
+    if (isSingleClick(event) || isGoalMet.value !== false) advance(1);
+  };
   return (
     <nav class="steps" aria-label="Lesson steps">
       <button type="button" aria-disabled={index === 0} onClick={() => advance(-1)}>
@@ -176,7 +184,7 @@ function StepButtons(): JSX.Element {
         Step {index + 1} of {count}
       </span>
       {index < count - 1 || isAsking ? (
-        <button type="button" id="continue" aria-disabled={isAsking} onClick={() => advance(1)}>
+        <button type="button" id="continue" aria-disabled={isAsking} onClick={goOn}>
           Continue
         </button>
       ) : (
@@ -204,20 +212,35 @@ function StatusLine(): JSX.Element {
         {isShort && (errorMessage.value || (isCompared && <Comparison />))}
       </span>
       {isCompared && (
-        <>
-          <button
-            type="button"
-            id="swap"
-            onClick={() => {
-              showsOriginal.value = !showsOriginal.value;
-            }}
-          >
-            {showsOriginal.value ? 'Show the edited run' : 'Show the original'}
-          </button>
-          <button type="button" id="undo" onClick={() => void undo()}>
-            Undo
-          </button>
-        </>
+        <button
+          type="button"
+          id="swap"
+          onClick={() => {
+            showsOriginal.value = !showsOriginal.value;
+          }}
+        >
+          {showsOriginal.value ? 'Show the edited run' : 'Show the original'}
+        </button>
+      )}
+      {canUndo.value && !isLive.value && !isEditorShown.value && (
+        <button type="button" id="undo" onClick={() => void undo()}>
+          Undo
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Notices(): JSX.Element {
+  const removed = (changedRun.value?.removed ?? []).map((each) => describeChange(each)).join(', ');
+  const reasons = isQuizOpen.value ? '' : (shownView.value?.inconclusive.join(' ') ?? '');
+  return (
+    <div class="notices" role="status">
+      {removed !== '' && <p>Removed, because its node no longer exists: {shortenNames.value(removed)}.</p>}
+      {reasons !== '' && (
+        <p>
+          <b class="trouble">INCONCLUSIVE</b> {reasons}
+        </p>
       )}
     </div>
   );
@@ -229,7 +252,9 @@ function Comparison(): JSX.Element {
   if (isQuizOpen.value) return <span class="muted">Edited: {edits}</span>;
   return (
     <>
-      <span class="muted wide">{edits}: </span>
+      <span class={changes.value.some(({ kind }) => kind === 'seed') ? 'muted' : 'muted wide'}>
+        {edits}:{' '}
+      </span>
       <b>{now === '' ? 'No change in write downtime, lost writes or failovers' : now}</b>
       {now !== '' && <span class="muted"> instead of {before}</span>}
     </>

@@ -1,7 +1,7 @@
 /** Text with editable settings, and with the figures of the run on display. */
 
 import type { JSX } from 'preact';
-import { withFigures } from '../lessonRun.ts';
+import { NO_VALUE, withFigures } from '../lessonRun.ts';
 import { isParameterName, PARAMETERS, type ParameterName } from '../parameters.ts';
 import { PLACEHOLDER, type RichText } from '../richText.ts';
 import { lessonStep } from './lessonProgress.ts';
@@ -23,10 +23,10 @@ export function LessonText({ text }: { readonly text: RichText }): JSX.Element {
   return <>{renderRichText(text, (plain) => quotingRun(plain).split(PLACEHOLDER).map(renderPiece))}</>;
 }
 
-function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Element | null {
+function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Element {
   const { label, read, text } = PARAMETERS[name];
   const value = read(shownRun.value!.scenario);
-  if (value === null) return null;
+  if (value === null) return <>{NO_VALUE}</>;
   const isChanged =
     !showsOriginal.value && changes.value.some((each) => each.kind === 'value' && each.dial === name);
   return (
@@ -53,9 +53,9 @@ function quotingRun(text: string): string {
 
 /** For the label of a button, which cannot hold further buttons. */
 export function withValues(text: string): string {
-  return quotingRun(text).replaceAll(PLACEHOLDER, (placeholder, name: string) =>
-    isParameterName(name)
-      ? PARAMETERS[name].text(PARAMETERS[name].read(shownRun.value!.scenario) ?? 0)
-      : placeholder,
-  );
+  return quotingRun(text).replaceAll(PLACEHOLDER, (placeholder, name: string) => {
+    if (!isParameterName(name)) return placeholder;
+    const value = PARAMETERS[name].read(shownRun.value!.scenario);
+    return value === null ? NO_VALUE : PARAMETERS[name].text(value);
+  });
 }

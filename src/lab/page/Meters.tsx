@@ -5,9 +5,9 @@ import { replicaTalliesAt, talliesAt } from '../tallies.ts';
 import { timersAt } from '../timers.ts';
 import { isLecture } from './briefView.ts';
 import { isPanelShown } from './lessonProgress.ts';
+import { sandboxScript } from './pageScripts.ts';
 import { now } from './playback.ts';
 import { StatusMark } from './StatusMark.tsx';
-import { sandboxScript } from './sandboxScript.ts';
 import { shortenNames } from './shortNames.ts';
 import { shownView } from './store.ts';
 

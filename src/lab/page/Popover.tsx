@@ -134,3 +134,13 @@ export function MenuItem({ label, note = '', isChosen, mark = '', onSelect }: Me
     </button>
   );
 }
+
+/** Asks before work is erased. The choice that keeps it has the focus. */
+export function askFirst(anchor: Element, what: string, erase: () => void): void {
+  openPopover(anchor, `Erase ${what}?`, () => (
+    <>
+      <MenuItem label="Cancel" onSelect={() => {}} />
+      <MenuItem label="Erase and start again" onSelect={erase} />
+    </>
+  ));
+}

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import type { Prediction, QuizChoice } from '../labInput.ts';
-import { acceptedChoices } from '../lessonRun.ts';
+import { acceptedChoices, choiceTextOf } from '../lessonRun.ts';
 import { plainTextOf } from '../richText.ts';
 import { LessonText, withValues } from './LessonText.tsx';
 import { lessonSteps } from './lessonProgress.ts';
@@ -10,6 +10,7 @@ import { NextButton } from './menus.tsx';
 import { setPlaying } from './playback.ts';
 import { renderRichText } from './renderRichText.tsx';
 import { isOriginalRun, quizChoice, shownView, wasAnswerRight } from './store.ts';
+import { updateWork, workKey } from './work.ts';
 
 const focusOnMount = (element: HTMLElement | null) => {
   // Stepping back to the answer must not take the focus from the player.
@@ -23,6 +24,11 @@ function takeFocusFromSteps(element: HTMLElement | null): void {
 
 const acceptedNow = (prediction: Prediction): number[] =>
   acceptedChoices(prediction, shownView.value!.heldConditions, isOriginalRun.value);
+
+function choose(prediction: Prediction, chosen: QuizChoice | null): void {
+  const isRight = acceptedNow(prediction).some((each) => each === chosen);
+  updateWork(workKey.value, () => ({ choice: choiceTextOf(prediction, chosen), wasAnswerRight: isRight }));
+}
 
 /** An answer that was stored without its mark was given for the lesson's own run or for the one on display. */
 const isMarkedRight = (prediction: Prediction, chosen: number): boolean =>
@@ -53,9 +59,13 @@ function Answer({
   const right = prediction.choices[index ?? -1];
   const isRight = index === chosen;
   const hasChanged = chosen !== 'skipped' && isRight !== isMarkedRight(prediction, chosen);
-  const lead = hasChanged ? 'The run has changed since you answered. The answer is now' : 'Correct answer';
-  const correction =
-    right === undefined ? 'None of the answers fits this run.' : `${lead}: ${plainTextOf(right.text)}.`;
+  const lead = hasChanged ? 'The answer is now' : 'Correct answer';
+  const correction = [
+    hasChanged ? 'The run has changed since you answered.' : '',
+    right === undefined ? 'None of the answers fits this run.' : `${lead}: ${plainTextOf(right.text)}.`,
+  ]
+    .join(' ')
+    .trim();
   return (
     <>
       <Mark prediction={prediction} />
@@ -76,6 +86,11 @@ export function Quiz({ prediction }: { readonly prediction: Prediction }): JSX.E
     return (
       <div class="guess prose" tabIndex={-1} ref={focusOnMount}>
         <Answer prediction={prediction} chosen={chosen} /> {!hasSteps && <NextButton />}
+        {chosen === 'skipped' && (
+          <button type="button" id="reopen" onClick={() => choose(prediction, null)}>
+            Answer it after all
+          </button>
+        )}
       </div>
     );
   return (
@@ -85,21 +100,14 @@ export function Quiz({ prediction }: { readonly prediction: Prediction }): JSX.E
           type="button"
           key={index}
           onClick={() => {
-            wasAnswerRight.value = acceptedNow(prediction).includes(index);
-            quizChoice.value = index;
+            choose(prediction, index);
             setPlaying(!hasSteps);
           }}
         >
           {renderRichText(text, withValues)}
         </button>
       ))}
-      <button
-        type="button"
-        id="skip"
-        onClick={() => {
-          quizChoice.value = 'skipped';
-        }}
-      >
+      <button type="button" id="skip" onClick={() => choose(prediction, 'skipped')}>
         Skip
       </button>
     </fieldset>

@@ -5,17 +5,19 @@ import type { JSX } from 'preact';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { EditDescription } from '../editText.ts';
-import type { SimulatedInput } from '../labInput.ts';
 import type { TracedAnalysis } from '../runView.ts';
 import { EVENT_SHOWN_MS, LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
 import { describeChange, type ScenarioChange } from '../scenarioChanges.ts';
 import { isExploring } from './lessonProgress.ts';
 import { crashForecast } from './liveForecast.ts';
-import { showSandbox } from './loadInput.ts';
+import { askFirst } from './Popover.tsx';
+import { sandboxScript } from './pageScripts.ts';
 import { now, seek } from './playback.ts';
-import { sandboxScript } from './sandboxScript.ts';
+import { restartSandbox } from './screens.ts';
 import { shortenNames } from './shortNames.ts';
 import {
+  canUndo,
+  changedRun,
   changes,
   errorMessage,
   isLive,
@@ -23,7 +25,7 @@ import {
   labInput,
   liveDemand,
   liveFromMs,
-  refreshLiveView,
+  refreshRun,
   screen,
   shownView,
   undo,
@@ -35,9 +37,9 @@ const LISTED_ACTIONS = 5;
 
 export function keepSandboxAhead(): void {
   let refreshedView: TracedAnalysis | null = null;
-  const refresh = (): Promise<boolean> => {
+  const refresh = (): Promise<unknown> => {
     refreshedView = shownView.value;
-    return refreshLiveView();
+    return refreshRun();
   };
   effect(() => {
     if (!isLive.value || screen.value !== 'run') return;
@@ -61,14 +63,14 @@ const LIMIT_TEXT = `The sandbox ends after ${LIMIT_HOURS} simulated hours.`;
 const lastEdit = signal<(EditDescription & { readonly atMs: number }) | null>(null);
 
 export function trackEdits(): void {
-  let before = { input: labInput.peek(), all: changes.peek() };
+  let before = { input: labInput.peek(), all: changedRun.peek()?.edits ?? [] };
   effect(() => {
-    const [input, all] = [labInput.value, changes.value];
+    const [input, all] = [labInput.value, changedRun.value?.edits ?? []];
     const last = before;
     if (input === last.input && all === last.all) return;
     before = { input, all };
     const isUndone = all.length < last.all.length;
-    const change = isUndone ? last.all.find((each) => !all.includes(each)) : all.at(-1);
+    const change = isUndone ? last.all.at(-1) : all.at(-1);
     lastEdit.value = null;
     if (input !== last.input || change === undefined || (change.kind === 'entries' && !isUndone)) return;
     lastEdit.value = { change, label: labelOf(change), isUndone, atMs: now.peek() };
@@ -89,8 +91,12 @@ const detail = computed(() => shortenNames.value(editSentence.value ?? sentence.
 const isHarmed = computed(() => sentence.value.isHarmed);
 
 function RestartButton(): JSX.Element {
+  const restart = ({ currentTarget }: Event): void => {
+    if (canUndo.value) askFirst(currentTarget as Element, 'your actions and settings', restartSandbox);
+    else restartSandbox();
+  };
   return (
-    <button type="button" onClick={() => showSandbox(labInput.value as SimulatedInput)}>
+    <button type="button" onClick={restart}>
       Start again
     </button>
   );
@@ -128,10 +134,14 @@ function ActionRow({ change }: { readonly change: ScenarioChange }): JSX.Element
   );
 }
 
+/** A setting applies to the whole run, so it comes first. */
+const startUsOf = (change: ScenarioChange): number =>
+  change.kind === 'entries' ? change.entries[0]!.atUs : -1;
+
 const showsAllActions = signal(false);
 
 export function ActionList(): JSX.Element {
-  const all = changes.value;
+  const all = changes.value.toSorted((a, b) => startUsOf(a) - startUsOf(b));
   const earlier = all.length - LISTED_ACTIONS;
   const toggleEarlier = (): void => {
     showsAllActions.value = !showsAllActions.value;
@@ -156,7 +166,7 @@ export function ActionList(): JSX.Element {
       </div>
       {isAtLimit.value && isExploring.value && <p>{LIMIT_TEXT}</p>}
       <div class="live-buttons">
-        {all.length > 0 && (
+        {canUndo.value && (
           <button type="button" id="undo" onClick={() => void undo()}>
             Undo
           </button>

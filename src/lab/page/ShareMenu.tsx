@@ -1,4 +1,5 @@
 /** The menu that copies a link to the run, downloads it, or opens other files. */
+
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { PageInput } from '../labInput.ts';
@@ -14,8 +15,9 @@ import {
   sharesSecrets,
 } from './exportRun.ts';
 import { isSelfContained } from './loadScript.ts';
-import { chooseFiles } from './openFiles.ts';
+import { chooseFiles, chooseFolder } from './openFiles.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
+import { dropLinkFromUrl } from './screens.ts';
 import { changes, isRecorded, labInput } from './store.ts';
 
 export function openShareMenu(anchor: Element): void {
@@ -50,6 +52,7 @@ function SecretsChoice(): JSX.Element {
       aria-checked={isOn}
       onClick={() => {
         sharesSecrets.value = !isOn;
+        dropLinkFromUrl();
       }}
     >
       <span>
@@ -99,6 +102,7 @@ function ShareMenu({ anchor }: { readonly anchor: Element }): JSX.Element {
       )}
       <MenuItem label="Download run result" note="JSON" onSelect={() => void downloadRunResult()} />
       <MenuItem label="Open your own files" note="not uploaded" onSelect={chooseFiles} />
+      <MenuItem label="Open a project folder" note="not uploaded" onSelect={chooseFolder} />
     </>
   );
 }

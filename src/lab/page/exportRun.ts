@@ -4,41 +4,29 @@ import { signal } from '@preact/signals';
 import type { LabInput, PageInput } from '../labInput.ts';
 import type { TracedAnalysis } from '../runView.ts';
 import { endingAt } from '../sandbox.ts';
+import type { ScenarioChange } from '../scenarioChanges.ts';
 import { download } from './download.ts';
 import { withFileSupport } from './fileSupport.ts';
-import { isExploring, lessonStepIndex } from './lessonProgress.ts';
-import { now } from './playback.ts';
-import type { SavedPlace } from './savedPlace.ts';
+import { currentPosition } from './loadInput.ts';
+import { visibleRange } from './playback.ts';
 import {
-  changedView,
+  changedRun,
   changes,
   isLive,
   labInput,
   originalView,
   prepared,
   quizChoice,
-  seed,
   shownRun,
   shownView,
+  showsOriginal,
   wasAnswerRight,
 } from './store.ts';
-
-export function currentProgress(): SavedPlace['progress'] {
-  return {
-    seed: seed.value,
-    changes: changes.value,
-    at: now.value,
-    quizChoice: quizChoice.value,
-    wasAnswerRight: wasAnswerRight.value,
-    stepIndex: lessonStepIndex.value,
-    isExploring: isExploring.value,
-  };
-}
 
 /** The reader's choice for all that the Share menu gives out. */
 export const sharesSecrets = signal(false);
 
-/** `view` is the run of the input with its changes. */
+/** `view` is the run that the input shows. */
 function linkedInput(input: LabInput, view: TracedAnalysis): Promise<PageInput> {
   return withFileSupport(({ inputWithSecrets, sharedInput }) =>
     sharesSecrets.value ? inputWithSecrets(input) : sharedInput(input, view.trace.document),
@@ -46,19 +34,35 @@ function linkedInput(input: LabInput, view: TracedAnalysis): Promise<PageInput> 
 }
 
 /** The input that reopens the page as it is now. */
-export const currentInput = (): Promise<PageInput> =>
-  linkedInput({ ...labInput.value!, ...currentProgress() }, changedView.value ?? originalView.value!);
+export function currentInput(): Promise<PageInput> {
+  const shown = {
+    ...currentPosition(),
+    changes: changes.value,
+    view: visibleRange.value,
+    showsOriginal: showsOriginal.value,
+    quizChoice: quizChoice.value,
+    wasAnswerRight: wasAnswerRight.value,
+  };
+  return linkedInput({ ...labInput.value!, ...shown }, shownView.value!);
+}
 
 export const lessonInput = (): Promise<PageInput> => linkedInput(labInput.value!, originalView.value!);
+
+/** Whether no `--change` stands for it. */
+const editsNodes = (change: ScenarioChange): boolean =>
+  change.kind === 'without' ||
+  (change.kind === 'value' && ['replicas', 'sentinels', 'config-files'].includes(change.dial));
 
 /** Returns the scenario file, including the user's changes. */
 export async function scenarioFile(): Promise<{ readonly name: string; readonly text: string }> {
   const run = prepared.value!;
   const options = {
     withSecrets: sharesSecrets.value,
-    hasEditedNodes: run.scenario.deployment !== labInput.value!.prepared!.scenario.deployment,
+    hasEditedNodes: changes.value.some(editsNodes),
   };
-  const text = await withFileSupport(({ scenarioText }) => scenarioText(run, seed.value, options));
+  const text = await withFileSupport(({ scenarioText }) =>
+    scenarioText(run, changedRun.value!.seed, options),
+  );
   return { name: `${run.scenario.name}.yaml`, text };
 }
 

@@ -14,12 +14,11 @@ import {
   zoom,
 } from './playback.ts';
 import {
+  addNextSeed,
+  canUndo,
   changedView,
-  changeSeed,
-  changes,
   endAt,
   screen,
-  seed,
   shownView,
   showsOriginal,
   startAt,
@@ -52,9 +51,9 @@ const SHORTCUTS: Readonly<Record<string, () => void>> = {
     if (changedView.value !== null) showsOriginal.value = !showsOriginal.value;
   },
   u: () => {
-    if (changes.value.length > 0) void undo();
+    if (canUndo.value) void undo();
   },
-  n: () => void changeSeed(seed.value + 1),
+  n: addNextSeed,
   l: () => openInputList(elementById('list')),
   d: () => {
     isDark.value = !isDark.value;

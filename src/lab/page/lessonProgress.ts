@@ -8,9 +8,22 @@ import { messageRoundsOf } from '../stepMessages.ts';
 import type { Panel, VisibleParts } from '../visibleParts.ts';
 import { isPlaying, now, seek, setPlaying, stepBy } from './playback.ts';
 import { playedLegs, playStep, ROUNDING_MS, restAt } from './stepPlayer.ts';
-import { endAt, fitsLesson, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
+import {
+  endAt,
+  fitsLesson,
+  inputList,
+  isEditorShown,
+  isQuizOpen,
+  labInput,
+  listIndex,
+  quizChoice,
+  screen,
+  shownView,
+  startAt,
+} from './store.ts';
 import { isPresentationMode } from './theme.ts';
 import type { Lane } from './timeline/timelineLanes.ts';
+import { courseKey, lessonKey, updateWork, work, workKey } from './work.ts';
 
 /** A stored position this near to its step still means that step, which an earlier release may have timed differently. */
 const SAME_STEP_MS = 15;
@@ -137,6 +150,27 @@ export const isGoalMet = computed(() =>
     ? null
     : allHold(lessonStep.value.goal, shownView.value!.heldConditions),
 );
+
+/** A lesson is done at its last step, once its question is answered and a run has met each of its goals. */
+export function trackProgress(): void {
+  effect(() => {
+    const { course, title } = inputList.value[listIndex.value] ?? {};
+    if (screen.value === 'start' || title === undefined) return;
+    if (workKey.value === lessonKey({ course, title }))
+      updateWork(courseKey(course), () => ({ place: title }));
+  });
+  effect(() => {
+    const input = labInput.value;
+    if (screen.value !== 'run' || input?.steps === undefined || shownView.value === null) return;
+    const goals = lessonSteps.value.flatMap(({ goal }) => (goal === undefined ? [] : [goal]));
+    const met = goals.filter((goal) => allHold(goal, shownView.value!.heldConditions)).flat();
+    const solved = [...new Set([...(work.value.solved ?? []), ...met.map(({ text }) => text)])];
+    const isAtEnd = input.steps.length === 0 || lessonStepIndex.value === lessonSteps.value.length - 1;
+    const isAnswered = input.prediction === null || typeof quizChoice.value === 'number';
+    const isDone = isAtEnd && isAnswered && goals.every((goal) => allHold(goal, solved));
+    updateWork(workKey.value, () => ({ ...(met.length > 0 && { solved }), ...(isDone && { isDone }) }));
+  });
+}
 
 /** Moves by one step of the lesson, or by one event if it has no steps. */
 export function advance(direction: 1 | -1): void {

@@ -4,8 +4,8 @@ import { computed, effect, signal } from '@preact/signals';
 import type { CrashForecast } from '../crashForecast.ts';
 import { endingAt, stepAt } from '../sandbox.ts';
 import { isLecture } from './briefView.ts';
+import { sandboxScript } from './pageScripts.ts';
 import { now } from './playback.ts';
-import { sandboxScript } from './sandboxScript.ts';
 import { changes, isSimulating, labInput, prepared, seed, shownView } from './store.ts';
 import { requestForecast } from './workerClient.ts';
 

@@ -1,53 +1,31 @@
 /**
- * Loads and shows lab inputs. They come from a share link or from separate scripts, which also load from
- * `file://`.
+ * Loads lab inputs from their scripts, which also load from `file://`, and shows them.
  */
 
-import { effect, signal, untracked } from '@preact/signals';
-import type {
-  InputListEntry,
-  InputListKind,
-  LabInput,
-  LayoutInput,
-  PageInput,
-  SimulatedInput,
-} from '../labInput.ts';
-import { isLesson } from '../labInput.ts';
-import { PRESETS } from '../layout/presets.ts';
+import { batch, computed, effect } from '@preact/signals';
+import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { initialTimeOf } from '../runView.ts';
-import { LIMIT_MS, sandboxOf } from '../sandbox.ts';
-import { decodeShareLink } from '../shareLink.ts';
-import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
+import { LIMIT_MS } from '../sandbox.ts';
+import { parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
-import { currentProgress } from './exportRun.ts';
-import { chosenStepIndex, isExploring, isGoalMet, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
-import { hasScript, loadScript } from './loadScript.ts';
-import { now, prefersReducedMotion, seek, setPlaying, visibleRange } from './playback.ts';
+import { chosenStepIndex, isExploring, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
+import { loadScript } from './loadScript.ts';
+import { isPlaying, now, prefersReducedMotion, seek, setPlaying, visibleRange } from './playback.ts';
 import {
-  courseProgress,
-  loadCourseProgress,
-  markDone,
-  placeBeforeReload,
-  resetProgress,
-  type SavedPlace,
-  saveCoursePlace,
-  savePlaceOnLeaving,
-} from './savedPlace.ts';
-import {
+  changedView,
   endAt,
-  errorMessage,
   inputList,
   inputListKind,
-  isQuizOpen,
-  labInput,
   layoutInput,
-  openEditor,
   openInput,
   screen,
   shownView,
+  showsOriginal,
+  showWithoutRun,
   startAt,
   whileLoading,
 } from './store.ts';
+import { type PlaybackPosition, positionOf, savePosition, workKey } from './work.ts';
 
 /**
  * The global `sentinelsimLab`, which the scripts from `inputScript` and `inputListScript` call by these
@@ -71,42 +49,43 @@ export function installLabGlobal(): void {
   (globalThis as unknown as { sentinelsimLab: LabGlobal }).sentinelsimLab = lab;
 }
 
+/** All these scripts call the same method, so each waits for the one before it. */
+let lastLoad: Promise<unknown> | undefined;
+
 /** Empty if the script holds no input. */
-async function loadText(file: string): Promise<string> {
-  let text = '';
-  onInputText = (received) => {
-    text = received;
+function loadText(file: string): Promise<string> {
+  const load = async (): Promise<string> => {
+    let text = '';
+    onInputText = (received) => {
+      text = received;
+    };
+    await loadScript(file);
+    return text;
   };
-  await whileLoading(loadScript(file));
-  return text;
+  const text = lastLoad?.then(load, load) ?? load();
+  lastLoad = text;
+  return whileLoading(text);
 }
 
-const load = async (file: string) => parseStoredInput(await loadText(file));
+export const loadInputFile = async (file: string): Promise<PageInput> =>
+  parseStoredInput(await loadText(file));
+
+export async function loadTarget(): Promise<PageInput | null> {
+  const text = await loadText('start.js');
+  return text === '' ? null : parseStoredInput(text);
+}
 
 export const loadedEditor = () => (globalThis as { sentinelsimEditor?: typeof Editor }).sentinelsimEditor;
 
-async function showLayout(input: LayoutInput): Promise<void> {
-  if (loadedEditor() === undefined) await whileLoading(loadScript('editor.js'));
-  if (!loadedEditor()!.isClusterLayout(input.layout)) throw new Error(BROKEN_LINK);
-  setPlaying(false);
-  openEditor(input);
-}
+export const BROKEN_LINK =
+  'error: this link is incomplete or damaged\n  Mail and chat programs often truncate long links. Ask the sender for the scenario file.';
 
-/** `origin` is the layout that a run belongs to. */
-export async function showInput(input: PageInput, origin: LayoutInput | null = null): Promise<void> {
-  if ('layout' in input) await showLayout(input);
-  else
-    await openInput(input, () => {
-      layoutInput.value = origin;
-      screen.value = 'run';
-      isExploring.value = input.isExploring ?? false;
-      const [from, to] = input.view ?? initialRange();
-      visibleRange.value = [to > startAt.value ? Math.max(from, startAt.value) : from, to];
-      chosenStepIndex.value = input.stepIndex ?? 0;
-      seek(input.at ?? lessonSteps.value[0]?.t ?? initialTimeOf(shownView.value!));
-      if (input.isLive && now.value < LIMIT_MS) setPlaying(!prefersReducedMotion());
-    });
-  document.title = `${input.title} · sentinelsim lab`;
+export interface Screen {
+  readonly input: PageInput;
+  /** Of the user's work on it. */
+  readonly key: string;
+  /** The layout that a run belongs to. */
+  readonly origin?: LayoutInput;
 }
 
 /**
@@ -119,119 +98,59 @@ function initialRange(): readonly [number, number] {
   return [phases.startAt - durationMs * 0.1, Math.min(endAt.value, phases.switchAt + durationMs * 0.35)];
 }
 
-async function navigate(
-  input: PageInput | Promise<PageInput>,
-  origin: LayoutInput | null = null,
-): Promise<void> {
-  try {
-    await showInput(await input, origin);
-    // Focus the title, so that screen readers start there.
-    document.querySelector('h1')!.focus();
-    scrollTo(0, 0);
-  } catch (error) {
-    errorMessage.value = error instanceof Error ? error.message : String(error);
+function restorePosition(input: LabInput): void {
+  isExploring.value = input.isExploring ?? false;
+  showsOriginal.value = input.showsOriginal === true && changedView.value !== null;
+  const [from, to] = input.view ?? initialRange();
+  visibleRange.value = [to > startAt.value ? Math.max(from, startAt.value) : from, to];
+  chosenStepIndex.value = input.stepIndex ?? 0;
+  seek(input.at ?? lessonSteps.value[0]?.t ?? initialTimeOf(shownView.value!));
+  if (input.isLive && !input.isPaused && now.value < LIMIT_MS) setPlaying(!prefersReducedMotion());
+}
+
+/** Shows the input as the user has left it. */
+export async function showScreen({ input, key, origin }: Screen, onShown: () => void): Promise<void> {
+  const enter = (): void => {
+    onShown();
+    document.title = `${input.title} · sentinelsim lab`;
+  };
+  if ('layout' in input) {
+    if (loadedEditor() === undefined) await whileLoading(loadScript('editor.js'));
+    if (!loadedEditor()!.isClusterLayout(input.layout)) throw new Error(BROKEN_LINK);
+    batch(() => {
+      setPlaying(false);
+      showWithoutRun('editor');
+      layoutInput.value = input;
+      workKey.value = key;
+      enter();
+    });
+    return;
   }
+  const resumed = { ...input, ...positionOf(key) };
+  await openInput(input, key, resumed, () => {
+    layoutInput.value = origin ?? null;
+    screen.value = 'run';
+    restorePosition(resumed);
+    enter();
+  });
 }
 
-const NEW_LAYOUT: LayoutInput = {
-  title: 'Build a cluster',
-  ask: 'Place servers and Sentinels on hosts, and hosts in sites. After each edit, the page simulates every single failure.',
-  layout: PRESETS['Three hosts'],
-  exercise: null,
-};
+/** While the run plays, once a second. */
+const roughNow = computed(() => (isPlaying.value ? Math.floor(now.value / 1000) : now.value));
 
-export const showInputFile = (file: string) => navigate(load(file));
-export const showEditor = (input = NEW_LAYOUT) => void navigate(input);
-export const showSandbox = (input: SimulatedInput) => void navigate(sandboxOf(input));
-export const showLayoutRun = (run: LabInput) => void navigate(run, layoutInput.value);
-
-/** Whether the lab was opened without a target. */
-export const hasStartPage = signal(false);
-
-export function showStartPage(): void {
-  saveCoursePlace(currentPlace());
-  setPlaying(false);
-  screen.value = 'start';
-  errorMessage.value = '';
-  document.title = 'sentinelsim lab';
+export function currentPosition(): PlaybackPosition {
+  return {
+    at: now.peek(),
+    stepIndex: lessonStepIndex.value,
+    isExploring: isExploring.value,
+    isPaused: !isPlaying.value,
+  };
 }
 
-const BROKEN_LINK =
-  'error: this link is incomplete or damaged\n  Mail and chat programs often truncate long links. Ask the sender for the scenario file.';
-
-function currentPlace(): SavedPlace | null {
-  const input = layoutInput.value ?? labInput.value;
-  if (input === null || screen.value === 'start' || !isLesson(input)) return null;
-  const progress = 'layout' in input ? {} : currentProgress();
-  return { title: input.title, progress, layouts: [...(loadedEditor()?.histories ?? [])] };
-}
-
-/** The lesson as the student left it. Otherwise `initial`. */
-async function resumedInput<Initial extends PageInput | null>(
-  place: SavedPlace | null,
-  initial: Initial,
-): Promise<PageInput | Initial> {
-  if (place === null) return initial;
-  if (place.layouts.length > 0 && hasScript('editor.js')) {
-    await loadScript('editor.js');
-    for (const [title, history] of place.layouts) loadedEditor()!.histories.set(title, history);
-  }
-  const found = [initial as PageInput | null, ...inputList.value, NEW_LAYOUT].find(
-    (each) => each?.title === place.title,
-  );
-  return found == null
-    ? initial
-    : { ...('file' in found ? await load(found.file) : found), ...place.progress };
-}
-
-export const continueCourse = (): Promise<void> =>
-  navigate(load(inputList.value[0]!.file).then((first) => resumedInput(courseProgress.value.place, first)));
-
-export function restartCourse(): void {
-  resetProgress();
-  loadedEditor()?.histories.clear();
-  void continueCourse();
-}
-
-/** A lesson is finished at its last step, once any goal there is met. */
-export function trackProgress(): void {
+export function trackPosition(): void {
   effect(() => {
-    const input = labInput.value;
-    if (input === null || screen.value !== 'run' || layoutInput.value !== null || !isLesson(input)) return;
-    const isAtEnd = input.steps!.length === 0 || lessonStepIndex.value === lessonSteps.value.length - 1;
-    if (isAtEnd && !isQuizOpen.value && isGoalMet.value !== false) markDone(input.title);
-    untracked(() => saveCoursePlace(currentPlace()));
+    if (screen.value !== 'run' || shownView.value === null) return;
+    void roughNow.value;
+    savePosition(workKey.value, currentPosition());
   });
-}
-
-/**
- * Shows the input in the URL fragment, or else the one in `start.js`, or else the start page. Also loads the list of lessons or runs.
- */
-export async function showInitialInput(): Promise<void> {
-  const first = loadText('start.js');
-  const listed = loadScript('lessons.js');
-  let loadError = '';
-  const linked = await decodeShareLink(location.hash).catch((error) => {
-    loadError = error instanceof NewerLinkError ? error.message : BROKEN_LINK;
-    return null;
-  });
-  try {
-    const [text] = await Promise.all([first, listed]);
-    hasStartPage.value = text === '';
-    loadCourseProgress();
-    const initial = linked ?? (text === '' ? null : parseStoredInput(text));
-    const title = initial?.title ?? '';
-    savePlaceOnLeaving(title, currentPlace);
-    // A teacher's course has no start page on which to continue.
-    const isCourse = linked === null && inputList.value[0]?.file.startsWith('runs/');
-    const input = await resumedInput(
-      placeBeforeReload(title) ?? (isCourse ? courseProgress.value.place : null),
-      initial,
-    );
-    if (input === null) showStartPage();
-    else await showInput(input);
-  } catch (error) {
-    loadError = (error as Error).message;
-  }
-  if (loadError !== '') errorMessage.value = loadError;
 }

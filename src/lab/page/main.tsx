@@ -7,11 +7,12 @@ import { ClusterDiagram } from './diagram/ClusterDiagram.tsx';
 import { EditorSlot } from './EditorSlot.tsx';
 import { ErrorPanel } from './ErrorPanel.tsx';
 import { Header } from './Header.tsx';
+import { keepFocus } from './keepFocus.ts';
 import { listenForShortcuts } from './keyboardShortcuts.ts';
 import { LastEvents } from './LastEvents.tsx';
-import { isPanelShown, keepStepAcrossEdits, lessonSteps } from './lessonProgress.ts';
+import { isPanelShown, keepStepAcrossEdits, lessonSteps, trackProgress } from './lessonProgress.ts';
 import { keepForecastCurrent } from './liveForecast.ts';
-import { installLabGlobal, showInitialInput, trackProgress } from './loadInput.ts';
+import { installLabGlobal, trackPosition } from './loadInput.ts';
 import { Meters } from './Meters.tsx';
 import { Headline, Narration } from './Narration.tsx';
 import { listenForDrops } from './openFiles.ts';
@@ -20,12 +21,23 @@ import { Popover } from './Popover.tsx';
 import { keepFailoverInView } from './playback.ts';
 import { ActionList, keepSandboxAhead, LiveSentence, trackEdits } from './Sandbox.tsx';
 import { StartPage } from './StartPage.tsx';
-import { errorMessage, isEditorShown, isLive, isRecorded, layoutInput, screen, shownView } from './store.ts';
+import { showFirstScreen } from './screens.ts';
+import {
+  errorMessage,
+  followForeignEdits,
+  isEditorShown,
+  isLive,
+  isRecorded,
+  layoutInput,
+  screen,
+  shownView,
+} from './store.ts';
 import { applyTheme } from './theme.ts';
 import { Timeline } from './timeline/Timeline.tsx';
+import { followOtherTabs } from './work.ts';
 
 function Page(): JSX.Element {
-  if (screen.value === 'start') return <StartPage />;
+  if (screen.value === 'start' || screen.value === 'files') return <StartPage />;
   const hasRun = shownView.value !== null && !isEditorShown.value;
   // A lesson's steps are its only narrator.
   const isNarrated = lessonSteps.value.length === 0;
@@ -89,8 +101,12 @@ keepSandboxAhead();
 keepForecastCurrent();
 trackEdits();
 trackProgress();
+trackPosition();
+followOtherTabs();
+followForeignEdits();
 // Start loading the first input while the empty page renders.
-void showInitialInput();
+void showFirstScreen();
 const page = document.getElementById('page')!;
 page.replaceChildren();
 render(<Page />, page);
+keepFocus(page);

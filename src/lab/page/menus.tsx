@@ -7,17 +7,9 @@ import { LIVE_SETTINGS } from '../liveSettings.ts';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
 import { openLiveSettingMenu } from './liveSettingMenu.tsx';
-import {
-  hasStartPage,
-  restartCourse,
-  showEditor,
-  showInputFile,
-  showSandbox,
-  showStartPage,
-} from './loadInput.ts';
 import { hasScript } from './loadScript.ts';
-import { MenuItem, openPopover } from './Popover.tsx';
-import { courseProgress } from './savedPlace.ts';
+import { askFirst, MenuItem, openPopover } from './Popover.tsx';
+import { addressOf, coursePlace, goTo, hasStartPage, restartCourse, showSandbox } from './screens.ts';
 import {
   addChange,
   inputList,
@@ -29,12 +21,16 @@ import {
   prepared,
 } from './store.ts';
 import { isDark, isPresentationMode, setPresentationMode } from './theme.ts';
+import { lessonKey, workOf } from './work.ts';
 
 export function openParameterMenu(name: ParameterName, anchor: Element): void {
   const { label, text } = PARAMETERS[name];
   const originalScenario = labInput.value!.prepared!.scenario;
   const value = PARAMETERS[name].read(prepared.value!.scenario);
   const liveSetting = LIVE_SETTINGS.find((setting) => setting.name === name);
+  const choose = (choice: number): void => {
+    if (choice !== value) void addChange({ kind: 'value', dial: name, value: choice });
+  };
   openPopover(anchor, label, () => (
     <>
       {parameterChoices(name, originalScenario).map((choice) => (
@@ -43,7 +39,7 @@ export function openParameterMenu(name: ParameterName, anchor: Element): void {
           label={text(choice)}
           note={choice === PARAMETERS[name].read(originalScenario) ? 'original' : ''}
           isChosen={choice === value}
-          onSelect={() => void addChange({ kind: 'value', dial: name, value: choice })}
+          onSelect={() => choose(choice)}
         />
       ))}
       {lessonSteps.value.length === 0 && liveSetting !== undefined && (
@@ -62,19 +58,24 @@ export function openInputList(anchor: Element): void {
     chapter !== list.slice(0, index).findLast((each) => each.chapter !== undefined)?.chapter;
   openPopover(anchor, `${inputListKind.value}s`, () => (
     <>
-      {list.map(({ file, title, chapter }, index) => (
-        <Fragment key={file}>
-          {beginsChapter(chapter, index) && <h3 class="chapter">{chapter}</h3>}
+      {list.map((entry, index) => (
+        <Fragment key={entry.file}>
+          {beginsChapter(entry.chapter, index) && <h3 class="chapter">{entry.chapter}</h3>}
           <MenuItem
             mark={String(index + 1)}
-            label={title}
-            note={courseProgress.value.done.includes(title) ? 'done' : ''}
+            label={entry.title}
+            note={workOf(lessonKey(entry)).isDone ? 'done' : ''}
             isChosen={index === listIndex.value}
-            onSelect={() => void showInputFile(file)}
+            onSelect={() => void goTo(addressOf(entry))}
           />
         </Fragment>
       ))}
-      {courseProgress.value.place !== null && <MenuItem label="Reset progress" onSelect={restartCourse} />}
+      {coursePlace() !== undefined && (
+        <MenuItem
+          label="Reset progress"
+          onSelect={() => askFirst(anchor, 'your answers and edits in all lessons', restartCourse)}
+        />
+      )}
     </>
   ));
 }
@@ -86,9 +87,9 @@ export function openMainMenu(anchor: Element): void {
   const hidesParts = lessonSteps.value.length > 0 || Object.keys(visibleParts.value).length > 0;
   openPopover(anchor, 'Menu', () => (
     <>
-      {hasStartPage.value && <MenuItem label="Start page" onSelect={showStartPage} />}
-      {hasRun && input?.prepared?.isDeployment && !isLesson(input) && (
-        <MenuItem label="Start without the crash" onSelect={() => showSandbox(input)} />
+      {hasStartPage.value && <MenuItem label="Start page" onSelect={() => void goTo('')} />}
+      {hasRun && input?.prepared?.isDeployment && !isLesson(input) && layoutInput.value === null && (
+        <MenuItem label="Start without the crash" onSelect={showSandbox} />
       )}
       {hasRun && hidesParts && (
         <MenuItem
@@ -99,7 +100,7 @@ export function openMainMenu(anchor: Element): void {
         />
       )}
       {hasScript('editor.js') && !isBuilding && (
-        <MenuItem label="Build a cluster" onSelect={() => showEditor()} />
+        <MenuItem label="Build a cluster" onSelect={() => void goTo('lab=editor')} />
       )}
       <MenuItem
         label={isDark.value ? 'Light theme' : 'Dark theme'}
@@ -123,16 +124,19 @@ export const nextInput = computed(() => {
   const list = inputList.value;
   const next = list[listIndex.value + 1] ?? (inputListKind.value === 'Run' ? list[0] : undefined);
   if (next === undefined && !hasScript('editor.js'))
-    return { label: 'Back to the first lesson', show: () => void showInputFile(list[0]!.file) };
+    return { label: 'Back to the first lesson', show: () => void goTo(addressOf(list[0]!)) };
   return next === undefined
-    ? { label: 'Build your own cluster', show: () => showEditor() }
-    : { label: `Next ${inputListKind.value.toLowerCase()}`, show: () => void showInputFile(next.file) };
+    ? { label: 'Build your own cluster', show: () => void goTo('lab=editor') }
+    : { label: `Next ${inputListKind.value.toLowerCase()}`, show: () => void goTo(addressOf(next)) };
 });
+
+/** The second click of a double click hits the button that has taken the place of the first one. */
+export const isSingleClick = ({ detail }: MouseEvent): boolean => detail < 2;
 
 export function NextButton(): JSX.Element | null {
   if (inputList.value.length === 0) return null;
   return (
-    <button type="button" id="next" onClick={nextInput.value.show}>
+    <button type="button" id="next" onClick={(event) => isSingleClick(event) && nextInput.value.show()}>
       {nextInput.value.label}
     </button>
   );

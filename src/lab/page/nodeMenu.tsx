@@ -9,7 +9,7 @@ import { formatExactMs, formatList, formatTime } from '../../util/text/format.ts
 import { domainLabel, domainStateAt, type SelectableDomain } from '../failureDomains.ts';
 import type { NarratedSentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
-import { repairsOf } from '../repairs.ts';
+import { initialLatencyUs, repairsOf } from '../repairs.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
 import { FAULT_DURATION_US, itemRenderer, type MenuAction } from './actionItems.tsx';
 import type { NodePosition } from './diagram/diagramLayout.ts';
@@ -108,19 +108,19 @@ const LATENCIES_MS = [10, 100, 500, 2000];
 /** Returns the faults that can be injected on the link between two nodes. */
 function linkActions({ name }: NodePosition, peer: string): MenuAction[] {
   const between = [[name], [peer]] as const;
+  const setLatency = (label: string, latencyUs: number): MenuAction => ({
+    label,
+    note: 'each way',
+    action: { do: 'network', between, conditions: { latencyUs }, forUs: null },
+  });
   return [
     {
       label: 'Drop all packets',
       note: 'for 20 s',
       action: { do: 'cut', groups: between, forUs: FAULT_DURATION_US },
     },
-    ...LATENCIES_MS.map(
-      (ms): MenuAction => ({
-        label: `Set latency to ${formatExactMs(ms)}`,
-        note: 'each way',
-        action: { do: 'network', between, conditions: { latencyUs: ms * 1000 }, forUs: null },
-      }),
-    ),
+    ...LATENCIES_MS.map((ms) => setLatency(`Set latency to ${formatExactMs(ms)}`, ms * 1000)),
+    setLatency('Restore the original latency', initialLatencyUs(prepared.value!.scenario, name, peer)),
   ];
 }
 

@@ -4,68 +4,52 @@
  */
 
 import { withFileSupport } from './fileSupport.ts';
-import { showInput } from './loadInput.ts';
-import { errorMessage } from './store.ts';
+import { showFiles } from './screens.ts';
+import { errorMessage, showError, whileLoading } from './store.ts';
 
-type FileWithPath = [path: string, file: File];
-
-/** Lists the files of an entry recursively. `readEntries` returns a folder's contents in batches. */
-async function filesIn(entry: FileSystemEntry): Promise<FileWithPath[]> {
-  const path = entry.fullPath.replace(/^\//, '');
-  if (entry.isFile)
-    return new Promise((resolve, reject) => {
-      (entry as FileSystemFileEntry).file((file) => resolve([[path, file]]), reject);
-    });
-  const reader = (entry as FileSystemDirectoryEntry).createReader();
-  const entries: FileSystemEntry[] = [];
-  for (;;) {
-    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
-      reader.readEntries(resolve, reject);
-    });
-    if (batch.length === 0) break;
-    entries.push(...batch);
-  }
-  return (await Promise.all(entries.map(filesIn))).flat();
+/** A browser gives each dropped item in some of these forms. */
+export interface DroppedItem {
+  readonly handle: Promise<FileSystemHandle | null> | undefined;
+  readonly entry: FileSystemEntry | null;
+  readonly file: File | null;
 }
 
-/** Items dropped by a script may have no file system entry. */
-function filesOf(item: DataTransferItem): Promise<FileWithPath[]> {
-  const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
-  if (entry !== null) return filesIn(entry);
-  return Promise.resolve(file === null ? [] : [[file.name, file]]);
-}
-
-async function loadAndShow(files: readonly FileWithPath[]): Promise<void> {
-  if (files.length === 0) return;
+async function open(items: readonly DroppedItem[]): Promise<void> {
+  if (items.length === 0) return;
   try {
-    const contents = files.map(
-      async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const,
-    );
-    const byPath = new Map(await Promise.all(contents));
-    const input = await withFileSupport(({ read }) => read(byPath));
+    const files = await whileLoading(withFileSupport(({ contentsOf }) => contentsOf(items)));
+    const input = await withFileSupport(({ read }) => read(files));
     if (typeof input === 'string') errorMessage.value = input;
-    else await showInput(input);
+    else await showFiles(input);
   } catch (error) {
-    errorMessage.value = error instanceof Error ? error.message : String(error);
+    showError(error);
   }
 }
+
+type ItemWithHandle = DataTransferItem & { getAsFileSystemHandle?(): DroppedItem['handle'] };
 
 export function listenForDrops(): void {
   addEventListener('dragover', (event) => event.preventDefault());
   addEventListener('drop', (event) => {
     event.preventDefault();
-    const items = [...(event.dataTransfer?.items ?? [])];
-    void Promise.all(items.map(filesOf)).then((files) => loadAndShow(files.flat()));
+    // The items can be read only during the event.
+    const items = [...(event.dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file');
+    void open(
+      items.map((item: ItemWithHandle) => ({
+        handle: item.getAsFileSystemHandle?.(),
+        entry: item.webkitGetAsEntry(),
+        file: item.getAsFile(),
+      })),
+    );
   });
 }
 
-export function chooseFiles(): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.multiple = true;
-  input.onchange = () => {
-    const chosen = [...(input.files ?? [])];
-    void loadAndShow(chosen.map((file) => [file.webkitRelativePath || file.name, file]));
-  };
+function choose(options: { readonly multiple: true } | { readonly webkitdirectory: true }): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', ...options });
+  input.onchange = () =>
+    void open([...input.files!].map((file) => ({ handle: undefined, entry: null, file })));
   input.click();
 }
+
+export const chooseFiles = (): void => choose({ multiple: true });
+export const chooseFolder = (): void => choose({ webkitdirectory: true });

@@ -10,22 +10,21 @@ export const runLink = (runNumber: number) => `#lab=${runNumber}`;
 
 /**
  * Script that replaces the report with the lab in the same document; the browser's Back button restores the
- * report. It also handles the `#run=` links that the lab generates.
+ * report. Every address of the lab begins with `#lab=` or `#run=`.
  */
 const LOADER_SCRIPT = `{
-  const asked = () => /^#(?:run=|lab=(\\d+))/.exec(location.hash);
+  const asked = () => /^#(?:run|lab)=/.test(location.hash);
   addEventListener('hashchange', () => asked() && location.reload());
   if (asked()) {
     document.body.hidden = true;
     const packed = Uint8Array.from(atob(document.getElementById('lab').text), (letter) => letter.charCodeAt(0));
     const files = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
     new Response(files).json().then((scripts) => {
-      scripts['start.js'] = scripts['runs/' + asked()[1] + '.js'] ?? scripts['start.js'];
       globalThis.sentinelsimScripts = scripts;
       document.open();
       document.write(scripts['index.html']);
       document.close();
-      addEventListener('hashchange', () => location.reload());
+      addEventListener('hashchange', () => asked() || location.reload());
     });
   }
 }`;

@@ -4,19 +4,27 @@
 import { resolve } from './path.ts';
 
 /** A global, because the shell's bundle has its own copy of this module. */
-const shared = globalThis as { sentinelsimDropped?: ReadonlyMap<string, Uint8Array> };
+const shared = globalThis as {
+  sentinelsimDropped?: ReadonlyMap<string, Uint8Array>;
+  sentinelsimMissing?: Set<string>;
+};
 const files = () => shared.sentinelsimDropped ?? new Map<string, Uint8Array>();
 
 /** Replaces all files with the given contents, keyed by path. Folders are implied by the paths. */
 export function mount(all: ReadonlyMap<string, Uint8Array>): void {
   shared.sentinelsimDropped = new Map([...all].map(([path, bytes]) => [resolve(path), bytes]));
+  shared.sentinelsimMissing = new Set();
 }
+
+/** The paths that a reader has looked for in vain since then. */
+export const missingPaths = (): string[] => [...(shared.sentinelsimMissing ?? [])];
 
 const withTrailingSlash = (path: string) => (path === '/' ? '/' : `${path}/`);
 const isFolder = (path: string) =>
   [...files().keys()].some((file) => file.startsWith(withTrailingSlash(path)));
 
 function notFoundError(path: string): Error {
+  shared.sentinelsimMissing?.add(resolve(path));
   return Object.assign(new Error(`no such file: ${path}`), { code: 'ENOENT' });
 }
 

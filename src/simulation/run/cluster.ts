@@ -18,7 +18,7 @@ import { tlsOf } from '../../../models/tls.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
-import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
+import { groupsOf } from '../../domain/deployment/placement.ts';
 import type { ContainerSetup } from '../../domain/deployment/platforms/containerSetup.ts';
 import { inClusterEndpoint } from '../../domain/deployment/platforms/pods.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
@@ -31,7 +31,7 @@ import {
 } from '../../domain/scenario/clientCredentials.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import { mixVersions } from '../../domain/scenario/nextVersion.ts';
-import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
+import { initialKeysOf, linkOverridesOf } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { serverMachineOf, storedValueBytesOf } from '../../domain/scenario/snapshotCosts.ts';
 import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
@@ -383,17 +383,6 @@ function operatorProgram(at: string, machine: number, spec: OperatorSpec): Progr
   return createProgram(OPERATOR_PREFIX + at, machine, NO_PORT, operatorBehaviour, spec, times);
 }
 
-function siteLinks(deployment: Scenario['deployment']): Scenario['network']['overrides'] {
-  const { siteLatencyUs: latencyUs } = deployment;
-  if (latencyUs === undefined) return [];
-  const { sites } = placementOf(deployment);
-  const all = sites.flatMap(({ nodes }) => nodes);
-  return sites.map(({ nodes }) => ({
-    between: [nodes, all.filter((node) => !nodes.includes(node))],
-    latencyUs,
-  }));
-}
-
 function applyOverrides({ scenario, world, processByName }: Cluster): void {
   const machinesOf = (names: readonly string[]) =>
     names
@@ -402,10 +391,7 @@ function applyOverrides({ scenario, world, processByName }: Cluster): void {
         const process = processByName.get(name);
         return process === undefined ? [] : [world.plan.programs[process]!.machine];
       });
-  for (const { between, ...conditions } of [
-    ...siteLinks(scenario.deployment),
-    ...scenario.network.overrides,
-  ]) {
+  for (const { between, ...conditions } of linkOverridesOf(scenario)) {
     for (const from of machinesOf(between[0])) {
       for (const to of machinesOf(between[1])) {
         setConditions(world.network, from, to, conditions);

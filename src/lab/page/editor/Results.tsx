@@ -77,7 +77,8 @@ export function VerdictLine({ isExercise }: { readonly isExercise: boolean }): J
       {report.value !== null && (
         <p class="muted">
           {isDone ? 'All' : `${finishedRuns} of`} {runs} runs. Each failure is tried several times, also with
-          a replica as master. Select a row to watch its worst run.
+          a replica as master. Select a row to watch its worst run. The command <code>test</code> lets
+          identical nodes take turns, so its worst figures can differ slightly.
         </p>
       )}
       {advice !== null && verdict !== null && (!isExercise || verdict !== 'FAIL') && (

@@ -10,11 +10,10 @@ import { openLayout, type PageServices } from './state.ts';
 import { Toolbar } from './Toolbar.tsx';
 
 export { isClusterLayout } from '../../layout/clusterLayout.ts';
-export { histories } from './state.ts';
 
 /** Shows the editor in `element`, and returns the function that removes it. */
 export function mount(element: HTMLElement, input: LayoutInput, page: PageServices): () => void {
-  openLayout(input);
+  openLayout(page);
   render(
     <>
       <main aria-label="Layout editor">

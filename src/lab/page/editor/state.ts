@@ -1,25 +1,29 @@
 /** The editor's state: the layout with its history, and the report of its test. */
 import { batch, computed, signal } from '@preact/signals';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import type { LayoutInput, SimulatedInput } from '../../labInput.ts';
+import type { SimulatedInput } from '../../labInput.ts';
 import { type ClusterLayout, layoutProblems } from '../../layout/clusterLayout.ts';
 import { layoutScenarioText } from '../../layout/layoutScenario.ts';
 import type { LayoutReport } from '../../layout/testLayout.ts';
 import { loadFileSupportFactory, startWorker } from '../loadScript.ts';
 import type { EditorTestRequest, TestResponse } from './worker.ts';
 
+type LayoutHistory = readonly ClusterLayout[];
+
 export interface PageServices {
   showRun(input: SimulatedInput): void;
   onSolved(): void;
+  /** Changes the stored history of the layout, and returns it. */
+  updateHistory(change: (history: LayoutHistory) => LayoutHistory): LayoutHistory;
   readonly next: { readonly label: string; show(): void };
   /** The scenario that the page showed before the editor. */
   readonly lastScenario: Scenario | null;
 }
 
-/** Kept by title, so that a visit to a run or a lesson loses no work. */
-export const histories = new Map<string, readonly ClusterLayout[]>();
-let title = '';
-const history = signal<readonly ClusterLayout[]>([]);
+const MAX_HISTORY = 200;
+
+let page: PageServices;
+const history = signal<LayoutHistory>([]);
 
 export const layout = computed(() => history.value.at(-1)!);
 export const canUndo = computed(() => history.value.length > 1);
@@ -66,26 +70,23 @@ function testCurrentLayout(): void {
   );
 }
 
-function setHistory(next: readonly ClusterLayout[]): void {
-  histories.set(title, next);
+function updateHistory(change: (history: LayoutHistory) => LayoutHistory): void {
   batch(() => {
-    history.value = next;
+    history.value = page.updateHistory(change);
     testCurrentLayout();
   });
 }
 
-export function openLayout(input: LayoutInput): void {
-  title = input.title;
-  setHistory(histories.get(title) ?? [input.layout]);
+export function openLayout(services: PageServices): void {
+  page = services;
+  updateHistory((stored) => stored);
 }
 
 export function edit<Args extends unknown[]>(
   change: (layout: ClusterLayout, ...args: Args) => ClusterLayout,
   ...args: Args
 ): void {
-  setHistory([...history.value, change(layout.value, ...args)]);
+  updateHistory((stored) => [...stored, change(stored.at(-1)!, ...args)].slice(-MAX_HISTORY));
 }
 
-export function undo(): void {
-  if (canUndo.value) setHistory(history.value.slice(0, -1));
-}
+export const undo = (): void => updateHistory((stored) => (stored.length > 1 ? stored.slice(0, -1) : stored));
