@@ -22,7 +22,7 @@ export function inconclusiveReasons(prepared: PreparedRun, document: RunDocument
   const unmeasured = checks.filter(({ needs }) => needs !== undefined);
   return [
     ...unmeasured.map(
-      ({ text, observed, needs }) => `Not measured: ${text} (${observed}). That needs ${needs}.`,
+      ({ text, observed, needs }) => `Not measured: ${text} (got: ${observed}). That needs ${needs}.`,
     ),
     ...doubts.map(({ text }) => text),
   ];

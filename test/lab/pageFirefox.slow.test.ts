@@ -1,10 +1,8 @@
-/** The lab in Firefox, from disk. */
+/** The lab in Debian's Firefox, from disk. Playwright drives only its own build of that. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { firefox } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
-import { pickMenuItem, showLesson } from '../support/labPage.ts';
 import { FIREFOX, hasProgram } from '../support/programs.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
@@ -13,36 +11,37 @@ test.skipIf(!hasProgram(FIREFOX))(
   async () => {
     const file = join(temporaryFolder(), 'lab.html');
     await runCli(['lab', '--export', file]);
-    // This channel drives an unpatched Firefox.
-    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: FIREFOX });
+    const { launch } = await import('puppeteer-core');
+    const browser = await launch({ browser: 'firefox', executablePath: FIREFOX, timeout: 120_000 });
     onTestFinished(() => browser.close());
-    // It cannot emulate the media features that Playwright sets by default.
-    const page = await browser.newPage({
-      colorScheme: null,
-      reducedMotion: null,
-      forcedColors: null,
-      contrast: null,
-    });
+    const page = await browser.newPage();
     page.setDefaultTimeout(Number(process.env.PT ?? 120_000));
+    await page.setViewport({ width: 1280, height: 800 });
     const errors = [];
     page.on('pageerror', (error) => errors.push(error.message));
+    const click = async (...selectors) => {
+      for (const selector of selectors) await page.locator(selector).click();
+    };
+    const item = (text) => `.pop ::-p-text(${text})`;
     const keeps = async (selector) => {
       await page.waitForSelector(selector);
       await page.reload();
       await page.waitForSelector(selector);
     };
     await page.goto(pathToFileURL(file).href);
-    await page.click('#example');
-    await pickMenuItem(page, '[data-node=r1]', 'Crash');
-    await keeps('.live-actions li:has-text("crash r1")');
+    await click('#example', '[data-node=r1]', item('SIGKILL'));
+    await keeps('.live-actions ::-p-text(crash r1)');
 
-    await showLesson(page, 2);
-    await page.click('.guess button:has-text("No")');
-    await pickMenuItem(page, '[data-dial=sentinels] >> nth=0', '5 Sentinels');
-    await keeps('.guess:has-text("The answer is now: Yes")');
+    await click(
+      '#list',
+      item('Is a quorum of 1 enough'),
+      '.guess ::-p-text(No)',
+      '[data-dial=sentinels]',
+      item('5 Sentinels'),
+    );
+    await keeps('.guess ::-p-text(The answer is now)');
 
-    await showLesson(page, 16);
-    await page.click('[aria-label="Add a host"]');
+    await click('#list', item('the loss of a host'), '[aria-label="Add a host"]');
     await keeps('[data-host=host-3]');
     await page.waitForSelector('.results [data-verdict=FAIL]');
     expect(errors).toEqual([]);

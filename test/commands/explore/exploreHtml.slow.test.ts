@@ -25,6 +25,7 @@ for (const name of [
   'typed.js',
   'live.js',
   'sandbox.js',
+  'changes.js',
   'rules.js',
   'files.js',
 ])
