@@ -44,16 +44,17 @@ function withEntries(scenario: Scenario, entries: readonly TimelineEntry[]): Sce
 /** `changes` are those in force. Settings come first, because the timeline depends on them. */
 export function applyChanges(prepared: PreparedRun, changes: readonly ScenarioChange[]): PreparedRun {
   let { scenario } = prepared;
+  const context = { changes, isDeployment: prepared.isDeployment };
   for (const change of changes) {
     if (change.kind === 'without')
       scenario = { ...scenario, deployment: withoutNode(scenario.deployment, change.node) };
     if (change.kind === 'value' && !editsTimeline(change.dial))
-      scenario = withValue(scenario, change, changes);
+      scenario = withValue(scenario, change, context);
   }
   if (scenario !== prepared.scenario) scenario = rescheduled(prepared, scenario);
   for (const change of changes)
     if (change.kind === 'value' && editsTimeline(change.dial))
-      scenario = withValue(scenario, change, changes);
+      scenario = withValue(scenario, change, context);
   const entries = changes.flatMap((change) => (change.kind === 'entries' ? change.entries : []));
   return { ...prepared, scenario: entries.length === 0 ? scenario : withEntries(scenario, entries) };
 }
@@ -97,21 +98,32 @@ function withChange(
   return isOriginal ? others : [...others, change];
 }
 
+function targetsOf({ deployment, clients }: Scenario): string[] {
+  return [...namesInUse(deployment), ...clients.map(({ name }) => name)];
+}
+
 /** `edits` are all that the user has made and not undone, in order. */
 export function changedRunOf(original: Original, edits: readonly ScenarioChange[]): ChangedRun {
-  const namesWith = (changes: readonly ScenarioChange[]): string[] =>
-    namesInUse(applyChanges(original.prepared, changes).scenario.deployment);
   let changes: ScenarioChange[] = [];
   let removed: ScenarioChange[] = [];
+  /** Stored actions on nodes that the scenario itself no longer has. */
+  const outdated: ScenarioChange[] = [];
   for (const edit of edits) {
     const all = withChange(changes, edit, original);
-    const [before, after] = edit.kind === 'entries' ? [[], []] : [namesWith(changes), namesWith(all)];
+    const targets = targetsOf(applyChanges(original.prepared, all).scenario);
     const rest = all.map((each) =>
-      changeWithout(each, (name) => before.includes(name) && !after.includes(name)),
+      changeWithout(each, (name) => !name.startsWith('@') && !targets.includes(name)),
     );
-    removed = all.filter((_, index) => rest[index] === null);
+    removed = all.filter((each, index) => rest[index] === null && each !== edit);
+    if (all.at(-1) === edit && rest.at(-1) === null) outdated.push(edit);
     changes = rest.filter((each) => each !== null);
   }
   const seed = changes.find((each) => each.kind === 'seed')?.seed ?? original.seed;
-  return { prepared: applyChanges(original.prepared, changes), seed, edits, changes, removed };
+  return {
+    prepared: applyChanges(original.prepared, changes),
+    seed,
+    edits,
+    changes,
+    removed: [...outdated, ...removed],
+  };
 }

@@ -1,6 +1,5 @@
 /** Reads dropped files and exports scenarios. The page loads this on demand, in `files.js`. */
 
-import { escapeRegExp } from 'es-toolkit';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { counterexampleText, scenarioTextWithSecrets } from '../input/scenarioWriter/counterexampleFile.ts';
@@ -10,7 +9,6 @@ import {
   savedSourcesOf,
 } from '../input/scenarioWriter/savedSource.ts';
 import { prepare } from '../load/prepare.ts';
-import { decodeText } from '../util/parsing/decodeText.ts';
 import { formatList } from '../util/text/format.ts';
 import { sentinelsimCommand } from '../util/text/shellCommand.ts';
 import { createLabInput } from './createLabInput.ts';
@@ -66,24 +64,23 @@ function targetPathOf(paths: readonly string[]): string {
 
 const MAX_NAMED_PATHS = 3;
 
-/**
- * A reader takes what the page was not given for a fault of the project. Null unless a file refers to such a path: by
- * `./` if no whole folder was chosen, or else by `../`.
- */
-function incompleteChoiceText(files: ReadonlyMap<string, Uint8Array>): string | null {
-  const paths = [...files.keys()];
-  if (paths.length === 0) return 'error: the folder has no files\n  Choose the folder of your project.';
+const OPEN_FOLDER = 'Drop the folder that holds the whole project, or choose it with Open a project folder.';
+
+/** A reader takes what the page was not given for a fault of the project. So an error about such a path is replaced. */
+function failureText(message: string, paths: readonly string[]): string {
+  if (paths.length === 0) return `error: the folder has no files\n  ${OPEN_FOLDER}`;
   const isFolder = paths[0]!.startsWith(`${targetPathOf(paths)}/`);
-  const texts = [...files.values()].map((bytes) => decodeText(bytes));
-  const named = missingPaths()
-    .map((path) => (isFolder ? `..${path}` : path.slice(1)))
-    .filter((path) => {
-      const reference = new RegExp(`(?<![\\w/.-])(?:\\./|(?:\\.\\./)*)${escapeRegExp(path)}(?![\\w.-])`);
-      return texts.some((text) => reference.test(text));
-    });
-  if (named.length === 0) return null;
-  const listed = [...named.slice(0, MAX_NAMED_PATHS), ...(named.length > MAX_NAMED_PATHS ? ['more'] : [])];
-  return `error: the page sees only what you chose, and your files also need ${formatList(listed)}\n  Drop the folder that holds them all, or choose it with Open a project folder.`;
+  const words = new Set(message.match(/[\w./-]*\w/g)?.map((word) => word.replace(/^(?:\.{0,2}\/)+/, '')));
+  const outside = missingPaths()
+    .map((path) => path.slice(1))
+    .filter((path) => words.has(path) && !(isFolder && path.startsWith(`${targetPathOf(paths)}/`)));
+  if (outside.length === 0)
+    return isFolder ? message : `${message}\n\nIf these files need others: ${OPEN_FOLDER}`;
+  const listed = [
+    ...outside.slice(0, MAX_NAMED_PATHS),
+    ...(outside.length > MAX_NAMED_PATHS ? ['more'] : []),
+  ];
+  return `error: the page sees only what you chose, and your files also need ${formatList(listed)}\n  ${OPEN_FOLDER}`;
 }
 
 /**
@@ -100,6 +97,6 @@ export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string 
     return createLabInput({ ...prepared, scenario: { ...scenario, name: scenario.name || 'project' } });
   } catch (error) {
     if (missingScriptOf(error) !== null) throw error;
-    return incompleteChoiceText(files) ?? (error instanceof Error ? error.message : String(error));
+    return failureText(error instanceof Error ? error.message : String(error), [...files.keys()]);
   }
 }

@@ -19,7 +19,7 @@ import { type LessonBody, parseLessonBody } from './lessonBody.ts';
 import {
   checkedAgainstRuns,
   type Simulate,
-  warnOfMissingAnswer,
+  warnOfUnclearAnswer,
   warnOfUnusablePlaceholders,
 } from './lessonChecks.ts';
 import { readConditions } from './lessonConditions.ts';
@@ -174,7 +174,7 @@ export function loadLesson(
   const place = { course, ...(chapter && { chapter }), ...(order && { order: Number(order) }) };
   warnOfUnusablePlaceholders(lesson, goal === undefined ? prepared.scenario : null, warnings);
   if (goal !== undefined) return { ...exerciseOf(lesson, goal, prepared), ...place };
-  warnOfMissingAnswer(lesson, warnings);
+  warnOfUnclearAnswer(lesson, warnings);
   const timeMsOf = (key: string) => parseTimeMs(childText(head, key) ?? '');
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   const seed = Number(childText(head, 'seed') ?? 1);

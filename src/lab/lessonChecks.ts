@@ -63,7 +63,10 @@ function warnOfEmptyFigures(
   }
 }
 
-export function warnOfMissingAnswer({ choices }: LessonBody, warnings: Problems): void {
+export function warnOfUnclearAnswer({ choices }: LessonBody, warnings: Problems): void {
+  const texts = choices.map(({ text }) => plainTextOf(text));
+  for (const { position } of choices.filter((_, index) => texts.indexOf(texts[index]!) < index))
+    addWarning(warnings, position, 'an earlier choice has the same text, so this one counts as that');
   if (choices.length === 0 || choices.some(({ isTrue }) => isTrue)) return;
   addWarning(warnings, choices[0]!.position, 'the question has no answer', {
     expected: '[x] on the right choice',

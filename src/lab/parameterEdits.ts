@@ -1,6 +1,6 @@
 /** Gives a parameter a value. A setting goes the way of `--change`. */
 
-import { pickBy } from 'es-toolkit';
+import { difference, pickBy } from 'es-toolkit';
 import { changeCount, continuedNames } from '../domain/deployment/changes/nodeChanges.ts';
 import type { RedisNode, RunConditions } from '../domain/deployment/deployment.ts';
 import { namesInUse } from '../domain/deployment/placement.ts';
@@ -26,8 +26,13 @@ import {
 } from './parameters.ts';
 import type { ScenarioChange, ValueChange } from './scenarioChanges.ts';
 
-/** `changes` are all that are in force. */
-type Edit = (scenario: Scenario, value: number, changes: readonly ScenarioChange[]) => Scenario;
+interface EditContext {
+  /** All that are in force. */
+  readonly changes: readonly ScenarioChange[];
+  readonly isDeployment: boolean;
+}
+
+type Edit = (scenario: Scenario, value: number, context: EditContext) => Scenario;
 
 function withSetting(scenario: Scenario, name: string, value: number | string): Scenario {
   const deployment = applyChanges(scenario.deployment, { change: [{ name, value: String(value) }] });
@@ -54,18 +59,22 @@ function withBufferLimit(scenario: Scenario, hardBytes: number): Scenario {
   );
 }
 
-/** Until 0.8.0, added nodes had names such as `s-1`. They keep them if a stored change refers to one. */
+/**
+ * `--change` adds `s-1` after `s3`, and so does the page in a deployment. In a lesson or a sandbox it adds `s4`. A stored
+ * action keeps the name that its release gave.
+ */
 const count =
   (name: 'replicas' | 'sentinels'): Edit =>
-  (scenario, value, changes) => {
-    const hyphenated = withSetting(scenario, name, value);
+  (scenario, value, { changes, isDeployment }) => {
+    const asOption = withSetting(scenario, name, value);
     const result = changeCount(scenario.deployment, name, value, continuedNames);
-    if ('refusal' in result) return hyphenated;
-    const [names, stored] = [namesInUse(result.deployment), stringifyWithMaps(changes)];
-    const others = namesInUse(hyphenated.deployment).filter((each) => !names.includes(each));
-    if (others.length === 0 || others.some((each) => stored.includes(JSON.stringify(each))))
-      return hyphenated;
-    return { ...scenario, deployment: result.deployment };
+    if ('refusal' in result) return asOption;
+    const continued = { ...scenario, deployment: result.deployment };
+    const [usual, other] = isDeployment ? [asOption, continued] : [continued, asOption];
+    const otherNames = difference(namesInUse(other.deployment), namesInUse(usual.deployment));
+    if (otherNames.length === 0) return asOption;
+    const stored = stringifyWithMaps(changes);
+    return otherNames.some((each) => stored.includes(JSON.stringify(each))) ? other : usual;
   };
 
 function withConfigFiles({ deployment, ...rest }: Scenario, value: number): Scenario {
@@ -156,10 +165,6 @@ const EDITS: Readonly<Record<ParameterName, Edit>> = {
 
 export const editsTimeline = (dial: ParameterName): boolean => dial in TIMELINE_EDITS;
 
-export function withValue(
-  scenario: Scenario,
-  { dial, value }: ValueChange,
-  changes: readonly ScenarioChange[],
-): Scenario {
-  return EDITS[dial](scenario, value, changes);
+export function withValue(scenario: Scenario, { dial, value }: ValueChange, context: EditContext): Scenario {
+  return EDITS[dial](scenario, value, context);
 }

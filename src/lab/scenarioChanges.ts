@@ -25,7 +25,7 @@ export interface ChangedRun {
   readonly edits: readonly ScenarioChange[];
   /** What is in force of them. */
   readonly changes: readonly ScenarioChange[];
-  /** The actions whose node the last edit has removed. */
+  /** The actions whose node the last edit has removed, or that the scenario lacks. */
   readonly removed: readonly ScenarioChange[];
 }
 

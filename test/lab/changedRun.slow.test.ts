@@ -36,18 +36,30 @@ const OPTIONS = {
 const TOPOLOGY = `topology:
   redis: { r1: [], r2: [replicaof r1 6379], r3: [replicaof r1 6379] }
   sentinels:
-    s1: &s [sentinel resolve-hostnames yes, sentinel monitor m r1 6379 2, sentinel down-after-milliseconds m 5000]
-    s2: *s
-    s3: *s
+    s-1: &s [sentinel resolve-hostnames yes, sentinel monitor m r1 6379 2, sentinel down-after-milliseconds m 5000]
+    s-2: *s
+    s-3: *s
 clients: [{ name: app, discover: sentinel, write: 100ms }]
 timeline: [{ at: 0s, crash: r1 }]
 `;
 
 const scenarioFile = (more = '') => `${writeFiles({ 'own.yaml': TOPOLOGY + more })}/own.yaml`;
 
+const SENTINEL =
+  'sentinel resolve-hostnames yes\nsentinel monitor m r1 6379 2\nsentinel down-after-milliseconds m 5000\n';
+
+/** On one flat network, so that the page offers more nodes. */
+const configFolder = () =>
+  writeFiles({
+    'r1/redis.conf': 'protected-mode no\nappendonly yes\n',
+    'r2/redis.conf': 'protected-mode no\nappendonly yes\nreplicaof r1 6379\n',
+    ...Object.fromEntries(['s1', 's2', 's3'].map((host) => [`${host}/sentinel.conf`, SENTINEL])),
+  });
+
 describe.each([
   ['example:basic', () => 'example:basic'],
   ['redis-ha', () => 'examples/redis-ha'],
+  ['config files', configFolder],
   ['pods', () => 'examples/kubernetes'],
   ['a fault', () => 'examples/redis-ha', ['pause @master for 8s']],
   ['a timeline', scenarioFile],
@@ -112,4 +124,9 @@ test('an action goes with its node, and does not come back with it', () => {
   expect(changedRunOf(lesson, edits)).toMatchObject({ changes: [cut(['s1'])], removed: [crash] });
   expect(changedRunOf(lesson, [...edits, value('sentinels', 5)]).changes).not.toContainEqual(crash);
   expect(changedRunOf(lesson, edits.slice(0, -1)).changes).toContainEqual(crash);
+});
+
+test('a stored action on a node that the scenario no longer has is removed', () => {
+  const [gone, kept] = ['s9', 's1'].map((name) => action({ do: 'kill', target: [name] }));
+  expect(changedRunOf(lesson, [gone, kept])).toMatchObject({ changes: [kept], removed: [gone] });
 });

@@ -15,7 +15,7 @@ test.skipIf(!hasProgram(FIREFOX))(
     const browser = await launch({ browser: 'firefox', executablePath: FIREFOX, timeout: 120_000 });
     onTestFinished(() => browser.close());
     const page = await browser.newPage();
-    page.setDefaultTimeout(Number(process.env.PT ?? 120_000));
+    page.setDefaultTimeout(120_000);
     await page.setViewport({ width: 1280, height: 800 });
     const errors = [];
     page.on('pageerror', (error) => errors.push(error.message));

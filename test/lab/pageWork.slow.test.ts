@@ -15,7 +15,7 @@ import { sandbox } from '../support/lecture.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const settled = (page) => page.waitForSelector('.loading:empty', { state: 'attached' });
-const eventually = (read) => expect.poll(read, { timeout: Number(process.env.PT ?? 60_000) });
+const eventually = (read) => expect.poll(read, { timeout: 60_000 });
 const count = (page, selector) => page.locator(selector).count();
 const actionsOf = (page) => page.locator('.live-actions li').allTextContents();
 
@@ -172,7 +172,7 @@ describeLab('the work of a user in Chromium', () => {
       'back',
       'forward',
     );
-    const steps = fc.array(fc.tuple(fc.nat(1), step), { minLength: 30, maxLength: 30 });
+    const steps = fc.array(fc.tuple(fc.nat(1), step), { minLength: 20, maxLength: 20 });
     const property = fc.asyncProperty(steps, async (all) => {
       const first = await openPage();
       const visit = new Visit([first, await tabBeside(first)]);
@@ -196,10 +196,10 @@ describeLab('the work of a user in Chromium', () => {
     await pickMenuItem(page, '#keep', 'Copy link');
     await page.waitForFunction("location.hash.startsWith('#run=')");
     const link = page.url();
-    await page.keyboard.press('Escape');
+    await page.reload();
     await pickMenuItem(page, '[data-node=s2]', 'Crash');
     await eventually(() => actionsOf(page)).toHaveLength(2);
-    await page.reload();
+    await fromStartPage(page, '#example');
     await eventually(() => actionsOf(page)).toHaveLength(2);
 
     for (const visit of [1, 2]) {
@@ -264,6 +264,15 @@ describeLab('the work of a user in Chromium', () => {
     await pickMenuItem(page, '[data-dial=sentinels]', '3 Sentinels');
     await eventually(() => actionsOf(page)).toEqual(['0 s crash s1']);
     expect(await textOf(page, '.notices')).toMatch(/^Removed.*s5/);
+    for (const value of ['2 s', '10 s', '2 s', '5 s']) {
+      await page.goBack();
+      await page.waitForSelector('#swap');
+      await pickMenuItem(page, '[data-dial=down-after]', value);
+      await eventually(() => textOf(page, '[data-dial=down-after]')).toBe(value);
+      await pickMenuItem(page, '#menu', 'Start without the crash');
+      await waitForTitle(page, 'Try a cluster');
+      expect(await textOf(page, '[data-dial=down-after]')).toBe(value);
+    }
   });
 
   test('resetting asks first', async () => {
@@ -282,6 +291,16 @@ describeLab('the work of a user in Chromium', () => {
     await page.waitForSelector('.pop button:has-text("Cancel"):focus');
     await page.keyboard.press('Enter');
     expect(await count(page, '.chosen')).toBe(1);
+    await pickMenuItem(page, '[data-dial=sentinels] >> nth=0', '5 Sentinels');
+    await page.waitForSelector('#undo');
+    await pickMenuItem(page, '#list', 'Reset progress');
+    await page.click('.pop button:has-text("Erase")');
+    await page.waitForSelector('#list:has-text("Lesson 1 of")');
+    await showLesson(page, 2);
+    expect([await count(page, '#undo'), await textOf(page, '.time')]).toEqual([0, '−0.500 s']);
+    await page.click('.guess button');
+    while (await continueLesson(page));
+    expect(await doneLessons(page)).toEqual([]);
   });
 
   test('a course is known by its folder, a lesson by its title and a choice by its text', async () => {

@@ -35,7 +35,7 @@ export function describeLab(title: string, defineTests: () => void): void {
 export async function openPage(hash = '', options: BrowserContextOptions = {}): Promise<Page> {
   const context = await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true, ...options });
   const page = await context.newPage();
-  page.setDefaultTimeout(Number(process.env.PT ?? 120_000));
+  page.setDefaultTimeout(120_000);
   page.on('pageerror', (error) => errors.push(error.message));
   await page.goto(address + hash);
   return page;

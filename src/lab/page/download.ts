@@ -4,7 +4,7 @@ import { encodeShareLink } from '../shareLink.ts';
 
 /** Puts the link in the address bar and, if the browser allows it, on the clipboard. Returns what to tell the user. */
 export async function copyShareLink(input: PageInput): Promise<string> {
-  history.replaceState(null, '', await encodeShareLink(input));
+  history.replaceState(history.state, '', await encodeShareLink(input));
   try {
     await navigator.clipboard.writeText(location.href);
     return 'Copied';

@@ -19,6 +19,7 @@ import {
   quizChoice,
   screen,
   shownView,
+  showsStoredWork,
   startAt,
 } from './store.ts';
 import { isPresentationMode } from './theme.ts';
@@ -160,15 +161,22 @@ export function trackProgress(): void {
       updateWork(courseKey(course), () => ({ place: title }));
   });
   effect(() => {
-    const input = labInput.value;
-    if (screen.value !== 'run' || input?.steps === undefined || shownView.value === null) return;
-    const goals = lessonSteps.value.flatMap(({ goal }) => (goal === undefined ? [] : [goal]));
-    const met = goals.filter((goal) => allHold(goal, shownView.value!.heldConditions)).flat();
+    const [input, view] = [labInput.value, shownView.value];
+    if (screen.value !== 'run' || input?.steps === undefined || !showsStoredWork.value || !fitsLesson.value)
+      return;
+    const held = view!.heldConditions;
+    const goals = input.steps.flatMap(({ goal, when }) =>
+      goal !== undefined && allHold(when, held) ? [goal] : [],
+    );
+    const met = goals.filter((goal) => allHold(goal, held)).flat();
     const solved = [...new Set([...(work.value.solved ?? []), ...met.map(({ text }) => text)])];
+    if (met.length > 0) updateWork(workKey.value, () => ({ solved }));
     const isAtEnd = input.steps.length === 0 || lessonStepIndex.value === lessonSteps.value.length - 1;
     const isAnswered = input.prediction === null || typeof quizChoice.value === 'number';
-    const isDone = isAtEnd && isAnswered && goals.every((goal) => allHold(goal, solved));
-    updateWork(workKey.value, () => ({ ...(met.length > 0 && { solved }), ...(isDone && { isDone }) }));
+    if (!isAtEnd || !isAnswered || !goals.every((goal) => allHold(goal, solved))) return;
+    // A link to a lesson counts too, unless it has its sender's answer.
+    if (input.course !== undefined && input.quizChoice === undefined)
+      updateWork(lessonKey(input), () => ({ isDone: true }));
   });
 }
 

@@ -149,7 +149,7 @@ export function currentPosition(): PlaybackPosition {
 
 export function trackPosition(): void {
   effect(() => {
-    if (screen.value !== 'run' || shownView.value === null) return;
+    if (screen.value !== 'run' || workKey.value === '') return;
     void roughNow.value;
     savePosition(workKey.value, currentPosition());
   });

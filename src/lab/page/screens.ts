@@ -12,15 +12,9 @@
  */
 
 import { effect, signal } from '@preact/signals';
-import { isEqual } from 'es-toolkit';
+import { differenceWith, isEqual, uniqWith } from 'es-toolkit';
 import { nodeNamesOf } from '../../domain/deployment/deployment.ts';
-import {
-  type InputListEntry,
-  isLesson,
-  type LabInput,
-  type LayoutInput,
-  type PageInput,
-} from '../labInput.ts';
+import type { InputListEntry, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { PARAMETERS } from '../parameters.ts';
 import { sandboxOf } from '../sandbox.ts';
@@ -35,6 +29,7 @@ import {
   errorMessage,
   inputList,
   inputListKind,
+  prepared,
   screen,
   showError,
   showWithoutRun,
@@ -66,21 +61,22 @@ const inMemory = new Map<string, LabInput>();
 let address = '';
 let latestRequestId = 0;
 
-/** Tells runs apart by parsed data alone. It is a key of the store, so it must not depend on a secret. */
+/** It goes by names alone, so it depends on no secret, and outlasts an edit of the user's files. */
 function keyOfRun({ title, seed, at, prepared }: LabInput): string {
   const scenario = prepared?.scenario;
-  const values = scenario && [
-    [scenario.name, scenario.timeline.length, nodeNamesOf(scenario.deployment)],
-    Object.values(PARAMETERS).map(({ read }) => read(scenario)),
-  ];
+  const values = scenario && [scenario.name, scenario.timeline.length, nodeNamesOf(scenario.deployment)];
   let hash = 0;
   for (const letter of JSON.stringify([title, seed, at, values]))
     hash = (Math.imul(hash, 31) + letter.charCodeAt(0)) >>> 0;
   return hash.toString(36);
 }
 
-function screenOf(input: PageInput): Screen {
-  return { input, key: 'layout' in input || input.course !== undefined ? lessonKey(input) : keyOfRun(input) };
+/** `place` tells the runs of a list apart. */
+function screenOf(input: PageInput, place = ''): Screen {
+  return {
+    input,
+    key: 'layout' in input || input.course !== undefined ? lessonKey(input) : keyOfRun(input) + place,
+  };
 }
 
 export function addressOf(entry: InputListEntry): string {
@@ -102,7 +98,7 @@ async function baseScreenAt(base: string, workId: string | undefined): Promise<S
   if (base === 'lab=editor') return { input: NEW_LAYOUT, key: EDITOR_KEY };
   if (base === 'lab=example') return { input: await loadInputFile('example.js'), key: 'example' };
   const entry = inputList.value.find((each) => addressOf(each) === base);
-  if (entry !== undefined) return screenOf(await loadInputFile(entry.file));
+  if (entry !== undefined) return screenOf(await loadInputFile(entry.file), base);
   const input = base.startsWith('lab=files:') ? inMemory.get(base.slice('lab=files:'.length)) : target;
   return input ? screenOf(input) : null;
 }
@@ -152,19 +148,26 @@ export async function goTo(wanted: string): Promise<void> {
   scrollTo(0, 0);
 }
 
-/** The settings that were edited stay. */
+/** The sandbox takes over what was set, or set back, since its last visit. */
 export function showSandbox(): void {
   const settings = changes.value.filter(({ kind }) => kind !== 'entries');
-  updateWork(`${workKey.value} sandbox`, ({ edits = [] }) => ({
-    edits: [...edits, ...settings.filter((each) => !edits.some((edit) => isEqual(edit, each)))],
-  }));
+  const { scenario } = prepared.value!;
+  updateWork(`${workKey.value} sandbox`, ({ edits = [], inherited = [] }) => {
+    const setBack = differenceWith(inherited, settings, isEqual).flatMap((each) =>
+      each.kind === 'value' ? { ...each, value: PARAMETERS[each.dial].read(scenario) ?? each.value } : [],
+    );
+    const added = uniqWith([...setBack, ...differenceWith(settings, inherited, isEqual)], isEqual);
+    return { edits: [...edits, ...added], inherited: settings };
+  });
   void goTo(`${address || 'lab=1'}&sandbox`);
 }
 
 export function restartSandbox(): void {
-  clearWork(workKey.value);
-  updateWork(workKey.value, () => ({ edits: [] }));
-  savePosition(workKey.value, { at: 0, isPaused: false });
+  const key = workKey.value;
+  clearWork(key);
+  // A link has actions and a position of its own.
+  updateWork(key, () => ({ edits: [] }));
+  savePosition(key, { at: 0, isPaused: false });
   void goTo(address);
 }
 
@@ -202,8 +205,8 @@ function currentAddress(): string {
   const own: string = history.state ?? location.hash.slice(1);
   if (own.startsWith('run=') && !own.includes('&work=')) return `${own}&work=${Date.now().toString(36)}`;
   // A teacher's course has no start page on which to continue.
-  const isCourse = own === '' && target !== null && isLesson(target) && inputList.value.length > 0;
-  return isCourse ? addressOf(coursePlace() ?? inputList.value[0]!) : own;
+  const isOwnList = own === '' && target !== null && inputList.value[0]?.file.startsWith('runs/');
+  return isOwnList ? addressOf(coursePlace() ?? inputList.value[0]!) : own;
 }
 
 export const dropLinkFromUrl = (): void => history.replaceState(address, '', urlOf(address));

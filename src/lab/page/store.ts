@@ -260,6 +260,11 @@ export async function openInput(
 
 const storedEdits = (): readonly ScenarioChange[] => work.value.edits ?? labInput.value!.changes;
 
+/** False while an edit is being simulated, and after a reset. */
+export const showsStoredWork = computed(
+  () => workKey.value !== '' && isEqual(storedEdits(), changedRun.value?.edits ?? []),
+);
+
 /** Simulates the stored edits. In the sandbox, that is the part which `liveDemand` asks for. */
 export const refreshRun = (): ReturnType<typeof simulateAndShow> =>
   simulateAndShow(labInput.value!, storedEdits());
@@ -288,7 +293,7 @@ export function followForeignEdits(): void {
   effect(() => {
     if (foreignEdits.value === 0) return;
     untracked(() => {
-      if (screen.value === 'run' && !isEqual(storedEdits(), changedRun.value?.edits ?? [])) void refreshRun();
+      if (screen.value === 'run' && !showsStoredWork.value) void refreshRun();
     });
   });
 }

@@ -19,6 +19,8 @@ export interface Work {
   readonly isDone?: boolean;
   /** The editor's history. */
   readonly layouts?: readonly ClusterLayout[];
+  /** Of a deployment's sandbox: the settings that it last took over from the run with the crash. */
+  readonly inherited?: readonly ScenarioChange[];
   /** Of a course: the title of the lesson that was last open. */
   readonly place?: string;
   /** Of the progress of an earlier release: the titles of the lessons that were taken over. */
@@ -78,7 +80,9 @@ export const positionOf = (key: string): PlaybackPosition => readItem(`${PREFIX}
 export const savePosition = (key: string, position: PlaybackPosition): void =>
   writeItem(`${PREFIX}at ${key}`, position);
 
+/** The screen on display stops writing to it, until it is opened again. */
 export function clearWork(key: string): void {
+  if (key === workKey.value) workKey.value = '';
   writeItem(PREFIX + key, {});
   savePosition(key, {});
   revision.value++;
