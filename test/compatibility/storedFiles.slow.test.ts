@@ -3,7 +3,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { shownAction } from '../../src/input/runResults/shownRecords.ts';
+import { shownAction } from '../../src/domain/runResult/shownRecords.ts';
 import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
 import { decodeShareLink, encodeShareLink } from '../../src/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';

@@ -34,7 +34,7 @@ export function resumedMsOf(
 }
 
 /**
- * When the time limit starts: after the last action, TILT mode, and the last retransmission that a partition
+ * When the time limit starts: after the last action, TILT mode, a failed save, and the last retransmission that a partition
  * can have delayed.
  */
 function startMsOf(scope: PropertyScope, { fromMs, history, members }: RepairedPhase): number {
@@ -42,7 +42,7 @@ function startMsOf(scope: PropertyScope, { fromMs, history, members }: RepairedP
   const clearMs = members.flatMap((one) =>
     members.map((other) => network.clearSinceMs(one.machine, other.machine)),
   );
-  return Math.max(fromMs, history.tiltEndMs, ...clearMs.filter(Number.isFinite));
+  return Math.max(fromMs, history.tiltEndMs, history.recoveredSaveMs, ...clearMs.filter(Number.isFinite));
 }
 
 export const writesResume = defineProperty({
@@ -59,7 +59,7 @@ export const writesResume = defineProperty({
     'min-replicas-to-write',
   ],
   formula:
-    'no outage of over 10 s lasts beyond 60 s + 2 × down-after-milliseconds + 6 × failover-timeout + the time of the resyncs, counted from the last action, TILT mode or delayed retransmission',
+    'no outage of over 10 s lasts beyond 60 s + 2 × down-after-milliseconds + 6 × failover-timeout + the time of the resyncs, counted from the last action, TILT mode, failed save or delayed retransmission',
   exercisedWhen:
     'the run had faults, a client with a timeout asked the Sentinels, and the run lasted beyond the limit',
   rules: ['S-SDOWN-5', 'S-START-2', 'S-ELECT-2', 'S-SELECT-2', 'S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6'],

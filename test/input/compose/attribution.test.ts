@@ -23,18 +23,16 @@ const errorOf = (folder: string) => diagnosticsOf(() => loadDeployment(folder))[
 const rulesOf = (folder: string) =>
   checkDeployment(loadLintContext(folder, {}), () => false).findings.map(({ rule }) => rule.id);
 
-test.each([
-  'echo "port $PORT"',
-  'echo port "$PORT"',
-  "printf 'port %s\\n' $PORT",
-  'echo port `echo $PORT`',
-])('a refused line is placed where a script writes it with %s', (line) => {
-  const folder = project(sentinel('w', 'sh /c/go.sh', ', environment: { PORT: none }'), {
-    'w/go.sh': `: tls-port $PORT\ncp /c/s.conf /tmp\n${line} >> /tmp/s.conf\nexec redis-sentinel /tmp/s.conf\n`,
-  });
-  const [{ at }] = diagnosticsOf(() => loadDeployment(folder));
-  expect(at).toMatchObject({ file: join(folder, 'w/go.sh'), line: 3 });
-});
+test.each(['echo "port $PORT"', 'echo port "$PORT"', "printf 'port %s\\n' $PORT", 'echo port `echo $PORT`'])(
+  'a refused line is placed where a script writes it with %s',
+  (line) => {
+    const folder = project(sentinel('w', 'sh /c/go.sh', ', environment: { PORT: none }'), {
+      'w/go.sh': `: tls-port $PORT\ncp /c/s.conf /tmp\n${line} >> /tmp/s.conf\nexec redis-sentinel /tmp/s.conf\n`,
+    });
+    const [{ at }] = diagnosticsOf(() => loadDeployment(folder));
+    expect(at).toMatchObject({ file: join(folder, 'w/go.sh'), line: 3 });
+  },
+);
 
 describe('limits of the emulation', () => {
   const script = (line: string) =>
