@@ -33,7 +33,7 @@ user watcher on >first ~app:* &* +@all -@dangerous +config|get
 
 const CONFIG_FILES = {
   'a.conf': 'bind 10.0.0.1\nrequirepass first\nmasterauth first\naclfile users.acl\n',
-  'users.acl': 'user watcher on >first ~* &* +@all\n',
+  'users.acl': 'user default on >first ~* &* +@all\nuser watcher on >first ~* &* +@all\n',
   'b.conf': REDIS_CONF,
   'sentinel.conf': `bind 10.0.0.3\n${SENTINEL_CONF}`,
 };
@@ -274,7 +274,7 @@ const NAMES =
 
 /** `planted` are the files that get markers, if not all. */
 export const INPUTS = [
-  { kind: 'config files', files: CONFIG_FILES },
+  { kind: 'config files', files: CONFIG_FILES, names: 'default' },
   { kind: 'Compose', files: COMPOSE },
   { kind: 'scripts', files: SCRIPTS },
   { kind: 'Bitnami images', files: BITNAMI },
