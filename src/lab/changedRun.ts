@@ -16,7 +16,7 @@ import { failoverTestScenario } from '../simulation/run/failoverTest.ts';
 import type { SimulatedInput } from './labInput.ts';
 import { editsTimeline, withValue } from './parameterEdits.ts';
 import { PARAMETERS } from './parameters.ts';
-import type { ChangedRun, ScenarioChange } from './scenarioChanges.ts';
+import type { EditedRun, ScenarioChange } from './scenarioChanges.ts';
 
 const sortByTime = (entries: readonly TimelineEntry[]): TimelineEntry[] =>
   entries.toSorted((a, b) => a.atUs - b.atUs);
@@ -103,7 +103,7 @@ function targetsOf({ deployment, clients }: Scenario): string[] {
 }
 
 /** `edits` are all that the user has made and not undone, in order. */
-export function changedRunOf(original: Original, edits: readonly ScenarioChange[]): ChangedRun {
+export function changedRunOf(original: Original, edits: readonly ScenarioChange[]): EditedRun {
   let changes: ScenarioChange[] = [];
   let removed: ScenarioChange[] = [];
   /** Stored actions on nodes that the scenario itself no longer has. */

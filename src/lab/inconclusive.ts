@@ -4,9 +4,9 @@ import { unsimulatedCommandsOf } from '../domain/runResult/actions/unsimulatedCo
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { refutingInputOf } from '../domain/verdict/notChecked.ts';
+import { unsimulatedCommandFailures } from '../domain/verdict/unsimulatedCommandFailures.ts';
 import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import { simulate } from '../simulation/run/simulate.ts';
-import { unsimulatedCommandFailures } from '../verdict/unsimulatedCommandFailures.ts';
 
 /** The reasons, as sentences. Empty for any other verdict. */
 export function inconclusiveReasons(prepared: PreparedRun, document: RunDocument): string[] {

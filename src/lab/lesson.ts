@@ -18,7 +18,7 @@ import { readArrows } from './lessonArrows.ts';
 import { type LessonBody, parseLessonBody } from './lessonBody.ts';
 import {
   checkedAgainstRuns,
-  type Simulate,
+  type LessonSimulator,
   warnOfUnclearAnswer,
   warnOfUnusablePlaceholders,
 } from './lessonChecks.ts';
@@ -161,7 +161,7 @@ function exerciseOf(
 export function loadLesson(
   file: string,
   prepare: (path: string) => PreparedRun,
-  simulate?: Simulate,
+  simulate?: LessonSimulator,
   warnings: Problems = [],
 ): SimulatedInput | LayoutInput {
   const lesson = parseLesson(requireText(file, 'a readable text file'), file, warnings);

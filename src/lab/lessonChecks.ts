@@ -17,7 +17,7 @@ import { PLACEHOLDER, plainTextOf } from './richText.ts';
 import { heldConditionsOf } from './runView.ts';
 import type { ValueChange } from './scenarioChanges.ts';
 
-export type Simulate = (prepared: PreparedRun, seed: number) => { readonly document: RunDocument };
+export type LessonSimulator = (prepared: PreparedRun, seed: number) => { readonly document: RunDocument };
 
 /** With more combinations of values, a goal is not checked. */
 const MAX_COMBINATIONS = 300;
@@ -101,7 +101,7 @@ function combinationsOf(dials: readonly ParameterName[], scenario: Scenario): Va
 function warnOfUnreachableGoals(
   input: SimulatedInput,
   body: LessonBody,
-  simulate: Simulate,
+  simulate: LessonSimulator,
   warnings: Problems,
 ): void {
   const { prepared, seed, steps = [] } = input;
@@ -136,7 +136,7 @@ function warnOfUnreachableGoals(
 export function checkedAgainstRuns(
   input: SimulatedInput,
   body: LessonBody,
-  simulate: Simulate,
+  simulate: LessonSimulator,
   warnings: Problems,
 ): SimulatedInput {
   const run = simulate(input.prepared, input.seed).document;

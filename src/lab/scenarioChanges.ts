@@ -18,7 +18,7 @@ export type ScenarioChange =
   /** Removes the node from the deployment for the whole run. */
   | { readonly kind: 'without'; readonly node: string };
 
-export interface ChangedRun {
+export interface EditedRun {
   readonly prepared: PreparedRun;
   readonly seed: number;
   /** All that the user has made and not undone. */

@@ -13,6 +13,7 @@ import {
 } from '../domain/verdict/notChecked.ts';
 import { withIndependentFailures } from '../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
+import { unsimulatedCommandFailures } from '../domain/verdict/unsimulatedCommandFailures.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { isStartFailure, type Verdict } from '../domain/verdict/verdict.ts';
 import { type Clauses, paragraphOf } from '../util/text/clauses.ts';
@@ -32,7 +33,6 @@ import { splitVoteFailures } from './search/splitVote.ts';
 import { unboundedFailures } from './search/unboundedFigures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
-import { unsimulatedCommandFailures } from './unsimulatedCommandFailures.ts';
 import { wrongCommandFailures } from './wrongCommandFailures.ts';
 import { assumedZoneFailures } from './zoneFailures.ts';
 

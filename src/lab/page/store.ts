@@ -9,7 +9,7 @@ import { compareOutcomes } from '../outcomeSummary.ts';
 import { plainTextOf } from '../richText.ts';
 import { analysisWithoutNarration, type TracedAnalysis } from '../runView.ts';
 import { endingAt, windowAround } from '../sandbox.ts';
-import type { ChangedRun, ScenarioChange } from '../scenarioChanges.ts';
+import type { EditedRun, ScenarioChange } from '../scenarioChanges.ts';
 import { loadChangesScript, loadSandboxScript } from './pageScripts.ts';
 import { foreignEdits, updateWork, work, workKey, workOf } from './work.ts';
 import { requestRunView } from './workerClient.ts';
@@ -20,7 +20,7 @@ export const inputListKind = signal<InputListKind>('Lesson');
 export const labInput = signal<LabInput | null>(null);
 export const isLive = computed(() => labInput.value?.isLive === true);
 /** The input with the user's edits. Null for a recorded run. */
-export const changedRun = signal<ChangedRun | null>(null);
+export const changedRun = signal<EditedRun | null>(null);
 export const changes = computed(() => changedRun.value?.changes ?? []);
 export const canUndo = computed(() => Boolean(changedRun.value?.edits.length));
 /**
@@ -138,7 +138,7 @@ export const isAnalysisPending = signal(true);
 type LiveStart = Pick<LabInput, 'at' | 'isExploring'>;
 
 /** The sandbox has one run, with the changes. It takes the place of the original. `start` is set when it is opened. */
-async function simulateLive({ prepared: run, seed }: ChangedRun, start: LiveStart | null) {
+async function simulateLive({ prepared: run, seed }: EditedRun, start: LiveStart | null) {
   const { atMs, isDetailed } =
     start === null ? liveDemand.value : { atMs: start.at ?? 0, isDetailed: start.isExploring };
   const [from, to] = windowAround(atMs);
@@ -151,7 +151,7 @@ async function simulateLive({ prepared: run, seed }: ChangedRun, start: LiveStar
   return { view, fromMs: isDetailed ? undefined : from, endMs };
 }
 
-async function changedRunWith(input: LabInput, edits: readonly ScenarioChange[]): Promise<ChangedRun | null> {
+async function changedRunWith(input: LabInput, edits: readonly ScenarioChange[]): Promise<EditedRun | null> {
   if (input.prepared === null) return null;
   if (input === labInput.value && isEqual(edits, changedRun.value?.edits)) return changedRun.value;
   if (edits.length > 0) return (await loadChangesScript()).changedRunOf(input, edits);
@@ -181,7 +181,7 @@ async function simulateAndShow(
   const needsOriginal = opened !== null || isAnalysisPending.value;
   opening = opened;
   isSimulating.value = true;
-  const show = (run: ChangedRun | null, original: TracedAnalysis, changed: TracedAnalysis | null): void => {
+  const show = (run: EditedRun | null, original: TracedAnalysis, changed: TracedAnalysis | null): void => {
     labInput.value = next;
     changedRun.value = run;
     originalView.value = original;

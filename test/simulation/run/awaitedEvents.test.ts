@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defineCluster, parseScenario, simulate } from '../../../src/index.ts';
-import { PARAMETERS } from '../../../src/lab/parameters.ts';
+import { applyChanges } from '../../../src/lab/changedRun.ts';
 import { withEventTimes } from '../../../src/simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../../src/simulation/run/unfinishedTimeline.ts';
 
@@ -54,6 +54,7 @@ test('heal: all ends a partition at the one event that it waits for', () => {
 });
 
 test('a lab parameter keeps the event that an entry waits for', () => {
-  const { scenario } = prepared('at: 0s, crash: redis-2, after: +odown');
-  expect(PARAMETERS['clock-jump'].write(scenario, 500).timeline).toEqual(scenario.timeline);
+  const run = prepared('at: 0s, crash: redis-2, after: +odown');
+  const { scenario } = applyChanges(run, [{ kind: 'value', dial: 'clock-jump', value: 500 }]);
+  expect(scenario.timeline).toEqual(run.scenario.timeline);
 });

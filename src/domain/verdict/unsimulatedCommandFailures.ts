@@ -1,10 +1,10 @@
 /** A command that was not simulated may change anything that follows it, so the run neither passes nor fails. */
 
-import { notCheckedId } from '../domain/deployment/allowedRules.ts';
-import { notCheckedItemOf } from '../domain/runResult/actions/unsimulatedCommands.ts';
-import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import { escapeLine } from '../util/text/escapes.ts';
-import { formatList } from '../util/text/format.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import { formatList } from '../../util/text/format.ts';
+import { notCheckedId } from '../deployment/allowedRules.ts';
+import { notCheckedItemOf } from '../runResult/actions/unsimulatedCommands.ts';
+import type { KnownFailure } from './verdict.ts';
 
 export function unsimulatedCommandFailures(names: readonly string[]): KnownFailure[] {
   if (names.length === 0) return [];
