@@ -153,6 +153,13 @@ timeline:
     await page.waitForSelector('.pod[data-domain="r-1"][data-state=down]');
   });
 
+  test('the latency of a deployment with a client library can be edited', IN_EVERY_SHARE, async () => {
+    const page = await open();
+    await pickMenuItem(page, '[data-dial=latency]', '20 ms');
+    await page.waitForSelector('#undo, .trouble');
+    expect(await textOf(page, '.verdict')).toContain('latency 20 ms');
+  });
+
   test('a run in the page is byte-identical to the same run on the command line', async () => {
     const page = await open();
     const downloaded = await download(page, 'Download run result');

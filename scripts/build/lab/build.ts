@@ -104,6 +104,16 @@ const lazyModuleShims: Plugin = {
   },
 };
 
+/** The page edits no option of a client, so `changes.js` never asks for a library. */
+const withoutClientLibraries: Plugin = {
+  name: 'without-client-libraries',
+  setup({ onResolve }) {
+    onResolve({ filter: /\/client\/libraries\/index\.ts$/ }, () => ({
+      path: resolve(`${SHIMS_FOLDER}/libraries.ts`),
+    }));
+  },
+};
+
 /** For the modules below `folder`, whose texts the page displays and never exports. */
 function unmaskedCommandsIn(folder: string): Plugin {
   return {
@@ -211,7 +221,11 @@ async function writeEditor(folder: string): Promise<void> {
 async function writePageScript(file: string, entry: string, globalName: string): Promise<void> {
   writeFileSync(
     file,
-    await bundle({ entryPoints: [entry], globalName, plugins: [nodeShims, unusedModules] }),
+    await bundle({
+      entryPoints: [entry],
+      globalName,
+      plugins: [withoutClientLibraries, nodeShims, unusedModules],
+    }),
   );
 }
 

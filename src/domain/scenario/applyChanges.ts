@@ -28,7 +28,7 @@ function applySetting(deployment: Deployment, change: Change, isStored: boolean)
   const { conditions, libraries: used = [] } = deployment;
   const read = readCondition(
     change,
-    conditions?.library ?? (used[0] && planOfUsed(used[0])),
+    () => conditions?.library ?? (used[0] && planOfUsed(used[0])),
     isStored ? 'file' : { used },
   );
   if (read === undefined || 'refusal' in read) return read;

@@ -39,10 +39,10 @@ const READERS: Readonly<Record<ConditionName, (value: string, origin: NameOrigin
   client: (value, origin) => ({ conditions: { library: parseLibrary(value, origin).library } }),
 };
 
-/** `library` is the one whose options can be set. Undefined if the name is unknown. */
+/** `libraryOf` gives the library whose options can be set. Undefined if the name is unknown. */
 export function readCondition(
   change: Change,
-  library: LibraryPlan | undefined,
+  libraryOf: () => LibraryPlan | undefined,
   origin: NameOrigin,
 ): ConditionResult | undefined {
   const setting = workloadSettingNamed(change.name);
@@ -52,7 +52,10 @@ export function readCondition(
       ? reject(`invalid ${setting.noun}`, setting.expected)
       : { conditions: { [setting.field]: value } };
   }
-  return lookUp(READERS, change.name)?.(change.value, origin) ?? (library && readOption(library, change));
+  const read = lookUp(READERS, change.name);
+  if (read !== undefined) return read(change.value, origin);
+  const library = libraryOf();
+  return library && readOption(library, change);
 }
 
 function readOption(library: LibraryPlan, { name, value }: Change): ConditionResult | undefined {

@@ -43,7 +43,7 @@ function runGit(
 
 /** Git's other messages may quote a URL, or the output of a filter. */
 const KNOWN_ERROR =
-  /not a git repository|dubious ownership|must be run in a work tree|failed to unpack tree object|unable to read \w+|smudge filter \w+ failed|could not fetch|No space left on device|Permission denied/;
+  /not a git repository|dubious ownership|must be run in a work tree|failed to unpack tree object|unable to read sha1 file of \S+ \([\da-f]+\)|unable to read \w+|smudge filter \w+ failed|could not fetch|No space left on device|Permission denied/;
 
 function reasonOf({ error, stderr, status }: SpawnSyncReturns<string>): string {
   if (error !== undefined) return 'git cannot be started';

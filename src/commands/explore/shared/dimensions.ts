@@ -128,7 +128,7 @@ export function withSetting(
   if (!isChangeableIn(scenario.deployment, setting.name)) {
     const read = readCondition(
       setting,
-      scenario.clients[0]?.library,
+      () => scenario.clients[0]?.library,
       isStored ? 'file' : originIn(scenario.deployment),
     );
     return read === undefined || 'refusal' in read

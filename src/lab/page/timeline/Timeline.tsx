@@ -43,7 +43,9 @@ export function Timeline(): JSX.Element {
     (clientX - container.current!.getBoundingClientRect().left) / scale.peek();
   useEffect(() => {
     const measure = () => {
-      width.value = container.current!.clientWidth / scale.value;
+      // The effect ends only after the next paint, when the timeline may be gone.
+      const factor = scale.value;
+      if (container.current !== null) width.value = container.current.clientWidth / factor;
     };
     const observer = new ResizeObserver(measure);
     observer.observe(container.current!);
