@@ -21,7 +21,7 @@ export function linesText([first, ...others]: readonly Position[]): string {
 }
 
 /** In parentheses, after a space. Empty if there is no file. */
-export function placeText({ file, line }: Position): string {
+export function placeText({ file, line }: Position, lead = ''): string {
   if (file === '') return '';
-  return file.startsWith('--') ? ` (${file})` : ` (${fileText(file)}:${line})`;
+  return file.startsWith('--') ? ` (${lead}${file})` : ` (${fileText(file)}:${line})`;
 }

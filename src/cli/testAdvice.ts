@@ -13,7 +13,7 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { notSimulated, triedFixText } from '../explain/fixText.ts';
 import { repairSentence } from '../lint/repairs/repair.ts';
-import { isSameLine } from '../util/parsing/diagnostic.ts';
+import { fixPlaceLead, isSameLine } from '../util/parsing/diagnostic.ts';
 import { fileStart } from '../util/parsing/problems.ts';
 import {
   asLowerBound,
@@ -179,7 +179,7 @@ export function causeAndFixOfFailure({
   at,
   application,
 }: KnownFailure): CauseAndFix {
-  const place = at && !cause && !application ? placeText(at) : '';
+  const place = at && !cause && !application ? placeText(at, fixPlaceLead(at)) : '';
   return { cause, fixes: [{ text: fix && place ? withoutFullStop(fix) + place : fix }], replay };
 }
 

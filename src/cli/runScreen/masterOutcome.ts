@@ -3,7 +3,7 @@
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { NoFailover, PermanentProblem } from '../../explain/explanation.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import { fixPlaceLead, lineText } from '../../util/parsing/diagnostic.ts';
 import { formatDowntime, formatExactMs, pluralize } from '../../util/text/format.ts';
 
 export interface MasterOutcome {
@@ -21,8 +21,7 @@ function crashedText({ master, isPod }: MasterVerdict): string {
 }
 
 export function fixText({ at, fix }: PermanentProblem): string {
-  // A bare option would read as the fix, although it is the mistake.
-  return `Fix (${at.file.startsWith('--') ? 'instead of ' : ''}${lineText(at)}): ${fix}`;
+  return `Fix (${fixPlaceLead(at)}${lineText(at)}): ${fix}`;
 }
 
 /** With `hasCause`, it leaves the reason for a missing failover and its fix to those rows. */

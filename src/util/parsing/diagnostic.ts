@@ -144,3 +144,6 @@ export const isSameLine = (a: Position, b: Position): boolean => a.file === b.fi
 /** The file and line, or the flag that has set a value. */
 export const lineText = ({ file, line }: Position): string =>
   file.startsWith('--') ? file : `${file}:${line}`;
+
+/** Precedes the place of a fix. A bare option would read as the fix, although it is the mistake. */
+export const fixPlaceLead = ({ file }: Position): string => (file.startsWith('--') ? 'instead of ' : '');

@@ -116,3 +116,8 @@ test('the options of a client stay whole in a long headline', async () => {
   expect(unwrapped(screenOf(answer).split('\n\n')[0])).toContain(answer.sentences[0]);
   for (const client of clients) expect(answer.sentences[0]).toContain(client);
 });
+
+test('the option that has set a wrong value does not read as its fix', async () => {
+  const answer = await compared('example:basic --vary quorum=2,3 --fault "pause @master for 2s" --runs 1');
+  expect(rowOf(screenOf(answer), 'Warning')).toContain('to 2 (instead of --change quorum=3)');
+});

@@ -3,6 +3,7 @@
 import { assumptionItems, footerLines } from '../../../cli/footer.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { clampLines, labelledText, noteLines } from '../../../cli/screen.ts';
+import { fixPlaceLead } from '../../../util/parsing/diagnostic.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -17,7 +18,7 @@ import {
 } from '../shared/report/remarks.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
-  at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;
+  at.length === 0 ? `${text}.` : `${text} (${fixPlaceLead(at[0]!)}${linesText(at)}).`;
 const editLabelOf = ({ verdict }: GoalAnswer): string =>
   verdict === 'PASS' || verdict === 'WARN' ? 'Change' : 'Nearest';
 
