@@ -82,7 +82,9 @@ function parseShard(text: string): Shard {
 export function parseQueueOption(text: string): QueueAddress {
   const address = parseQueueAddress(text);
   if (address === null)
-    throw new InvalidArgumentError('Expected redis://host:6379 or sentinel://host1,host2/mymaster.');
+    throw new InvalidArgumentError(
+      'Expected redis://host:6379 or sentinel://host1,host2/mymaster, with ports from 1 to 65535.',
+    );
   return address;
 }
 

@@ -28,11 +28,14 @@ export interface QueueAddress {
 
 const URL_PATTERN =
   /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/@?#]+))?(?:\/(\d+))?$/;
-const HOST_PATTERN = /^(\[[\w:.%]+\]|[\w.-]+)(?::(\d{1,5}))?$/;
+const HOST_PATTERN = /^(\[[\w:.%]+\]|[\w-]+(?:\.[\w-]+)*\.?)(?::(0*[1-9]\d*))?$/;
+
+/** The URL parser knows the ranges of ports and IP addresses, but no zone of IPv6. */
+const isInRange = (host: string): boolean => URL.canParse(`http://${host.replace(/%.*\]/, ']')}`);
 
 function parseHosts(text: string, defaultPort: number): HostPort[] | null {
   const hosts = text.split(',').map((each) => HOST_PATTERN.exec(each));
-  if (hosts.some((host) => host === null)) return null;
+  if (hosts.some((host) => host === null || !isInRange(host[0]))) return null;
   return hosts.map((host) => ({
     host: host![1]!.replace(/^\[|\]$/g, ''),
     port: Number(host![2] ?? defaultPort),
@@ -45,7 +48,7 @@ export function parseQueueAddress(text: string): QueueAddress | null {
   const isSentinel = scheme === 'sentinel';
   const hosts = parseHosts(hostText, isSentinel ? 26379 : 6379);
   const database = isSentinel ? last : path;
-  if (hosts === null || !/^\d*$/.test(database ?? '')) return null;
+  if (hosts === null || !/^\d{0,9}$/.test(database ?? '')) return null;
   if (isSentinel ? path === undefined : hosts.length > 1 || last !== undefined) return null;
   return {
     text: text.replace(/\/\/[^/]*@/, '//'),

@@ -14,15 +14,13 @@ import { importQueueLibraries } from './libraries.ts';
 import { QueueError } from './queueError.ts';
 import { checkRequirements, isLoginFailure, isRefusal, withFix } from './requirements.ts';
 
-/**
- * A job's result, or the simulator error that it threw. An error is returned like a result because a retry
- * would fail again.
- */
-export type JobReply =
-  | JobResult
-  | { readonly key: string; readonly error: string; readonly isEnvironment?: true };
+/** Why a job has failed. BullMQ keeps only the message of an error, so that is this record as JSON. */
+export interface JobFailure {
+  readonly text: string;
+  readonly isEnvironment: boolean;
+}
 
-export type JobQueue = BullMq.Queue<Job, JobReply>;
+export type JobQueue = BullMq.Queue<Job, JobResult>;
 
 export type QueueRole = 'study' | 'worker';
 
@@ -33,6 +31,8 @@ export interface QueueConnection {
   readonly connection: QueueConnectionOptions;
   /** The name of the queue. */
   readonly name: string;
+  /** The id of the queue's newest event at the time of connecting. Events up to it belong to earlier studies. */
+  readonly lastEventId: string;
   /** Counts the connected peers that have this role and the same build. Null without `CLIENT LIST`. */
   countPeers(role: QueueRole): Promise<number | null>;
   /**
@@ -117,12 +117,14 @@ export async function connectToQueue(
   const ownBuild = buildText(VERSION, build);
   const start = async () => {
     await checkRequirements(client, name, (text) => log(`${address.text}: ${text}`));
-    return listPeerBuilds(role === 'study' ? 'worker' : 'study');
+    const [newest] = await client.xrevrange(`bull:${name}:events`, '+', '-', 'COUNT', 1);
+    const peerBuilds = await listPeerBuilds(role === 'study' ? 'worker' : 'study');
+    return { lastEventId: newest?.[0] ?? '0', peerBuilds };
   };
   stop.addEventListener('abort', close);
   // Loading the libraries takes a while, and a signal in that time has no listener yet.
   if (stop.aborted) close();
-  const peerBuilds = await Promise.race([
+  const { lastEventId, peerBuilds } = await Promise.race([
     start(),
     loginFailure,
     ...(role === 'study' ? [connectTimeout()] : []),
@@ -149,6 +151,7 @@ export async function connectToQueue(
     address,
     connection,
     name,
+    lastEventId,
     close,
     countPeers: async (peerRole) =>
       (await listPeerBuilds(peerRole))?.filter((each) => each === ownBuild).length ?? null,

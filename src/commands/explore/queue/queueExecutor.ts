@@ -11,8 +11,8 @@ import type { Job, JobExecutor, JobResult } from '../jobs/jobs.ts';
 import type { QueueAddress } from './address.ts';
 import {
   connectToQueue,
+  type JobFailure,
   type JobQueue,
-  type JobReply,
   type QueueConnection,
   waitAtMost,
 } from './connection.ts';
@@ -31,6 +31,12 @@ const SHUTDOWN_TIMEOUT_MS = 2000;
 /** Prefixes the job key, because BullMQ rejects integer ids and a hex key could consist of digits only. */
 const idOf = ({ key }: Job) => `job-${key}`;
 
+function errorOf(failedReason: string): Error {
+  const { text, isEnvironment }: JobFailure = JSON.parse(failedReason);
+  if (!isEnvironment) return new Error(text);
+  return new EnvironmentError(`${text}\nThis happened on a host that runs sentinelsim worker.`);
+}
+
 class QueueExecutor implements JobExecutor {
   readonly #queueConnection: QueueConnection;
   readonly #queue: JobQueue;
@@ -38,7 +44,7 @@ class QueueExecutor implements JobExecutor {
   readonly #log: (text: string) => void;
 
   constructor(queueConnection: QueueConnection, log: (text: string) => void) {
-    const { bullmq, connection, name } = queueConnection;
+    const { bullmq, connection, name, lastEventId } = queueConnection;
     const defaultJobOptions = { removeOnComplete: true, removeOnFail: true };
     this.#queueConnection = queueConnection;
     this.#log = log;
@@ -47,8 +53,8 @@ class QueueExecutor implements JobExecutor {
       defaultJobOptions,
       streams: { events: { maxLen: 2 * MAX_QUEUED_JOBS } },
     });
-    // Read the queue's event stream from its start, because jobs may finish before the listener is attached.
-    this.#events = new bullmq.QueueEvents(name, { connection, lastEventId: '0' });
+    // Jobs may finish before the listener is attached. Older events would repeat the failures of earlier studies.
+    this.#events = new bullmq.QueueEvents(name, { connection, lastEventId });
     // Ignore connection errors: the main connection already logs them, and the idle check adds lost jobs again.
     this.#queue.on('error', () => {});
     this.#events.on('error', (error) => isRefusal(error) && log(withFix(error)));
@@ -72,29 +78,29 @@ class QueueExecutor implements JobExecutor {
       fill();
       results.emit('played', returnvalue);
     };
+    const onFailed = ({ jobId, failedReason }: { jobId: string; failedReason: string }) => {
+      if (pending.delete(jobId)) results.emit('played', failedReason);
+    };
     const checkIfIdle = () => {
       if (performance.now() - lastResultAt >= IDLE_CHECK_MS)
         void this.#requeueLostJobs([...pending.values()]);
     };
-    this.#events.on('completed', onCompleted);
+    this.#events.on('completed', onCompleted).on('failed', onFailed);
     const timer = setInterval(checkIfIdle, IDLE_CHECK_MS);
     try {
       const replies = on(results, 'played', { signal: stop });
       fill();
       for (let count = 0; count < jobs.length; count++) {
-        const { value } = (await replies.next()) as { value: [JobReply] };
+        const { value } = (await replies.next()) as { value: [JobResult | string] };
         const [result] = value;
-        if ('error' in result)
-          throw result.isEnvironment
-            ? new EnvironmentError(`${result.error}\nThis happened on a host that runs sentinelsim worker.`)
-            : new Error(result.error);
+        if (typeof result === 'string') throw errorOf(result);
         yield result;
       }
     } catch (error) {
       if (!stop.aborted) throw error;
     } finally {
       clearInterval(timer);
-      this.#events.off('completed', onCompleted);
+      this.#events.off('completed', onCompleted).off('failed', onFailed);
       await waitAtMost(
         Promise.all([...pending.keys()].map((id) => this.#queue.remove(id))),
         SHUTDOWN_TIMEOUT_MS,

@@ -4,7 +4,7 @@ import { ProcessPool } from '../../../experiment/pool/processPool.ts';
 import { EnvironmentError } from '../../../util/environmentError.ts';
 import type { Job, JobResult } from '../jobs/jobs.ts';
 import type { QueueAddress } from './address.ts';
-import { connectToQueue, type JobReply, waitAtMost } from './connection.ts';
+import { connectToQueue, type JobFailure, waitAtMost } from './connection.ts';
 import { isRefusal, withFix } from './requirements.ts';
 
 /** If a worker does not renew its lock within this time, another worker takes over its jobs. */
@@ -41,20 +41,19 @@ export async function runQueueWorker(
   const { bullmq, name, connection, close } = await connectToQueue('worker', address, build, log, stop);
   const pool = new ProcessPool<Job, JobResult>(worker, { name: 'explore', data: null }, processes);
   let runs = 0;
-  const execute = async (job: Job): Promise<JobReply> => {
+  const execute = async (job: Job): Promise<JobResult> => {
     try {
       const result = await pool.run(job);
       runs += job.count;
       return result;
     } catch (error) {
-      if (error instanceof EnvironmentError) {
-        log(error.message);
-        return { key: job.key, error: error.message, isEnvironment: true };
-      }
-      return { key: job.key, error: String((error as Error).stack) };
+      const isEnvironment = error instanceof EnvironmentError;
+      if (isEnvironment) log(error.message);
+      const text = isEnvironment ? error.message : String((error as Error).stack);
+      throw new Error(JSON.stringify({ text, isEnvironment } satisfies JobFailure));
     }
   };
-  const queue = new bullmq.Worker<Job, JobReply>(name, ({ data }) => execute(data), {
+  const queue = new bullmq.Worker<Job, JobResult>(name, ({ data }) => execute(data), {
     connection,
     concurrency: processes,
     lockDuration: LOCK_MS,

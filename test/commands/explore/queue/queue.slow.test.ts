@@ -1,9 +1,14 @@
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import { parseQueueAddress } from '../../../../src/commands/explore/queue/address.ts';
 import { connectToQueue } from '../../../../src/commands/explore/queue/connection.ts';
 import { createQueueExecutor } from '../../../../src/commands/explore/queue/queueExecutor.ts';
+import { AdaptiveSampler } from '../../../../src/commands/explore/yearly/adaptiveSampler.ts';
+import { EnvironmentError } from '../../../../src/util/environmentError.ts';
 import { freePort } from '../../../support/realNodes.ts';
+import { exampleStudy } from '../exampleStudy.ts';
 import { build, ignoreLog, startWorker, stop } from './builtWorker.ts';
 import { hasRedis, killAll, startServer } from './realRedis.ts';
 
@@ -32,6 +37,26 @@ describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redi
     await expect(connectToQueue('study', address, build, ignoreLog, stop)).rejects.toThrow('did not answer');
     stopped.abort();
     await expect(worker).rejects.toThrow('Interrupted while connecting');
+  });
+
+  test('a job whose process was killed runs again in the next study', async () => {
+    const address = localAddress((await startServer('redis-server', [])).port);
+    const worker = startWorker(address);
+    const { job } = new AdaptiveSampler(exampleStudy(['quorum=3'])).next()[0]!;
+    const play = async () => {
+      const executor = await createQueueExecutor(address, build, ignoreLog, stop);
+      try {
+        for await (const result of executor.play([job], stop)) return result;
+      } finally {
+        await executor.close();
+      }
+    };
+    const first = play().catch((error) => error);
+    const childOf = () => Number(spawnSync('pgrep', ['-P', String(worker.pid)]).stdout);
+    while (childOf() === 0) await sleep(5);
+    process.kill(childOf(), 'SIGKILL');
+    expect(await first).toBeInstanceOf(EnvironmentError);
+    expect((await play())!.outcomes).toHaveLength(job.count);
   });
 
   const LEAST_RIGHTS = '~bull:sentinelsim-* +@all -@admin -@dangerous +info';
