@@ -103,5 +103,8 @@ const MAY_BE_TYPO = /^(?:[A-Z]{3,5}|[A-Za-z-]{6,40})$/;
 /** Whether it is one edit away from a word of Redis. */
 export function isRedisTypo(word: string): boolean {
   const lower: string = word.toLowerCase();
-  return MAY_BE_TYPO.test(word) && [...redisWords()].some((each) => editDistance(lower, each) === 1);
+  if (!MAY_BE_TYPO.test(word)) return false;
+  return [...redisWords()].some(
+    (each) => Math.abs(each.length - lower.length) <= 1 && editDistance(lower, each) === 1,
+  );
 }

@@ -9,7 +9,7 @@ import { redactCommand } from './redactCommands.ts';
 import { NAME, NUMBER, shownSetting } from './shownSetting.ts';
 
 const knownWord = (word: string): string => (isRedisWord(word) ? word : OMITTED);
-const knownName = (word: string): string => (isRedisTypo(word) ? word : knownWord(word));
+const knownName = (word: string): string => (isRedisWord(word) || isRedisTypo(word) ? word : OMITTED);
 export const ifMatching = (form: RegExp, word: string): string => (form.test(word) ? word : OMITTED);
 
 /** For a command that is unknown or malformed. Its name and subcommand may have a typo. */
