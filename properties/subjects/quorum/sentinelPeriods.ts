@@ -12,7 +12,7 @@ import {
 } from '../../records/observeSentinels.ts';
 import { oneEntry, sameClock, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
-import type { View } from '../../records/sentinelRecord.ts';
+import type { SentinelRecord, View } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 
 /**
@@ -93,41 +93,57 @@ function checkReconnection(
     );
 }
 
+/** Null for a peer that several masters share: they have one link to it, and each may send on it. */
+function onlyViewWith({ views }: SentinelRecord, node: string, masterName: string | undefined): View | null {
+  let found: View | null = null;
+  for (const view of views) {
+    const { nodes, config } = view.master;
+    if (!nodes.has(node) || (masterName !== undefined && masterName !== config.name)) continue;
+    if (found !== null) return null;
+    found = view;
+  }
+  return found;
+}
+
 function checkLowerLimits(scope: PropertyScope): void {
   const lastPings = new Map<LinkRecord, { end: End; atMs: number; connectedMs: number }>();
+  const assertWaited = (
+    sentinel: SentinelRecord,
+    { node, link, knownSinceMs }: NodeRecord,
+    sinceMs: number,
+    atMs: number,
+    periodMs: number,
+    what: string,
+  ): void => {
+    // Allow one tick, since the timestamps within a tick differ by its disk writes.
+    if (
+      atMs - sinceMs < periodMs - TICK_MS &&
+      oneEntry.holds(link) &&
+      Math.max(steadyNode.sinceMs(sentinel), knownSinceMs) < sinceMs
+    )
+      scope.assertAtLeast(atMs - sinceMs, periodMs, `${sentinel.node} ${what} ${node} too soon`);
+  };
   onSentinelMessage(scope, 'sent', ['PING', 'INFO', 'PUBLISH'], (request, sentinel, end, atMs) => {
     const node = sentinel.nodeBehind(end);
-    const masterName = helloIn(request)?.masterName;
-    const views = sentinel.views.filter(
-      ({ master }) => master.nodes.has(node) && (masterName ?? master.config.name) === master.config.name,
-    );
-    // Skip a peer that several masters share: they have one link to it, and each may send on it.
-    if (views.length !== 1) return;
-    const { master } = views[0]!;
+    const view = onlyViewWith(sentinel, node, helloIn(request)?.masterName);
+    if (view === null) return;
+    const { master } = view;
     const known = master.nodes.get(node)!;
     const { link } = known;
-    const assertWaited = (sinceMs: number, periodMs: number, what: string): void => {
-      // Allow one tick, since the timestamps within a tick differ by its disk writes.
-      if (
-        atMs - sinceMs < periodMs - TICK_MS &&
-        oneEntry.holds(link) &&
-        Math.max(steadyNode.sinceMs(sentinel), known.knownSinceMs) < sinceMs
-      )
-        scope.assertAtLeast(atMs - sinceMs, periodMs, `${sentinel.node} ${what} ${node} too soon`);
-    };
-    if (request.kind === 'INFO')
-      assertWaited(
-        link.infoMs,
-        urgentSinceMs(views[0]!, known) === Infinity ? INFO_PERIOD_MS : FAST_INFO_PERIOD_MS,
-        'sent INFO to',
-      );
+    const { kind } = request;
+    if (kind === 'INFO') {
+      const periodMs = urgentSinceMs(view, known) === Infinity ? INFO_PERIOD_MS : FAST_INFO_PERIOD_MS;
+      assertWaited(sentinel, known, link.infoMs, atMs, periodMs, 'sent INFO to');
+    }
     // A promotion is announced at once (S-PERIOD-7).
-    else if (request.kind === 'PUBLISH' && master.step.sinceMs < known.helloMs)
-      assertWaited(known.helloMs, HELLO_PERIOD_MS, 'sent a hello to');
-    if (request.kind !== 'PING') return;
+    if (kind === 'PUBLISH' && master.step.sinceMs < known.helloMs)
+      assertWaited(sentinel, known, known.helloMs, atMs, HELLO_PERIOD_MS, 'sent a hello to');
+    if (kind !== 'PING') return;
     const last = lastPings.get(link);
-    if (last?.end === end) assertWaited(last.atMs, master.pingPeriodMs / 2, 'sent PING to');
-    else if (last !== undefined) assertWaited(last.connectedMs, RECONNECT_PERIOD_MS, 'reconnected to');
+    if (last?.end === end)
+      assertWaited(sentinel, known, last.atMs, atMs, master.pingPeriodMs / 2, 'sent PING to');
+    else if (last !== undefined)
+      assertWaited(sentinel, known, last.connectedMs, atMs, RECONNECT_PERIOD_MS, 'reconnected to');
     lastPings.set(link, { end, atMs, connectedMs: link.connectedMs });
   });
 }
