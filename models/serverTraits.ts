@@ -44,35 +44,36 @@ export interface ServerTraits {
   /** Sentinel sends FAILOVER ABORT with every change of role, not only to a server that is in a FAILOVER. */
   readonly alwaysAbortsFailover: boolean;
   /** Sentinel lets the reports of its peers expire only while it marks the master as down itself. */
-  readonly keepsOldDownReports?: boolean;
+  readonly keepsOldDownReports: boolean;
   /** A Sentinel whose address is taken by a new ID stays a voter, with port 0. */
-  readonly keepsReplacedSentinels?: boolean;
+  readonly keepsReplacedSentinels: boolean;
   /** Sentinel does not resolve a hostname again when it reconnects. */
-  readonly keepsResolvedAddresses?: boolean;
+  readonly keepsResolvedAddresses: boolean;
   /** `SENTINEL SET auth-pass` and `auth-user` leave open connections as they are. */
-  readonly keepsConnectionsOnNewAuth?: boolean;
+  readonly keepsConnectionsOnNewAuth: boolean;
   /** ACL LOAD keeps the connections of the users that still exist. */
-  readonly keepsConnectionsOnAclLoad?: boolean;
+  readonly keepsConnectionsOnAclLoad: boolean;
   /** Each replica has its own copy of the stream, so output buffers and backlog are independent. */
-  readonly copiesStreamPerReplica?: boolean;
+  readonly copiesStreamPerReplica: boolean;
   /** A soft output limit below the size of the backlog counts as that size. */
-  readonly raisesSoftLimit?: boolean;
+  readonly raisesSoftLimit: boolean;
   /** A master does not take the replication ID from its RDB. */
-  readonly forgetsHistoryOnRestart?: boolean;
+  readonly forgetsHistoryOnRestart: boolean;
   /** A replica gives up its history when a full resync begins, and with `swapdb` serves nothing while it loads. */
-  readonly forgetsHistoryBeforeSync?: boolean;
+  readonly forgetsHistoryBeforeSync: boolean;
   /** A replica applies the stream although it cannot save. */
-  readonly ignoresReplicaDiskErrors?: boolean;
+  readonly ignoresReplicaDiskErrors: boolean;
   /** Above `maxmemory`, MULTI still queues the commands that add no data. */
-  readonly queuesWhenFull?: boolean;
+  readonly queuesWhenFull: boolean;
   /** A child does not release the pages of the values that it has saved. */
-  readonly keepsSavedPages?: boolean;
+  readonly keepsSavedPages: boolean;
 }
 
 /** The traits of a process whose version is not given. */
 export const DEFAULT_TRAITS: ServerTraits = {
   product: 'redis',
   release: '7.0.15',
+  rdb: undefined,
   primaryNames: false,
   infoServerMode: false,
   infoReplicaType: false,
@@ -84,6 +85,18 @@ export const DEFAULT_TRAITS: ServerTraits = {
   failoverCommand: true,
   coordinatedFailover: false,
   alwaysAbortsFailover: false,
+  keepsOldDownReports: false,
+  keepsConnectionsOnAclLoad: false,
+  raisesSoftLimit: false,
+  keepsReplacedSentinels: false,
+  keepsResolvedAddresses: false,
+  keepsConnectionsOnNewAuth: false,
+  copiesStreamPerReplica: false,
+  forgetsHistoryOnRestart: false,
+  forgetsHistoryBeforeSync: false,
+  ignoresReplicaDiskErrors: false,
+  queuesWhenFull: false,
+  keepsSavedPages: false,
 };
 
 export const productName = ({ product }: Pick<ServerTraits, 'product'>) =>

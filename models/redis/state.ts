@@ -100,8 +100,8 @@ export interface Replica extends BufferedOutput {
   bulkEndUs: number;
   /** The RDB being sent from disk. */
   bulk: Snapshot | null;
-  transfer?: RdbTransfer | undefined;
-  flow?: StreamFlow;
+  transfer: RdbTransfer | undefined;
+  flow: StreamFlow | undefined;
 }
 
 /** The messages that a subscriber has not taken yet. */

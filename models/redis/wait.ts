@@ -43,10 +43,8 @@ export function blockClient(
   timeoutMs: number,
 ): void {
   client.blocked = 'wait';
-  client.wait = {
-    ...what,
-    deadlineUs: timeoutMs === 0 ? Number.POSITIVE_INFINITY : host.nowUs + timeoutMs * 1000,
-  };
+  const deadlineUs: number = timeoutMs === 0 ? Number.POSITIVE_INFINITY : host.nowUs + timeoutMs * 1000;
+  client.wait = { deadlineUs, ...what };
   state.waiting.push(client.connection);
   state.rescheduleNeeded = true;
 }

@@ -136,6 +136,18 @@ const readerOf = oncePerRun(({ cluster, zeroUs }) => new EventReader(cluster, ze
 const textOf = (explanation: AssertionMessage): string =>
   String(typeof explanation === 'function' ? explanation() : explanation);
 
+class RunEnd {
+  readonly result: RunDocument;
+
+  constructor(result: RunDocument) {
+    this.result = result;
+  }
+
+  get summary(): RunSummary {
+    return summaryOf(this.result);
+  }
+}
+
 function createChecker(
   { name, statement = name, check }: PropertyDefinition,
   context: CheckContext,
@@ -154,7 +166,8 @@ function createChecker(
     closest: null as { readonly marginUs: number; readonly observed: TimingObservation } | null,
   });
 
-  const assert = (condition: unknown, explanation: AssertionMessage = `not true: ${statement}`) => {
+  const notTrue = `not true: ${statement}`;
+  const assert = (condition: unknown, explanation: AssertionMessage = notTrue) => {
     if (typeof condition === 'function')
       throw new TypeError(`${name}: assert takes a condition, not a function.`);
     seen.witnessed = true;
@@ -164,14 +177,17 @@ function createChecker(
   };
   const assertLimit =
     (sign: 1 | -1) => (durationMs: number, limitMs: number, explanation: AssertionMessage) => {
-      const [us, limitUs] = [Math.round(1000 * durationMs), Math.round(1000 * limitMs)];
+      const us: number = Math.round(1000 * durationMs);
+      const limitUs: number = Math.round(1000 * limitMs);
       const marginUs = sign * (limitUs - us);
       if (seen.closest === null || marginUs < seen.closest.marginUs)
         seen.closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
-      assert(
-        marginUs >= 0,
-        () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
-      );
+      if (marginUs >= 0) seen.witnessed = true;
+      else
+        assert(
+          false,
+          () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
+        );
     };
   // An assertion after an `await` would come after the verdict.
   const rejectPromise = (value: unknown) => {
@@ -186,7 +202,6 @@ function createChecker(
   };
   const run = new RunView(cluster, zeroUs);
   const returned: unknown = check({
-    ...context,
     run,
     every(interval, handler) {
       const intervalUs = durationUs(interval, `${name}: every`);
@@ -221,6 +236,7 @@ function createChecker(
     assertAtLeast: assertLimit(-1),
     fail: (explanation) => assert(false, explanation),
     markExercised: () => assert(true),
+    ...context,
   });
   rejectResult(returned, 'check');
   hasStarted = true;
@@ -236,12 +252,7 @@ function createChecker(
     ...(probes.length > 0 && { probed: callAll(probes) }),
     acted: callAll(actionHandlers),
     end(result) {
-      const end = {
-        result,
-        get summary() {
-          return summaryOf(result);
-        },
-      };
+      const end = new RunEnd(result);
       for (const handler of endHandlers) rejectResult(handler(end), 'the handler of atEnd');
       const { violation, violatedAtMs, witnessed, closest } = seen;
       return {

@@ -71,9 +71,10 @@ export class LinkRecord {
   }
 
   addReply(request: Message, reply: Message, atMs: number): void {
-    if (reply.kind === 'info') this.#addInfo(reply.info, atMs);
-    if (reply.kind === 'error') this.errorReplyMs = atMs;
-    if (request.kind !== 'PING' || (reply.kind !== 'status' && reply.kind !== 'error')) return;
+    const { kind } = reply;
+    if (kind === 'info') this.#addInfo(reply.info, atMs);
+    if (kind === 'error') this.errorReplyMs = atMs;
+    if ((kind !== 'status' && kind !== 'error') || request.kind !== 'PING') return;
     this.pongMs = atMs;
     // S-PING-3: PONG, LOADING and MASTERDOWN are the valid replies.
     if (reply.text === 'PONG') this.readyMs = atMs;

@@ -86,7 +86,7 @@ export function isOpen(end: End | null): end is End {
 }
 
 export function helloIn(message: Message): Hello | null {
-  return (message.kind === 'message' || message.kind === 'PUBLISH') && typeof message.payload !== 'string'
-    ? message.payload
-    : null;
+  const { kind } = message;
+  if (kind !== 'message' && kind !== 'PUBLISH') return null;
+  return typeof message.payload === 'string' ? null : message.payload;
 }

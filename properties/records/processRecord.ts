@@ -1,5 +1,6 @@
 /** Records when a process could not run its timers on time, from the engine's state. */
 
+import type { World } from '../../src/engine/world.ts';
 import type { Process } from '../../src/engine/worldState.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import type { CheckContext } from '../definition/property.ts';
@@ -30,10 +31,14 @@ export class ProcessRecord {
   blockedUntilMs = NEVER;
   private offsetMs: number;
   readonly #context: CheckContext;
+  readonly #world: World;
+  readonly #zeroUs: number;
 
   constructor(context: CheckContext, index: number) {
     const { world } = context.cluster;
     this.#context = context;
+    this.#world = world;
+    this.#zeroUs = context.zeroUs;
     world.rewindable(this);
     this.process = world.state.processes[index]!;
     this.index = index;
@@ -66,11 +71,11 @@ export class ProcessRecord {
   }
 
   get nowMs(): number {
-    return (this.context.cluster.world.nowUs - this.context.zeroUs) / 1000;
+    return (this.#world.nowUs - this.#zeroUs) / 1000;
   }
 
   get clockOffsetMs(): number {
-    return this.context.cluster.world.state.machines[this.process.machine]!.clockOffsetUs / 1000;
+    return this.#world.state.machines[this.process.machine]!.clockOffsetUs / 1000;
   }
 
   /** Since when the process has run its timers and answered promptly. In the future if it does not now. */
@@ -80,7 +85,7 @@ export class ProcessRecord {
   }
 
   get startedMs(): number {
-    return ((this.process.startedUs ?? 0) - this.context.zeroUs) / 1000;
+    return ((this.process.startedUs ?? 0) - this.#zeroUs) / 1000;
   }
 
   /** True if the process has been undisturbed for two timer ticks, so that it must have done what was due. */
@@ -90,7 +95,7 @@ export class ProcessRecord {
 
   /** True if the process has run for this long without a pause, a clock jump, or a wait for the disk or DNS. */
   isSteadyFor(durationMs: number): boolean {
-    const busyUntilMs = (this.process.busyUntilUs - this.context.zeroUs) / 1000;
+    const busyUntilMs = (this.process.busyUntilUs - this.#zeroUs) / 1000;
     return (
       this.process.status === 'running' &&
       Math.max(this.disturbedMs, this.clockChangedMs, busyUntilMs) < this.nowMs - durationMs

@@ -29,7 +29,11 @@ interface ReplicaRecord {
   readonly goodSinceMs: number;
 }
 
-const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
+const withoutAck = (signOfLifeSec: number): ReplicaRecord => ({
+  ackSec: NEVER,
+  signOfLifeSec,
+  goodSinceMs: Infinity,
+});
 
 export class ServerRecord extends ProcessRecord {
   readonly writeHandlers: ((isAccepted: boolean, atMs: number, end: End) => void)[] = [];
@@ -56,7 +60,7 @@ export class ServerRecord extends ProcessRecord {
         end === end.connection.ends[1] &&
         end.peer.process < context.cluster.scenario.deployment.redis.length
       )
-        this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
+        this.#setReplica(end, withoutAck(this.#wallSec(this.nowMs)));
     context.cluster.world.bus.on('announce', (event) => event.process === index && this.#addEvent(event));
     onMessage(context, index, 'read', null, (message, end, atMs) => this.#addRead(message, end, atMs));
     onMessage(context, index, 'sent', null, (message, end, atMs) => this.#addSent(message, end, atMs));
@@ -163,19 +167,18 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #addRead(message: Message, end: End, atMs: number): void {
-    this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
+    const { kind } = message;
+    this.writer = kind === 'SET' || kind === 'RPUSH' || kind === 'DEL' ? end : null;
     if (this.writer !== null) this.readMs = this.nowMs;
     this.#noteHolding();
-    if (message.kind === 'FAILOVER' && !message.abort) this.handovers.add(end);
+    if (kind === 'FAILOVER' && !message.abort) this.handovers.add(end);
     this.lastExec =
-      message.kind === 'EXEC' &&
-      !this.handovers.delete(end) &&
-      isSentinel(this.context.cluster, end.peer.process)
+      kind === 'EXEC' && !this.handovers.delete(end) && isSentinel(this.context.cluster, end.peer.process)
         ? { end, atMs: this.nowMs }
         : null;
-    if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
-    const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
-    const replica = isAck || message.kind === 'newline' ? this.replicas.get(end) : undefined;
+    if (kind === 'CONFIG SET') this.disturbedMs = atMs;
+    const isAck = kind === 'REPLCONF' && message.option === 'ACK';
+    const replica = isAck || kind === 'newline' ? this.replicas.get(end) : undefined;
     if (replica === undefined) return;
     const nowSec = this.#wallSec(atMs);
     const goodSinceMs = this.#isGood(replica, atMs) ? replica.goodSinceMs : atMs;
@@ -188,15 +191,15 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #addSent(message: Message, end: End, atMs: number): void {
+    const { kind } = message;
     this.#noteHolding();
-    if (message.kind === 'continue')
-      this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
-    if (message.kind === 'rdb-end') this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
+    if (kind === 'continue') this.#setReplica(end, withoutAck(this.#wallSec(atMs)));
+    if (kind === 'rdb-end') this.#setReplica(end, withoutAck(Infinity));
     // A later reply, as from a server that is loading, may belong to an earlier command.
     if (end !== this.writer || this.nowMs !== this.readMs) return;
     this.writer = null;
-    const isAccepted = message.kind === 'integer' || (message.kind === 'status' && message.text === 'OK');
-    if (isAccepted || (message.kind === 'error' && message.text.startsWith('NOREPLICAS')))
+    const isAccepted = kind === 'integer' || (kind === 'status' && message.text === 'OK');
+    if (isAccepted || (kind === 'error' && message.text.startsWith('NOREPLICAS')))
       for (const handler of this.writeHandlers) handler(isAccepted, atMs, end);
   }
 }

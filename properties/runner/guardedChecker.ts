@@ -28,8 +28,8 @@ export function createGuardedChecker(
     world.bus.on('announce', ({ event, atUs }) => endingEvents.has(event) && endBy(atUs));
   const preconditionHolds = () => world.nowUs < precondition.endUs;
   const checker = property.begin({
-    ...context,
     isActive: preconditionHolds,
+    ...context,
     lookAt(atUs, callback) {
       if (atUs < precondition.endUs) lookAt(atUs, () => preconditionHolds() && callback());
     },

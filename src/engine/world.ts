@@ -246,7 +246,7 @@ export class World {
   announce(process: number, atUs: number, event: EventName, message: string, master?: string): void {
     if (this.bus.all.size === 0) return;
     const emitted = { atUs, process, node: this.state.processes[process]!.name, event, message };
-    this.bus.emit('announce', master === undefined ? emitted : { ...emitted, master });
+    this.bus.emit('announce', master === undefined ? emitted : { master, ...emitted });
   }
 
   // --- Controllers

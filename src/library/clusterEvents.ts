@@ -134,11 +134,13 @@ export class EventReader {
     }
     const { type, master } = parseInstance(raw.message);
     if (type === '') return {};
-    const about = { master, subject: parseInstance(message).host, role: type === 'slave' ? 'replica' : type };
-    if (event === '+odown')
-      return { ...about, reports: parseQuorum(message)?.agree, quorum: parseQuorum(message)?.needed };
-    return ATTEMPT_EVENT.test(event)
-      ? { ...about, epoch: this.#epochs.get(`${node} ${master}`) ?? 0 }
-      : about;
+    const subject: string = parseInstance(message).host;
+    const role: string = type === 'slave' ? 'replica' : type;
+    if (event === '+odown') {
+      const quorum = parseQuorum(message);
+      return { master, subject, role, reports: quorum?.agree, quorum: quorum?.needed };
+    }
+    if (!ATTEMPT_EVENT.test(event)) return { master, subject, role };
+    return { master, subject, role, epoch: this.#epochs.get(`${node} ${master}`) ?? 0 };
   }
 }

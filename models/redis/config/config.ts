@@ -156,10 +156,10 @@ export function defaultRedisConfig(): RedisConfig {
 
 /** A configuration that can be changed without changing the original. */
 export function cloneRedisConfig(config: RedisConfig): RedisConfig {
-  return {
-    ...config,
+  // Unlike a spread, this gives all copies one hidden class in V8.
+  return Object.assign(defaultRedisConfig(), config, {
     outputBufferLimits: { ...config.outputBufferLimits },
     renamedCommands: [...config.renamedCommands],
     unmodelled: { ...config.unmodelled },
-  };
+  });
 }

@@ -62,9 +62,9 @@ export function capabilitiesOf(replica: ConfiguredServer): Capabilities {
   const kind = enabledKind(replica);
   if (kind === null) return BASIC_CAPABILITIES;
   return {
+    streamBufferBytes: streamBufferBytes(replica.config),
     ...BASIC_CAPABILITIES,
     capabilities: [...BASIC_CAPABILITIES.capabilities, kind],
-    streamBufferBytes: streamBufferBytes(replica.config),
   };
 }
 

@@ -128,6 +128,8 @@ function createReplica(host: Host, client: Client): Replica {
     syncOffset: -1,
     bulkEndUs: Number.POSITIVE_INFINITY,
     bulk: null,
+    transfer: undefined,
+    flow: undefined,
   };
 }
 

@@ -87,7 +87,6 @@ const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
 function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode: SimulationMode): Program {
   const spec: RedisSpec = {
-    ...moduleSpecOf(node, hasContainer(scenario.deployment, node.name)),
     configFile: node.configFile,
     // A script that runs again at each start needs no approximation.
     told: hasContainer(scenario.deployment, node.name) ? undefined : node.told,
@@ -95,11 +94,12 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     machine: serverMachineOf(scenario),
     limits: serverLimitsOf(scenario, node, mode.containerSetup !== undefined),
     dataset: {
-      ...scenario.dataset,
       keys: initialKeysOf(scenario, node),
+      valueBytes: scenario.dataset.valueBytes,
       storedValueBytes: storedValueBytesOf(scenario, node.config),
     },
     literalCron: mode.literalTicks,
+    ...moduleSpecOf(node, hasContainer(scenario.deployment, node.name)),
   };
   return nodeProgram(node, machine, redisBehaviour, spec);
 }
@@ -152,9 +152,9 @@ function nodeProgram(
   spec: unknown,
 ): Program {
   return {
-    ...createProgram(name, machine, config.port, behaviour, spec, DEFAULT_MACHINE),
     tls: tlsOf(config),
     neverStarts,
+    ...createProgram(name, machine, config.port, behaviour, spec, DEFAULT_MACHINE),
   };
 }
 

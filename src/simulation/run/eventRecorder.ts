@@ -37,7 +37,7 @@ function withOutageStart({ state }: World, sdown: SimulationEvent): RecordedEven
     'says-slave': master.roleReportedUs - infoUs,
     rebooted: master.masterRebootSinceUs - infoUs,
   }[downReason(sentinel, master, link, sdown.atUs + clockOffsetUs) ?? 'silent'];
-  return { ...sdown, lastOkUs: wallUs - clockOffsetUs };
+  return { lastOkUs: wallUs - clockOffsetUs, ...sdown };
 }
 
 export class Recorder {

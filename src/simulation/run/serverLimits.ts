@@ -17,10 +17,10 @@ export function serverLimitsOf(scenario: Scenario, node: RedisNode, isSession: b
       config.maxmemoryPolicy.startsWith('volatile') ||
       scenario.workload?.expiringPercent !== undefined);
   return {
-    ...(needsForecast ? memoryLimitsOf(scenario, node) : { memoryBytes: memoryLimit?.bytes }),
-    ...(isSession && { memoryBytes: undefined }),
     diskBytes: diskLimit?.bytes,
     dataFolder,
     keyLayout,
+    ...(needsForecast ? memoryLimitsOf(scenario, node) : { memoryBytes: memoryLimit?.bytes }),
+    ...(isSession && { memoryBytes: undefined }),
   };
 }
