@@ -70,11 +70,16 @@ describeLab('the live sandbox in Chromium', () => {
     expect(await textOf(page, '[data-node=r1]')).toContain('paused');
     expect(await accessibilityViolations(page)).toEqual([]);
 
-    const result = await download(page, 'Download run result');
+    const result = JSON.parse(await download(page, 'Download run result'));
     await pickMenuItem(page, '#keep', 'Copy link');
     await page.waitForFunction((before) => location.hash !== before, hash);
     const copy = await open(new URL(page.url()).hash);
-    expect(JSON.parse(await download(copy, 'Download run result')).events).toEqual(JSON.parse(result).events);
+    const replay = JSON.parse(await download(copy, 'Download run result'));
+    // Each page has simulated as far ahead as its playback last needed.
+    const sharedMs = Math.min(result.durationMs, replay.durationMs);
+    const eventsOf = ({ events }) => events.filter(({ t }) => t < sharedMs);
+    expect(sharedMs).toBeGreaterThan(result.actions.at(-1).t + 20_000);
+    expect(eventsOf(replay)).toEqual(eventsOf(result));
   });
 
   test('goes on after an error that cannot be closed', async () => {
