@@ -5,7 +5,6 @@ import { situationsOf } from '../domain/metrics/situations.ts';
 import type { NextCrash } from '../domain/runResult/nextCrash.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
-import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { actionDurationUs } from '../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
@@ -41,6 +40,7 @@ import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
 import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
 import { startedRuns } from './startedRuns.ts';
+import { timelineValueOf } from './timelineValue.ts';
 import { checkWait, defaultWaitUs, matchesWait } from './waiting.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 import { whyNoEvent } from './whyNoEvent.ts';
@@ -109,14 +109,11 @@ export class ConfiguredClusterRun extends RunView {
     return notCheckedIn(this.#simulation);
   }
 
-  /** Adds a fault or any other timeline entry. It takes effect when the run advances. */
-  inject(entry: RunEntry | OperationName): void {
-    if (
-      typeof entry !== 'string' &&
-      entry?.at !== undefined &&
-      durationUs(entry.at, 'run.inject: at') === 0 &&
-      this.nowMs > 0
-    )
+  /** Adds a fault, also as the text of `--fault`, or any other timeline entry. It takes effect when the run advances. */
+  inject(fault: RunEntry | string): void {
+    const entry = timelineValueOf(this.#simulation, fault, 'run.inject');
+    const at = isRecord(entry) ? entry.at : undefined;
+    if (at !== undefined && durationUs(at as Duration, 'run.inject: at') === 0 && this.nowMs > 0)
       throw new RangeError('run.inject: at: time zero has passed. Leave it out to act now.');
     const action = injectEntry(
       this.#simulation,

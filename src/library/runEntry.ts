@@ -1,7 +1,7 @@
 /** The type of a timeline entry in code. docs/reference/scenarios.md describes each action. */
 import type { Login } from '../domain/scenario/actionSyntax.ts';
 import type { ActionName } from '../domain/scenario/actionTable.ts';
-import type { FaultName } from '../domain/scenario/faultTable.ts';
+import type { FaultWord } from '../domain/scenario/faultTable.ts';
 import type { Role } from '../domain/scenario/targets.ts';
 import type { Duration } from '../util/parsing/options.ts';
 
@@ -13,6 +13,8 @@ type Word = string | number | boolean;
 /** The values of the actions that take more than nodes. */
 interface Values {
   partition: Nodes | Sides;
+  'link-down': Nodes | Sides;
+  'packet-loss': Nodes | Sides;
   failover: true;
   cut: Sides;
   'cut-one-way': Sides;
@@ -33,7 +35,7 @@ interface Values {
   names: { unresolvable: Nodes; after?: Duration } | { resolvable: Nodes };
 }
 
-type Key = ActionName | FaultName;
+type Key = ActionName | FaultWord;
 
 /** One fault or action, such as `{ crash: '@master', for: '30s' }`. */
 export type RunEntry = {
@@ -45,6 +47,6 @@ export type RunEntry = {
     /** Default: the fault never ends. */
     readonly for?: Duration;
     /** The other side of a partition. Default: everything else. */
-    readonly from?: Name extends 'partition' ? Nodes : never;
+    readonly from?: Name extends 'partition' | 'link-down' | 'packet-loss' ? Nodes : never;
   };
 }[Key];

@@ -3,7 +3,6 @@
 import type { FinalView } from '../domain/runResult/runDocument.ts';
 import { ACTION_NAMES } from '../domain/scenario/actionTable.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
-import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
@@ -17,6 +16,7 @@ import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
 import { knownFailuresOfRun } from '../verdict/evidence.ts';
 import { assertCommandsAreSound, watchInjected } from './injectedCommands.ts';
+import { timelineValueOf } from './timelineValue.ts';
 
 export interface SimulationResult extends RunResult {
   /** The verdict on this run's expectations and test steps. `WARN` if they hold, but a failure is known. */
@@ -66,11 +66,12 @@ export class TargetSimulation extends Simulation {
   }
 
   /**
-   * Adds an entry in the notation of scenario files, such as `{ pause: '@master', for: '40s' }`. It takes effect
-   * as the simulation advances: at its `at`, or else at once, but not before time zero.
+   * Adds an entry in the notation of scenario files, such as `{ pause: '@master', for: '40s' }`, or of `--fault`. It takes
+   * effect as the simulation advances: at its `at`, or else at once, but not before time zero.
    * @throws InputError if the entry is invalid, and RangeError if its time has passed.
    */
-  inject(entry: InjectedEntry | OperationName): void {
+  inject(fault: InjectedEntry | string): void {
+    const entry = timelineValueOf(this, fault, 'simulation.inject');
     watchInjected(this, injectEntry(this, entry, 'simulation.inject'));
   }
 

@@ -5,14 +5,13 @@ import { addError, type Problems, throwIfErrors } from '../../util/parsing/probl
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { ActionName } from './actionTable.ts';
-import type { FaultName } from './faultTable.ts';
-import { isOperation } from './operations.ts';
+import type { FaultWord } from './faultTable.ts';
 import type { TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
 import { readTimeline } from './timelineSyntax.ts';
 
 /** An entry of a scenario's timeline, such as `{ pause: '@master', for: '40s' }`. */
-export type InjectedEntry = { readonly [Name in ActionName | FaultName | 'from']?: unknown } & {
+export type InjectedEntry = { readonly [Name in ActionName | FaultWord | 'from']?: unknown } & {
   /** The time after time zero, which in a test is the start of its body. Default: now. */
   readonly at?: string;
   readonly for?: string;
@@ -35,8 +34,7 @@ export function readInjectedEntry(
   names: Omit<ScenarioNames, 'problems'>,
   source: string,
 ): TimelineEntry {
-  const full = typeof value === 'string' && isOperation(value) ? { [value]: 'all' } : value;
-  const entry = isRecord(full) ? { ...full, at: full.at ?? '0s' } : full;
+  const entry = isRecord(value) ? { ...value, at: value.at ?? '0s' } : value;
   const problems: Problems = [];
   const root = readYaml(JSON.stringify([entry], withUnit), source, problems);
   const [parsed] = readTimeline(root ?? undefined, { ...names, problems });

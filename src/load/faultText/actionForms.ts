@@ -35,7 +35,7 @@ interface FaultPhrase {
   readonly restarts: boolean;
 }
 
-type RawEntry = Record<string, unknown>;
+export type RawEntry = Record<string, unknown>;
 
 interface ActionForm {
   /** An example of what must follow the target. */
@@ -213,8 +213,11 @@ export function exampleArgumentOf(kind: string): string {
   return FORMS[kind]?.argument ?? '';
 }
 
-/** The timeline entry of a fault in words, as a scenario file would write it. */
-export function readWords(text: string, deployment: Deployment, firstActionUs: number): RawEntry {
+/**
+ * The timeline entry of a fault in words, as a scenario file would write it.
+ * @param initialRolesUntilUs Up to this time, each node has the role that its files give it.
+ */
+export function readWords(text: string, deployment: Deployment, initialRolesUntilUs: number): RawEntry {
   const {
     words: [kind = '', ...words],
     times,
@@ -226,7 +229,7 @@ export function readWords(text: string, deployment: Deployment, firstActionUs: n
       hint: typoSuggestion(kind, FAULT_KINDS),
     });
   const read = FORMS[action]?.read ?? readOnTarget;
-  const mayRolesHaveMoved = parseDuration(times.at ?? '0s')! > Math.max(0, firstActionUs);
+  const mayRolesHaveMoved = parseDuration(times.at ?? '0s')! > initialRolesUntilUs;
   const restarts = times.for !== undefined && isEndedByStart(action);
   return {
     ...times,

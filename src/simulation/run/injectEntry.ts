@@ -3,7 +3,7 @@
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import { changesMembership, isActionName } from '../../domain/scenario/actionTable.ts';
 import { completeEntry } from '../../domain/scenario/faultSyntax.ts';
-import { isFaultName } from '../../domain/scenario/faultTable.ts';
+import { FAULT_BY_WORD } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { isRecord, warnIfMeantAsSeconds } from '../../util/parsing/options.ts';
@@ -13,11 +13,12 @@ import { isPresent, resolveTarget } from './nodeRoles.ts';
 import type { Simulation } from './simulation.ts';
 
 /** A property test may draw zero nodes. */
-function hasNoTargets(entry: unknown): boolean {
+export function hasNoTargets(entry: unknown): boolean {
   if (!isRecord(entry)) return false;
   const isEmpty = (value: unknown) => Array.isArray(value) && value.length === 0;
   const [name = '', ...others] = Object.keys(entry).filter((key) => !['at', 'for', 'from'].includes(key));
-  if (others.length > 0 || name === 'redis-cli' || !(isActionName(name) || isFaultName(name))) return false;
+  if (others.length > 0 || name === 'redis-cli' || !(isActionName(name) || FAULT_BY_WORD.has(name)))
+    return false;
   const value = entry[name];
   return (
     (name !== 'command' && isEmpty(value)) ||

@@ -18,6 +18,8 @@ interface ControlResponse {
 }
 
 const METHODS: Readonly<Record<string, string>> = { '/inject': 'POST', '/status': 'GET' };
+/** Any other body is the text of a fault. */
+const JSON_START = /^\s*[{["]/;
 const EXAMPLE = '{"kill": "@master"}';
 
 const refuse = (status: number, error: string): ControlResponse => ({ status, body: { error } });
@@ -51,15 +53,14 @@ function causeText({ message, expected, hint }: Diagnostic): string {
 }
 
 function inject(cluster: Controlled, body: string): ControlResponse {
-  let entry: unknown;
+  let entry: unknown = body.trim();
   try {
-    entry = JSON.parse(body);
+    if (JSON_START.test(body)) entry = JSON.parse(body);
   } catch {
     return refuse(400, `The body is not JSON. Send one timeline entry, such as ${EXAMPLE}.`);
   }
-  if (typeof entry !== 'object' || entry === null || Array.isArray(entry)) {
+  if (entry === '' || Array.isArray(entry))
     return refuse(400, `The body is not a JSON object. Send one timeline entry, such as ${EXAMPLE}.`);
-  }
   try {
     return { status: 200, body: cluster.inject(entry) };
   } catch (error) {

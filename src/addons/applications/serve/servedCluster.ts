@@ -8,6 +8,7 @@ import type { DeploymentNode } from '../../../domain/deployment/deployment.ts';
 import { DEFAULT_CLIENT } from '../../../domain/scenario/defaults.ts';
 import { readInjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { timelineValueOf } from '../../../library/timelineValue.ts';
 import { addressFor, destinationOf, isFormerAddress } from '../../../simulation/run/addressResolution.ts';
 import { currentMaster, processOf, runningRedis } from '../../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../../simulation/run/simulation.ts';
@@ -135,13 +136,14 @@ export class ServedCluster {
   }
 
   /**
-   * Applies a timeline entry, whose `at` counts from now. Returns the nodes that it affects, if it has begun.
+   * Applies a timeline entry or the text of `--fault`, whose `at` counts from now. Returns the nodes that it affects, if it has begun.
    * @throws InputError if the entry is invalid.
    */
   inject(value: unknown): { readonly atMs: number; readonly targets?: readonly string[] } {
     const { simulation } = this;
     const names = { deployment: simulation.cluster.scenario.deployment, clients: this.#external.clientNames };
-    const { atUs: delayUs, verb } = readInjectedEntry(value, names, 'inject');
+    const entry = timelineValueOf(simulation, value, 'inject', names.clients);
+    const { atUs: delayUs, verb } = readInjectedEntry(entry, names, 'inject');
     return this.#driver!.input(() => {
       const atUs = simulation.nowUs + delayUs;
       if (delayUs > 0) {

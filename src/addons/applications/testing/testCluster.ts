@@ -4,7 +4,6 @@ import type { EventName } from '../../../../models/events.ts';
 import { groupsOf, NUMBERED_HOST } from '../../../domain/deployment/placement.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
-import type { OperationName } from '../../../domain/scenario/operations.ts';
 import { mustBeAwaited } from '../../../library/awaitedCalls.ts';
 import { type ClusterEvent, readSubscription } from '../../../library/clusterEvents.ts';
 import type { ConfiguredClusterRun, WaitForOptions } from '../../../library/clusterRun.ts';
@@ -12,6 +11,7 @@ import { markAsInjected } from '../../../library/injectedCommands.ts';
 import type { RunEntry } from '../../../library/runEntry.ts';
 import type { RunSummary } from '../../../library/runSummary.ts';
 import { RunView } from '../../../library/runView.ts';
+import { timelineValueOf } from '../../../library/timelineValue.ts';
 import { injectEntry } from '../../../simulation/run/injectEntry.ts';
 import { durationUs } from '../../../util/parsing/options.ts';
 import { processWide } from '../../../util/processWide.ts';
@@ -38,8 +38,8 @@ export interface TestCluster
   readonly nowMs: number;
   /** The node that most Sentinels report as the master now. Default: of the first master name. */
   currentMaster(masterName?: string): string | null;
-  /** Adds a fault or any other timeline entry. */
-  inject(entry: RunEntry | InjectedEntry | OperationName): void;
+  /** Adds a fault, also as the text of `--fault`, or any other timeline entry. */
+  inject(entry: RunEntry | InjectedEntry | string): void;
   sleep(duration: TestDuration): Promise<void>;
   /** Resolves with the next event of this name, such as `+switch-master`. */
   waitFor<Name extends EventName>(
@@ -82,7 +82,9 @@ export function contextOn(run: ApplicationTestRun, hostName: string): SimulatedC
 }
 
 export function inject(run: ApplicationTestRun, value: unknown, source: string, isDrawn = false): void {
-  const action = injectEntry(run.simulation, value, source, run.external.clientNames);
+  const { simulation, external } = run;
+  const entry = timelineValueOf(simulation, value, source, external.clientNames);
+  const action = injectEntry(simulation, entry, source, external.clientNames);
   if (!isDrawn) markAsInjected(action);
   if (action !== null && 'words' in action) run.prepareFor(action.words[0] ?? '');
 }

@@ -252,7 +252,8 @@ describe('bad input', () => {
     expect(await inject({ kil: 'm' })).toEqual(failure(400, 'did you mean kill?'));
     expect(await inject({ kill: 'nobody' })).toEqual(failure(400, 'unknown target nobody'));
     expect(await inject([])).toEqual(failure(400, 'not a JSON object'));
-    expect(await control('POST', '/inject', 'kill: m')).toEqual(failure(400, 'not JSON'));
+    expect(await control('POST', '/inject', '{kill: m')).toEqual(failure(400, 'not JSON'));
+    expect(await control('POST', '/inject', 'crahs m')).toEqual(failure(400, "write 'crash m'"));
     expect(
       await control('POST', '/inject', `{"kill":${'['.repeat(100_000)}${']'.repeat(100_000)}}`),
     ).toMatchObject({ status: 400 });
