@@ -6,28 +6,22 @@ import { withAsyncJudge } from '../../src/experiment/shrinking/asyncJudge.ts';
 import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
 import { mustBeAwaited } from '../../src/library/awaitedCalls.ts';
 import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
 import { collectRuns } from '../../src/library/startedRuns.ts';
 import { checkOptions, expecting } from '../../src/util/parsing/options.ts';
-import { ASSERT_OPTIONS, type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
+import { ASSERT_OPTIONS, type AssertOptions, type Evidence } from './assertOptions.ts';
 import type { DrawnFailure, PredicateOutcome } from './drawnFailure.ts';
 import { PredicateCheck } from './predicateCheck.ts';
+import type { TestEvidence } from './testEvidence.ts';
 import { asyncPropertyOf, isFastCheckProperty } from './userProperty.ts';
 
-/** Checks `numRuns` runs, and further ones while evidence is missing. */
 async function check(
   property: fc.IAsyncProperty<unknown>,
-  options: AssertOptions,
-  predicateCheck: PredicateCheck,
+  evidence: TestEvidence,
 ): Promise<fc.RunDetails<unknown>> {
-  const parameters = parametersOf(options);
-  let details = await fc.check(property, parameters);
-  while (predicateCheck.missingEvidence().length > 0) {
-    const next = nextRunOf(details, options.maxRuns);
-    if (next === null) break;
-    details = withNextRun(details, await fc.check(property, { ...parameters, ...next }));
-  }
-  return details;
+  const checks = evidence.checks(property);
+  let step = checks.next();
+  while (!step.done) step = checks.next(await fc.check(...step.value));
+  return step.value;
 }
 
 function reportOn(drawn: DrawnFailure, property: fc.IAsyncProperty<unknown>): Promise<string[]> {
@@ -61,8 +55,8 @@ async function assertAsync<Values>(
       );
     return predicateCheck.record(outcome, started);
   };
-  const details = await check({ ...own, run }, options, predicateCheck);
-  if (!details.failed) return predicateCheck.evidenceOf(details);
+  const details = await check({ ...own, run }, predicateCheck.evidence);
+  if (!details.failed) return predicateCheck.evidence.conclude(details);
   const drawn = predicateCheck.drawnFailureOf(own, details);
   throw predicateCheck.errorOf(details, drawn && (await reportOn(drawn, own)));
 }

@@ -16,11 +16,13 @@ export interface AssertOptions {
   readonly seed?: number;
   /** Default: 100. `fc.configureGlobal` sets the default only with fast-check 4. */
   readonly numRuns?: number;
+  /** The share of the cases in which the property must hold, such as 0.99. Default: all. */
+  readonly holdsIn?: number;
   /** Situations that some run must reach. Further runs are drawn until each is reached. */
   readonly mustReach?: readonly Situation[];
   /** The folder for a counterexample. Default: `found`. */
   readonly out?: string;
-  /** The most runs to draw while evidence is missing. Default: `numRuns` + 200. */
+  /** The most runs to draw while evidence is missing. Default: `numRuns` + 200, or more for `holdsIn`. */
   readonly maxRuns?: number;
   /** With `seed`, replays the failure whose message printed both. */
   readonly path?: string;
@@ -38,11 +40,22 @@ export interface Evidence {
   readonly exercised: Readonly<Record<string, number>>;
   /** The number of runs that reached each situation. */
   readonly reached: Readonly<Record<Situation, number>>;
+  /** With `holdsIn`: the cases that counted, the share in which the property held, and its 95 % interval. */
+  readonly share?: {
+    readonly cases: number;
+    readonly measured: number;
+    readonly low: number;
+    readonly high: number;
+  };
 }
 
 export const ASSERT_OPTIONS: OptionChecks<AssertOptions> = {
   seed: expecting('an integer', Number.isInteger),
   numRuns: aWholeNumber(1),
+  holdsIn: expecting(
+    'a share above 0 and below 1, such as 0.99',
+    (value) => typeof value === 'number' && value > 0 && value < 1,
+  ),
   mustReach: listOf(oneOf('situation', SITUATION_NAMES)),
   out: aString,
   maxRuns: aWholeNumber(1),
@@ -62,7 +75,10 @@ export function parametersOf({
   mustReach: _,
   out: __,
   maxRuns: ___,
+  holdsIn,
   ...options
 }: AssertOptions): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  // The bias towards the ends of each range would distort a share.
+  return holdsIn === undefined ? given : { ...given, unbiased: true };
 }

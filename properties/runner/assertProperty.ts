@@ -1,41 +1,34 @@
 /** `fc.assert` with evidence: a property passes only if the runs have exercised it. */
 
 import fc from 'fast-check';
-import { situationsOf, zeroSituationCounts } from '../../src/domain/metrics/situations.ts';
+import { situationsOf } from '../../src/domain/metrics/situations.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { cachedJudge, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
 import { LENGTH_SAMPLE } from '../../src/experiment/shrinking/faultLengths.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
+import { explainRun } from '../../src/explain/explain.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../src/library/furtherRuns.ts';
+import { sampleText } from '../../src/library/furtherRuns.ts';
 import { collectRuns } from '../../src/library/startedRuns.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import { checkOptions, expecting, listOf, oneOf } from '../../src/util/parsing/options.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
-import { ASSERT_OPTIONS, type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
+import { ASSERT_OPTIONS, type AssertOptions, type Evidence } from './assertOptions.ts';
 import { isSkip, orViolation } from './checkErrors.ts';
 import { aProperty, checkRun, evaluateRun } from './checkRun.ts';
 import type { DrawnFailure, PredicateOutcome } from './drawnFailure.ts';
-import { failureError, PredicateCheck } from './predicateCheck.ts';
+import { PredicateCheck, thrownText } from './predicateCheck.ts';
 import { shrinkAndSave } from './saveCounterexample.ts';
+import { TestEvidence } from './testEvidence.ts';
 import { asynchronousError, isFastCheckProperty, syncPropertyOf } from './userProperty.ts';
 
-/** Checks `numRuns` runs, and further ones while evidence is missing. */
-function check<Values>(
-  property: fc.IProperty<Values>,
-  options: AssertOptions,
-  missingEvidence: () => readonly string[],
-): fc.RunDetails<Values> {
-  const parameters = parametersOf(options);
-  let details = fc.check(property, parameters);
-  while (missingEvidence().length > 0) {
-    const next = nextRunOf(details, options.maxRuns);
-    if (next === null) break;
-    details = withNextRun(details, fc.check(property, { ...parameters, ...next }));
-  }
-  return details;
+function check(property: fc.IProperty<unknown>, evidence: TestEvidence): fc.RunDetails<unknown> {
+  const checks = evidence.checks(property);
+  let step = checks.next();
+  while (!step.done) step = checks.next(fc.check(...step.value));
+  return step.value;
 }
 
 /** A name stands for that property of the catalogue. */
@@ -94,8 +87,8 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     if (started.ofApplications.length + started.openSearches > 0) throw asynchronousError();
     return predicateCheck.record(outcome, started);
   };
-  const details = check({ ...property, run }, options, () => predicateCheck.missingEvidence());
-  if (!details.failed) return predicateCheck.evidenceOf(details);
+  const details = check({ ...property, run }, predicateCheck.evidence);
+  if (!details.failed) return predicateCheck.evidence.conclude(details);
   const drawn = predicateCheck.drawnFailureOf(property, details);
   throw predicateCheck.errorOf(details, drawn && reportOn(drawn, property));
 }
@@ -126,23 +119,32 @@ function assertOnDrawnRuns(
   );
   checkOptions('assertProperty', options, ASSERT_OPTIONS);
   const exercised = properties.map(() => 0);
-  const reached = zeroSituationCounts();
+  const evidence = new TestEvidence(options, () =>
+    properties
+      .filter((_, index) => exercised[index] === 0)
+      .map(({ name, witness }) => `${name} was never exercised: it needs a run in which ${witness}.`),
+  );
   let violated: { readonly property: Property; readonly judge: Judge } | undefined;
   let thrown: { readonly error: unknown } | undefined;
-  const fails = (property: Property): false => {
-    violated = { property, judge: judgeOfProperty(property) };
-    return false;
+  const onViolation = (property: Property): boolean => {
+    const share = evidence.countedShare;
+    if (share === null) violated = { property, judge: judgeOfProperty(property) };
+    else share.count('fails');
+    return share !== null;
   };
   const holds = (run: ArbitraryRun): boolean => {
     if (violated !== undefined) return violated.judge(run) === null;
     const checked = orViolation(() => checkRun(run.prepared, run.seed, properties));
-    if ('property' in checked) return fails(checked.property);
-    const failed = checked.judgements.find(({ verdict }) => verdict.violation !== null);
-    if (failed !== undefined) return fails(failed.property);
-    warnOfKnownFailures(checked.knownFailures);
-    for (const [index, { verdict }] of checked.judgements.entries())
-      exercised[index]! += Number(verdict.witnessed);
-    for (const name of situationsOf(checked.document)) reached[name]++;
+    if ('property' in checked) return onViolation(checked.property);
+    const { judgements, document, knownFailures } = checked;
+    for (const [index, { verdict }] of judgements.entries()) exercised[index]! += Number(verdict.witnessed);
+    const explain = () => explainRun(run.prepared, run.seed);
+    evidence.coverage.addCase([{ document, fromMs: 0, reached: situationsOf(document), explain }]);
+    const failed = judgements.find(({ verdict }) => verdict.violation !== null);
+    if (failed !== undefined) return onViolation(failed.property);
+    warnOfKnownFailures(knownFailures);
+    const isExercised = judgements.some(({ verdict }) => verdict.witnessed);
+    evidence.countedShare?.count(isExercised ? 'holds' : 'not-exercised');
     return true;
   };
   // Keeps an exception away from fast-check, which would treat it as a failure and shrink it.
@@ -156,49 +158,35 @@ function assertOnDrawnRuns(
       throw new fc.PreconditionFailure(true);
     }
   };
-  const missingEvidence = (): string[] => [
-    ...properties
-      .filter((_, index) => exercised[index] === 0)
-      .map(({ name, witness }) => `${name} was never exercised: it needs a run in which ${witness}.`),
-    ...unreachedTexts(options, reached),
-  ];
   const details = check(
-    fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), predicate),
-    options,
-    missingEvidence,
+    syncPropertyOf(fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), predicate)),
+    evidence,
   );
   if (thrown !== undefined) throw thrown.error;
-  const sample = sampleText(details);
-  if (details.failed) {
-    const run = details.counterexample?.[0];
-    if (!run || !violated)
-      throw failureError(details.errorInstance, run ? [run.prepared.scenario] : [], [
-        fc.defaultReportMessage(details),
-      ]);
-    const { name } = violated.property;
-    const draws =
-      options.endOnFailure || catalogue.includes(violated.property)
-        ? undefined
-        : fc.sample(runs, { ...LENGTH_SAMPLE, seed: details.seed });
-    const { failure, text } = shrinkAndSave(run, violated.judge, {
-      name,
-      sample: draws,
-      folder: options.out,
-      endOnFailure: options.endOnFailure,
-    });
-    throw new Error(
-      `${escapeLine(`${name} is violated after ${sample}: ${failure.violation}`)}\n${text}`,
-      failure.cause === undefined ? {} : { cause: failure.cause },
+  if (!details.failed)
+    return evidence.conclude(
+      details,
+      Object.fromEntries(properties.map(({ name }, index) => [name, exercised[index]!])),
     );
+  const [run] = (details.counterexample ?? []) as ArbitraryRun[];
+  if (!run || !violated) {
+    const own = thrownText(details.errorInstance, run ? [run.prepared.scenario] : []);
+    throw evidence.errorOf([own, fc.defaultReportMessage(details) ?? ''], details.errorInstance ?? undefined);
   }
-  const missing = missingEvidence();
-  if (missing.length > 0)
-    throw new Error(
-      `INCONCLUSIVE after ${sample}. ${missing.join(' ')}\nFix: raise numRuns or minFaults, or allow other kinds of fault.`,
-    );
-  return {
-    runs: details.numRuns,
-    exercised: Object.fromEntries(properties.map(({ name }, index) => [name, exercised[index]!])),
-    reached,
-  };
+  const { name } = violated.property;
+  const draws =
+    options.endOnFailure || catalogue.includes(violated.property)
+      ? undefined
+      : fc.sample(runs, { ...LENGTH_SAMPLE, seed: details.seed });
+  const { failure, text } = shrinkAndSave(run, violated.judge, {
+    name,
+    sample: draws,
+    folder: options.out,
+    endOnFailure: options.endOnFailure,
+  });
+  const when = options.holdsIn === undefined ? ` after ${sampleText(details)}` : '';
+  throw evidence.errorOf(
+    [escapeLine(`${name} is violated${when}: ${failure.violation}`), text],
+    failure.cause,
+  );
 }

@@ -2,43 +2,40 @@
 
 import fc from 'fast-check';
 import { sha256 } from '../../models/acl/sha256.ts';
-import { zeroSituationCounts } from '../../src/domain/metrics/situations.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
 import { isDrawnRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { failureSiteOf } from '../../src/experiment/shrinking/failureSite.ts';
 import { DEFAULT_RUN_FOLDER } from '../../src/input/scenarioWriter/runFolder.ts';
 import { failedRunLines } from '../../src/library/failedRunLines.ts';
-import { sampleText, unreachedTexts } from '../../src/library/furtherRuns.ts';
 import type { StartedRuns } from '../../src/library/startedRuns.ts';
-import { escapeLine } from '../../src/util/text/escapes.ts';
-import type { AssertOptions, Evidence } from './assertOptions.ts';
+import type { AssertOptions } from './assertOptions.ts';
 import { isCheckError, isSkip } from './checkErrors.ts';
 import { type DrawnFailure, drawnFailureOf, errorOf, type PredicateOutcome } from './drawnFailure.ts';
 import { saveCounterexample } from './saveCounterexample.ts';
+import { TestEvidence } from './testEvidence.ts';
 
 const NOT_REPEATED =
   'The predicate starts its own runs, so only its arguments were shrunk, and no other seed was tried.';
 
-/** An error whose message has what the predicate threw in runs of these scenarios, if anything, and then these lines. */
-export function failureError(
-  thrown: unknown,
-  scenarios: readonly Scenario[],
-  lines: readonly unknown[],
-): Error {
-  const own = thrown === undefined || thrown === null ? [] : [withoutPasswordsOf(scenarios, String(thrown))];
-  return new Error([...own, ...lines].join('\n'), { cause: thrown });
+/** A predicate may start many runs, and mostly fails for its last. */
+const MAX_DESCRIBED_RUNS = 3;
+
+/** What the predicate threw in runs of these scenarios. Empty if it threw nothing. */
+export function thrownText(thrown: unknown, scenarios: readonly Scenario[]): string {
+  return thrown === undefined || thrown === null ? '' : withoutPasswordsOf(scenarios, String(thrown));
 }
 
 export class PredicateCheck {
+  readonly evidence: TestEvidence;
   readonly #options: AssertOptions;
-  readonly #reached = zeroSituationCounts();
   /** The values that each label of `coverBoth` has had. */
   readonly #sides = new Map<string, Set<boolean>>();
   #failedRuns: StartedRuns = { ofClusters: [], ofApplications: [], openSearches: 0 };
   #site: string | undefined;
 
   constructor(options: AssertOptions) {
+    this.evidence = new TestEvidence(options, () => this.#oneSidedTexts());
     this.#options = options;
   }
 
@@ -48,8 +45,10 @@ export class PredicateCheck {
     if (isCheckError(error)) throw error;
     for (const { end } of started.ofClusters) end();
     if (isSkip(outcome)) return outcome;
-    if (outcome === null) {
+    const share = this.evidence.countedShare;
+    if (outcome === null || share !== null) {
       this.#addEvidence(started);
+      share?.count(outcome === null ? 'holds' : 'fails');
       return null;
     }
     this.#site ??= failureSiteOf(error);
@@ -57,25 +56,6 @@ export class PredicateCheck {
     if (failureSiteOf(error) !== this.#site) return null;
     this.#failedRuns = started;
     return outcome;
-  }
-
-  missingEvidence(): string[] {
-    return [
-      ...unreachedTexts(this.#options, this.#reached),
-      ...[...this.#sides]
-        .filter(([, seen]) => seen.size === 1)
-        .map(([label, seen]) => escapeLine(`"${label}" was ${seen.has(true)} in every run.`)),
-    ];
-  }
-
-  /** @throws Error if evidence is missing. */
-  evidenceOf(details: fc.RunDetails<unknown>): Evidence {
-    const missing = this.missingEvidence();
-    if (missing.length > 0)
-      throw new Error(
-        `INCONCLUSIVE after ${sampleText(details)}. ${missing.join(' ')}\nFix: raise numRuns, draw other values, inject other faults, or advance further.`,
-      );
-    return { runs: details.numRuns, exercised: {}, reached: this.#reached };
   }
 
   /** Undefined unless the failure is that of a drawn run, which can be shrunk further. */
@@ -92,12 +72,24 @@ export class PredicateCheck {
     const { out = DEFAULT_RUN_FOLDER, endOnFailure } = this.#options;
     const { ofClusters, ofApplications } = this.#failedRuns;
     const about = `fails for ${fc.stringify(details.counterexample)}`;
-    const lines = [
-      ...ofClusters.flatMap(({ replay, setUp, isOfMoment }) =>
-        failedRunLines(replay(), String(details.errorInstance), { setUp: setUp(), isOfMoment: isOfMoment() }),
+    const accounts = [
+      ...ofClusters.map(
+        ({ replay, setUp, isOfMoment }) =>
+          () =>
+            failedRunLines(replay(), String(details.errorInstance), {
+              setUp: setUp(),
+              isOfMoment: isOfMoment(),
+            }),
       ),
-      ...ofApplications.flatMap(({ accountLines }) => accountLines()),
-      fc.defaultReportMessage(details),
+      ...ofApplications.map(({ accountLines }) => accountLines),
+    ];
+    // The files are named by hash: the property has no name, and the tests of a suite must not overwrite each
+    // other's files.
+    const saved = [
+      ...ofClusters.map(({ replay, toScenario }) =>
+        saveCounterexample(replay(), sha256(toScenario()).slice(0, 8), { about }, out),
+      ),
+      ...ofApplications.map(({ save }) => save(out)),
     ];
     const runs = [
       ...ofClusters.map(({ replay }) => replay()),
@@ -106,16 +98,22 @@ export class PredicateCheck {
     const scenarios = [...runs.map(({ prepared }) => prepared), ...ofApplications].map(
       ({ scenario }) => scenario,
     );
-    return failureError(details.errorInstance, scenarios, [
-      ...lines,
+    const isCut = saved.length > MAX_DESCRIBED_RUNS;
+    const parts = [
+      thrownText(details.errorInstance, scenarios),
+      isCut ? `These are the last ${MAX_DESCRIBED_RUNS} of ${saved.length} runs, which are all saved.` : '',
+      ...accounts.slice(-MAX_DESCRIBED_RUNS).map((linesOf) => linesOf().join('\n')),
+      fc.defaultReportMessage(details) ?? '',
       ...(this.#hasOwnRuns() && !endOnFailure ? [NOT_REPEATED] : drawnLines),
-      // The files are named by hash: the property has no name, and the tests of a suite must not overwrite each
-      // other's files.
-      ...ofClusters.map(({ replay, toScenario }) =>
-        saveCounterexample(replay(), sha256(toScenario()).slice(0, 8), { about }, out),
-      ),
-      ...ofApplications.map(({ save }) => save(out)),
-    ]);
+      ...saved.slice(-MAX_DESCRIBED_RUNS),
+    ];
+    return this.evidence.errorOf(parts, details.errorInstance);
+  }
+
+  #oneSidedTexts(): string[] {
+    return [...this.#sides]
+      .filter(([, seen]) => seen.size === 1)
+      .map(([label, seen]) => `"${label}" was ${seen.has(true)} in every run.`);
   }
 
   #hasOwnRuns(): boolean {
@@ -123,8 +121,7 @@ export class PredicateCheck {
   }
 
   #addEvidence({ ofClusters, ofApplications }: StartedRuns): void {
-    const situations = [...ofClusters, ...ofApplications].flatMap(({ reached }) => reached());
-    for (const name of new Set(situations)) this.#reached[name]++;
+    this.evidence.coverage.addCase([...ofClusters, ...ofApplications].map(({ coverage }) => coverage()));
     for (const [label, isTrue] of ofClusters.flatMap(({ covered }) => covered))
       this.#sides.set(label, (this.#sides.get(label) ?? new Set<boolean>()).add(isTrue));
   }

@@ -1,6 +1,7 @@
 /** Shrinks and saves the failing runs of `assertProperty`. */
 
 import { sha256 } from '../../models/acl/sha256.ts';
+import { timelineEntryText } from '../../src/domain/runResult/actions/timelineEntryText.ts';
 import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
 import {
   type ArbitraryRun,
@@ -28,7 +29,19 @@ import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWrite
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
 import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
+import { formatMs } from '../../src/util/text/format.ts';
 import { shellCommand } from '../../src/util/text/shellCommand.ts';
+
+/** A longer file mostly lists the nodes. */
+const MAX_PRINTED_LINES = 40;
+
+function timelineText({ prepared: { scenario }, seed }: ArbitraryRun, file: string): string {
+  const entries = scenario.timeline.map(
+    (entry) => `  ${formatMs(entry.atUs / 1000)}: ${timelineEntryText(entry)}`,
+  );
+  const heading = `${file} has the whole run. Its seed is ${seed}, and its timeline${entries.length === 0 ? ' is empty.' : ':'}`;
+  return [heading, ...entries].map(escapeLine).join('\n');
+}
 
 /**
  * Saves a run, and returns the text for the user. Never throws for an unwritable folder, which would hide the
@@ -55,7 +68,8 @@ export function saveCounterexample(
       head: [command, ...(owner === null ? [] : [ownerComment(folder, owner)])],
     });
     writeSavedRun(file, text);
-    return `Watch it: npx ${command}\n\n${text}`;
+    const isShort = text.split('\n').length <= MAX_PRINTED_LINES;
+    return `Watch it: npx ${command}\n\n${isShort ? text : timelineText(run, file)}`;
   } catch (error) {
     return `The counterexample could not be saved: ${(error as Error).message}\n${scenarioText(run, origin, '')}`;
   }

@@ -32,6 +32,7 @@ import {
 } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
+import type { CoveredRun } from './coverage.ts';
 import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
 import { assertCommandsAreSound, assertUnsentCommandsAreSound, watchInjected } from './injectedCommands.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
@@ -39,6 +40,7 @@ import type { RunEntry } from './runEntry.ts';
 import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
 import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
+import { MAX_ERROR_LINES } from './shortMessage.ts';
 import { startedRuns } from './startedRuns.ts';
 import { timelineValueOf } from './timelineValue.ts';
 import { checkWait, defaultWaitUs, matchesWait } from './waiting.ts';
@@ -94,7 +96,7 @@ export class ConfiguredClusterRun extends RunView {
       end: () => assertUnsentCommandsAreSound(this.#simulation),
       covered: this.#covered,
       setUp: () => this.#setUp,
-      reached: () => situationsOf(documentAfter(this.#setUp, this.#simulation), this.#setUp?.endMs),
+      coverage: () => this.#coverage(),
       replay: () => printableRun(this.#endingAt(this.#simulation.nowUs), seed, clusterOriginOf(target)),
     });
     this.#runToZero();
@@ -202,7 +204,10 @@ export class ConfiguredClusterRun extends RunView {
     );
     const text = `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledMs)} and ${formatMs(this.nowMs)}.${why === null ? '' : `\n${why}`}`;
     noteStateRead(this);
-    throw new Error(text + (this.#isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`));
+    if (this.#isCollected) throw new Error(text);
+    const whole = `${text}\nThe run so far:\n${this.toScenario()}`;
+    const isShort = whole.split('\n').length <= MAX_ERROR_LINES;
+    throw new Error(isShort ? whole : `${text}\nrun.toScenario() gives the run so far.`);
   }
 
   summary(): ClusterRunSummary {
@@ -252,6 +257,13 @@ export class ConfiguredClusterRun extends RunView {
       clusterOriginOf(this.#target),
       '',
     );
+  }
+
+  #coverage(): CoveredRun {
+    const document = documentAfter(this.#setUp, this.#simulation);
+    const fromMs = this.#setUp?.endMs ?? 0;
+    const explain = () => explainRun(this.#endingAt(this.#simulation.nowUs), this.seed);
+    return { document, fromMs, reached: situationsOf(document, fromMs), explain };
   }
 
   #runToZero(): void {

@@ -1,10 +1,10 @@
 /** The runs that one call of a predicate starts. They follow its promises, so properties can run side by side. */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { Situation } from '../domain/metrics/situations.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { processWide } from '../util/processWide.ts';
+import type { CoveredRun } from './coverage.ts';
 import type { SetUp } from './setUp.ts';
 
 /** A run of `cluster.start`. */
@@ -13,7 +13,7 @@ export interface StartedRun {
   readonly covered: readonly (readonly [label: string, isTrue: boolean])[];
   /** @throws Error for a faulty command that the run has not sent. */
   end(): void;
-  reached(): Situation[];
+  coverage(): CoveredRun;
   /** The run up to now. */
   replay(): ArbitraryRun;
   toScenario(): string;
@@ -26,7 +26,7 @@ export interface StartedRun {
 export interface ApplicationRun {
   readonly scenario: Scenario;
   isOver(): boolean;
-  reached(): readonly Situation[];
+  coverage(): CoveredRun;
   accountLines(): string[];
   /** Returns the text for the user. */
   save(folder: string): string;

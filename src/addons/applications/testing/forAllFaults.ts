@@ -2,14 +2,15 @@
 
 import fc from 'fast-check';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
-import { SITUATION_NAMES, type Situation, zeroSituationCounts } from '../../../domain/metrics/situations.ts';
+import { SITUATION_NAMES, type Situation } from '../../../domain/metrics/situations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { FAULT_GROUPS, type FaultGroup } from '../../../experiment/arbitraries/faultKinds.ts';
 import { failureSiteOf } from '../../../experiment/shrinking/failureSite.ts';
 import { LENGTH_SAMPLE, longestFaultsOf } from '../../../experiment/shrinking/faultLengths.ts';
-import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../../library/furtherRuns.ts';
+import { Coverage } from '../../../library/coverage.ts';
+import { nextRunOf, sampleText, withNextRun } from '../../../library/furtherRuns.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
 import { startedRuns } from '../../../library/startedRuns.ts';
 import type { ClusterTarget } from '../../../load/clusterTarget.ts';
@@ -30,10 +31,9 @@ import {
   applicationFaults,
   drawableKinds,
 } from './faults/applicationFaults.ts';
-import { counterexampleError, type FailedRun, type Replay } from './faults/counterexample.ts';
+import { counterexampleError, coveredRunOf, type FailedRun, type Replay } from './faults/counterexample.ts';
 import { shrinkFailedRun } from './faults/shrinkFailedRun.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
-import { testSummaryOf } from './testSummary.ts';
 import { type Body, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
 
 export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' | 'allowUnsimulated'> {
@@ -136,7 +136,7 @@ async function search(
   let aborted: { readonly error: unknown } | null = null;
   let shrinkRuns = 0;
   const notChecked = new Map<string, KnownFailure>();
-  const reached = zeroSituationCounts();
+  const coverage = new Coverage(mustReach);
   // Many shrinking steps change a number that the timeline does not depend on.
   const passedByInput = new Map<string, boolean>();
   const passes = async (replay: Replay): Promise<boolean> => {
@@ -147,7 +147,7 @@ async function search(
     if (smallest !== null) shrinkRuns++;
     const { run, failed } = await attempt(prepared, replay, body);
     for (const each of notCheckedIn(run.simulation, run.isPartOfSearch)) notChecked.set(each.text, each);
-    if (mustReach && smallest === null) for (const name of testSummaryOf(run).reached) reached[name]++;
+    if (mustReach && smallest === null) coverage.addCase([coveredRunOf(run)]);
     // A smaller run in which something else fails would hide the failure that was found.
     const counts =
       failed !== null && (smallest === null || failureSiteOf(failed.error) === failureSiteOf(smallest.error));
@@ -164,20 +164,16 @@ async function search(
   );
   // Unbiased, because fast-check otherwise starts with tiny numbers: short faults at time zero.
   let details = await fc.check(property, { seed, numRuns, unbiased: true });
-  while (unreachedTexts(options, reached).length > 0) {
+  while (coverage.unreached.length > 0) {
     const next = nextRunOf(details, maxRuns);
     if (next === null) break;
     details = withNextRun(details, await fc.check(property, { ...next, unbiased: true }));
   }
   if (!details.failed) {
-    const missing = unreachedTexts(options, reached);
-    if (missing.length > 0)
-      throw new Error(
-        `INCONCLUSIVE after ${sampleText(details)}. ${missing.join(' ')}\nFix: raise numRuns, allow other kinds of fault, or let the body run longer.`,
-      );
+    coverage.assertComplete(sampleText(details));
     return {
       runs: details.numRuns,
-      ...(mustReach && { reached }),
+      ...(mustReach && { reached: coverage.reached }),
       ...(notChecked.size > 0 && { knownFailures: [...notChecked.values()] }),
     };
   }

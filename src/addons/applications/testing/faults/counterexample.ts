@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts';
 import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
+import type { CoveredRun } from '../../../../library/coverage.ts';
+import { shortMessage } from '../../../../library/shortMessage.ts';
 import type { ApplicationRun } from '../../../../library/startedRuns.ts';
 import { EnvironmentError } from '../../../../util/environmentError.ts';
 import { writeFile } from '../../../../util/files/writeFiles.ts';
@@ -18,7 +20,7 @@ import type { RunningTest } from '../runtime/context.ts';
 import { type TestResult, testResultOf } from '../testResult.ts';
 import { testSummaryOf } from '../testSummary.ts';
 import { literal } from './literal.ts';
-import { runAccountLines } from './runAccount.ts';
+import { explainCluster, runAccountLines } from './runAccount.ts';
 import { shownTimeline } from './shownTimeline.ts';
 
 /** The options with which `withCluster` repeats a run. */
@@ -81,13 +83,19 @@ function write(result: TestResult, replay: Replay, folder: string): { file: stri
   }
 }
 
+export function coveredRunOf(run: RunningTest): CoveredRun {
+  const document = run.simulation.document();
+  const explain = () => explainCluster(run, document);
+  return { document, fromMs: 0, reached: testSummaryOf(run).reached, explain };
+}
+
 /** The run as `assertAsyncProperty` counts, reports and saves it. */
 export function applicationRunOf(run: RunningTest, replay: Replay): ApplicationRun {
   const result = lazy(() => testResultOf(run));
   return {
     scenario: run.simulation.cluster.scenario,
     isOver: () => run.isOver,
-    reached: () => testSummaryOf(run).reached,
+    coverage: () => coveredRunOf(run),
     accountLines: () => [
       `The run with seed ${replay.seed} ends at ${formatMs(result().durationMs)}.`,
       ...runAccountLines(run, result()),
@@ -109,14 +117,20 @@ export function counterexampleError({ run, error, replay }: FailedRun, search: S
           `Run ${search.failedRun} of the search with seed ${search.seed} failed. The smallest timeline found in ${pluralize(search.shrinkRuns, 'further run')} (seed ${replay.seed}):`,
           ...indent(shown.timeline.map(literal)),
         ];
-  const lines = [
-    ...verdict,
-    `It fails at ${formatMs(result.durationMs)} with the error below.`,
-    ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
-    '',
-    ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),
-    `Replay it: withCluster(target, ${literal(shown)}, body)`,
-    ...saved.lines,
+  const parts = [
+    verdict,
+    [
+      `It fails at ${formatMs(result.durationMs)} with the error below.`,
+      ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
+      '',
+      ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),
+    ],
+    [`Replay it: withCluster(target, ${literal(shown)}, body)`, ...saved.lines],
   ];
-  return new CounterexampleError(lines.join('\n'), error, replay, saved.file);
+  return new CounterexampleError(
+    shortMessage(parts.map((lines) => lines.join('\n'))),
+    error,
+    replay,
+    saved.file,
+  );
 }
