@@ -5,6 +5,7 @@
 
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
+import { loopsPerSecond } from '../../models/redis/clock.ts';
 import type { RedisConfig } from '../../models/redis/config/config.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
@@ -13,8 +14,9 @@ import { isSentinel } from '../world/clusterQueries.ts';
 import { isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
 
-/** Good replicas are recounted once a second, by a cron that drifts late by its own run time (R-CLK-2, R-CLK-3). */
-export const RECOUNT_INTERVAL_MS = 1200;
+/** The cron drifts late by its own run time, at each tick (R-CLK-2). */
+const MAX_TICK_DRIFT_MS = 0.5;
+const MIN_CRON_DRIFT_MS = 200;
 
 /** Redis keeps these times in whole seconds of its wall clock (R-CLK-1). */
 interface ReplicaRecord {
@@ -103,6 +105,11 @@ export class ServerRecord extends ProcessRecord {
 
   get config(): RedisConfig {
     return (this.process.state as { readonly config: RedisConfig }).config;
+  }
+
+  /** The longest that one second of replicationCron takes, which also recounts the good replicas (R-CLK-3). */
+  get cronSecondMs(): number {
+    return 1000 + Math.max(MIN_CRON_DRIFT_MS, MAX_TICK_DRIFT_MS * loopsPerSecond(this.config.hz));
   }
 
   /** The good replicas that a write needs. 0 on a replica, or if the rule is off (R-MINREP-3, R-MINREP-4). */

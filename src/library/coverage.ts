@@ -66,6 +66,7 @@ export class Coverage {
   readonly reached = zeroSituationCounts();
   readonly #required: readonly Situation[];
   readonly #seeds = new Set<number>();
+  readonly #timelines = new Set<string>();
   #runs = 0;
   /** The first of the runs that got furthest, and their number. */
   #furthest: { readonly run: CoveredRun; readonly stage: FailoverStage; runs: number } | undefined;
@@ -105,6 +106,7 @@ export class Coverage {
     const stage = stageOf(run);
     this.#runs++;
     this.#seeds.add(run.document.seed);
+    this.#timelines.add(String(run.document.actions.map((action) => `${action.t} ${action.do}`)));
     if (this.#furthest === undefined || rankOf(stage) > rankOf(this.#furthest.stage))
       this.#furthest = { run, stage, runs: 0 };
     if (stage === this.#furthest.stage) this.#furthest.runs++;
@@ -117,7 +119,8 @@ export class Coverage {
     const needs = this.unreached.map((name) => ({ name, ...NEEDS[name] }));
     const isStopped = needs.some((each) => rankOf(each.stage) > rankOf(stage));
     const obstacle = isStopped ? obstacleOf(run) : undefined;
-    const isRare = isStopped && stage !== 'fault' && runs < Math.min(this.#runs, ENOUGH_STOPPED_RUNS);
+    const dependsOnDraw = isStopped && stage !== 'fault' && this.#timelines.size > 1;
+    const isRare = dependsOnDraw && runs < Math.min(this.#runs, ENOUGH_STOPPED_RUNS);
     const isChance = !isStopped && needs.every((each) => each.isChance) && this.#seeds.size > 1;
     return [
       this.#progressText(stage, runs),

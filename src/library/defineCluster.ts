@@ -13,7 +13,7 @@ import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
-import { applyChanges } from '../domain/scenario/applyChanges.ts';
+import { applyChanges, withChangesInSource } from '../domain/scenario/applyChanges.ts';
 import { inConfigUnits } from '../domain/scenario/configUnits.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withConditions } from '../domain/scenario/runConditions.ts';
@@ -197,7 +197,7 @@ function withNodeSettings(base: PreparedRun, nodes: Readonly<Record<string, Sett
           `defineCluster: nodes: ${node}: ${change.name}: ${result.refusal.message}; ${hint}`,
         );
       }
-      deployment = result.deployment;
+      deployment = withChangesInSource(result.deployment, [{ ...change, name: `${node}.${change.name}` }]);
     }
   }
   if (deployment === base.scenario.deployment) return base;

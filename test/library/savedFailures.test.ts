@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { assertProperty } from '../../properties/index.ts';
-import { defineCluster, loadScenario, simulate } from '../../src/index.ts';
+import { defineCluster, loadScenario, parseScenario, simulate } from '../../src/index.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const failsOverWithout = (maxLost) =>
@@ -88,4 +88,14 @@ test.each([
   ['the figures', (run) => run.summary().downtimeMs, /failovers?\.\nCause: .*crash/],
 ])('a failed check of %s gets the Cause of what it has read', (_, read, text) => {
   expect(errorAfter({ pause: '@master' }, (run) => expect(read(run)).toBe(-1))).toThrow(text);
+});
+
+test('a saved run that refers to files with scripts has the settings of single nodes', () => {
+  const nodes = { 'redis-2': { 'replica-priority': 0, appendonly: false } };
+  const run = defineCluster({ from: 'example:kubernetes', downAfter: '2s', nodes }).start();
+  run.inject({ crash: '@master', for: '1m' });
+  run.advance('10s');
+  const saved = parseScenario(run.toScenario());
+  expect(run.toScenario()).toContain('redis-2.replica-priority');
+  expect(simulate(saved, run.seed).document.events).toEqual(run.result().events);
 });

@@ -3,12 +3,7 @@
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
 import { steadyNode } from '../../records/preconditions.ts';
-import {
-  observeServers,
-  RECOUNT_INTERVAL_MS,
-  type ServerRecord,
-  serverRecordsOf,
-} from '../../records/serverRecord.ts';
+import { observeServers, type ServerRecord, serverRecordsOf } from '../../records/serverRecord.ts';
 
 /** An ACK is too old once its age in whole seconds exceeds `min-replicas-max-lag` (R-MINREP-1). */
 const maxLagMs = ({ config }: ServerRecord): number => 1000 * (config.minReplicasMaxLagSec + 1);
@@ -50,7 +45,7 @@ export const fencedInTime = defineProperty({
   preconditions: [steadyNode],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
   formula:
-    'min-replicas-max-lag + 2.2 s from the whole second of the last required ACK (1 s of rounding, 1 s until the next count, 0.2 s of cron delay)',
+    'min-replicas-max-lag + 2.2 s from the whole second of the last required ACK (1 s of rounding, 1 s until the next count, 0.2 s of cron delay, or 0.25 s with hz above 333)',
   exercisedWhen: 'the last ACK of a required replica became too old',
   rules: ['R-MINREP-6', 'R-CLK-1', 'R-CLK-3'],
   check(scope) {
@@ -60,11 +55,11 @@ export const fencedInTime = defineProperty({
       if (
         lagMs >= maxLagMs(server) &&
         Number.isFinite(lagMs) &&
-        steadyNode.holds(server, RECOUNT_INTERVAL_MS)
+        steadyNode.holds(server, server.cronSecondMs)
       )
         scope.assertAtMost(
           lagMs,
-          maxLagMs(server) + RECOUNT_INTERVAL_MS,
+          maxLagMs(server) + server.cronSecondMs,
           `${server.node} did not refuse writes in time`,
         );
     };
@@ -85,7 +80,8 @@ export const refusedForAReason = defineProperty({
     'A master refuses writes with -NOREPLICAS only if it had too few good replicas at its last count.',
   preconditions: [steadyNode],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
-  formula: 'good replicas < min-replicas-to-write, by a count that is at most 1.2 s old',
+  formula:
+    'good replicas < min-replicas-to-write, by a count that is at most 1.2 s old, or 1.25 s with hz above 333',
   exercisedWhen: 'a master began to refuse writes',
   rules: ['R-MINREP-1', 'R-MINREP-2', 'R-MINREP-3', 'R-MINREP-4', 'R-ROLE-1'],
   check(scope) {
@@ -107,7 +103,7 @@ export const refusedForAReason = defineProperty({
     servers.onWrite('refused', (server, atMs) =>
       assertTooFew(
         server,
-        steadyNode.holds(server, RECOUNT_INTERVAL_MS) ? server.countGood(atMs, RECOUNT_INTERVAL_MS) : 0,
+        steadyNode.holds(server, server.cronSecondMs) ? server.countGood(atMs, server.cronSecondMs) : 0,
       ),
     );
   },

@@ -43,7 +43,8 @@ function withOrigin(before: Deployment, after: Deployment, name: string): Deploy
   return { ...after, changedSettings: [...(after.changedSettings ?? []), name] };
 }
 
-function withChangesInSource(deployment: Deployment, changes: readonly Change[]): Deployment {
+/** A saved scenario that refers to the files repeats these changes. */
+export function withChangesInSource(deployment: Deployment, changes: readonly Change[]): Deployment {
   const { source } = deployment;
   if (source === undefined || changes.length === 0) return deployment;
   const change = [...(source.reading.change ?? []), ...changes];
