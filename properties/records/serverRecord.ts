@@ -5,7 +5,6 @@
 
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
-import { loopsPerSecond } from '../../models/redis/clock.ts';
 import type { RedisConfig } from '../../models/redis/config/config.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
@@ -109,7 +108,8 @@ export class ServerRecord extends ProcessRecord {
 
   /** The longest that one second of replicationCron takes, which also recounts the good replicas (R-CLK-3). */
   get cronSecondMs(): number {
-    return 1000 + Math.max(MIN_CRON_DRIFT_MS, MAX_TICK_DRIFT_MS * loopsPerSecond(this.config.hz));
+    const ticks = 1000 / Math.floor(1000 / this.config.hz);
+    return 1000 + Math.max(MIN_CRON_DRIFT_MS, MAX_TICK_DRIFT_MS * ticks);
   }
 
   /** The good replicas that a write needs. 0 on a replica, or if the rule is off (R-MINREP-3, R-MINREP-4). */

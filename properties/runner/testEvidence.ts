@@ -1,23 +1,23 @@
 /** What the cases of one check have shown, and whether that is enough for a pass. */
 
 import type fc from 'fast-check';
-import { Coverage } from '../../src/library/coverage.ts';
+import { SituationCoverage } from '../../src/library/coverage.ts';
 import { nextRunOf, sampleText, withNextRun } from '../../src/library/furtherRuns.ts';
 import { MAX_ERROR_LINES, shortMessage } from '../../src/library/shortMessage.ts';
 import { type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
 import { ShareCheck } from './shareCheck.ts';
 
-type Details = fc.RunDetails<unknown>;
+type CheckDetails = fc.RunDetails<unknown>;
 
 export class TestEvidence {
-  readonly coverage: Coverage;
+  readonly coverage: SituationCoverage;
   readonly #share: ShareCheck | null;
   readonly #options: AssertOptions;
   readonly #otherMissing: () => string[];
 
   /** @param otherMissing Sentences on the evidence that is missing, besides situations. */
   constructor(options: AssertOptions, otherMissing: () => string[]) {
-    this.coverage = new Coverage(options.mustReach);
+    this.coverage = new SituationCoverage(options.mustReach);
     this.#share = ShareCheck.of(options, () => this.#isMissing());
     this.#options = options;
     this.#otherMissing = otherMissing;
@@ -31,11 +31,11 @@ export class TestEvidence {
   /** Yields the arguments of each call of `fc.check`, which may be asynchronous, and takes its result. */
   *checks<Checked extends fc.IRawProperty<unknown>>(
     property: Checked,
-  ): Generator<[Checked, fc.Parameters<unknown>], Details, Details> {
+  ): Generator<[Checked, fc.Parameters<unknown>], CheckDetails, CheckDetails> {
     if (this.#share !== null) {
       const counted = yield this.#share.counting(property);
       const replay = this.#share.endCounting(counted.seed);
-      return replay === null ? ({ ...counted, failed: false } as Details) : yield [property, replay];
+      return replay === null ? ({ ...counted, failed: false } as CheckDetails) : yield [property, replay];
     }
     const parameters = parametersOf(this.#options);
     let details = yield [property, parameters];
@@ -48,7 +48,7 @@ export class TestEvidence {
   }
 
   /** For a check in which no case has failed. @throws Error if it has not shown enough. */
-  conclude(details: Details, exercised: Evidence['exercised'] = {}): Evidence {
+  conclude(details: CheckDetails, exercised: Evidence['exercised'] = {}): Evidence {
     this.#share?.assertNotBelow();
     this.coverage.assertComplete(sampleText(details), this.#otherMissing());
     const evidence = { runs: details.numRuns, exercised, reached: this.coverage.reached };

@@ -61,7 +61,7 @@ function stageOf({ document: { events, actions }, fromMs, reached }: CoveredRun)
   return actions.some(({ t }) => t >= fromMs) ? 'fault' : 'start';
 }
 
-export class Coverage {
+export class SituationCoverage {
   /** The number of cases that reached each situation. */
   readonly reached = zeroSituationCounts();
   readonly #required: readonly Situation[];

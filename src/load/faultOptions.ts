@@ -17,7 +17,7 @@ import { parseDuration } from '../util/text/durations.ts';
 import { isEntryText } from './faultText/entryText.ts';
 import { isMovingRole } from './faultText/faultTargets.ts';
 import { withShortTimes } from './faultText/faultWords.ts';
-import { type FaultContext, readFault } from './faultText/readFault.ts';
+import { type FaultTextContext, readFault } from './faultText/readFault.ts';
 
 /** An invalid time is reported when the fault is read. */
 const startUsOf = (text: string): number =>
@@ -34,7 +34,7 @@ function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {
   ];
 }
 
-function readEntries(text: string, context: FaultContext): TimelineEntry[] {
+function readEntries(text: string, context: FaultTextContext): TimelineEntry[] {
   const entry = readInjectedEntry(readFault(text, context), context.names, context.source);
   return isEntryText(text) ? [entry] : withSeparateStart(entry);
 }

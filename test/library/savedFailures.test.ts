@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
@@ -92,7 +92,9 @@ test.each([
 
 test('a saved run that refers to files with scripts has the settings of single nodes', () => {
   const nodes = { 'redis-2': { 'replica-priority': 0, appendonly: false } };
-  const run = defineCluster({ from: 'example:kubernetes', downAfter: '2s', nodes }).start();
+  const from = temporaryFolder();
+  cpSync('examples/kubernetes', from, { recursive: true });
+  const run = defineCluster({ from, downAfter: '2s', nodes }).start();
   run.inject({ crash: '@master', for: '1m' });
   run.advance('10s');
   const saved = parseScenario(run.toScenario());

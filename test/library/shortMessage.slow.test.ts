@@ -18,12 +18,7 @@ test('a message has at most 60 lines, with both ends of each part, and is whole 
 });
 
 test.each([
-  [
-    'a long scenario',
-    1,
-    { from: 'example:redis-ha', sentinels: 7, nodes: { 'redis-replica-1': { 'replica-priority': 0 } } },
-    '',
-  ],
+  ['a long scenario', 1, { from: 'example:kubernetes', nodes: { 'redis-2': { 'replica-priority': 0 } } }, ''],
   ['many runs', 8, {}, ''],
   ['a long error of its own', 1, {}, '\n-'.repeat(500)],
 ])('a predicate with %s fails with a short error that names a saved file', (_, runs, options, more) => {

@@ -21,7 +21,7 @@ import { isEntryText, readEntryText } from './entryText.ts';
 import { rejectFault } from './faultWords.ts';
 import { nearbyForms } from './nearbyForms.ts';
 
-export interface FaultContext {
+export interface FaultTextContext {
   readonly names: Omit<ScenarioNames, 'problems'>;
   /** The option or function that messages name. */
   readonly source: string;
@@ -39,7 +39,7 @@ function assertCanEnd(value: RawEntry): void {
   }
 }
 
-function readValidEntry(text: string, { names, source, initialRolesUntilUs }: FaultContext): RawEntry {
+function readValidEntry(text: string, { names, source, initialRolesUntilUs }: FaultTextContext): RawEntry {
   const value = isEntryText(text)
     ? readEntryText(text)
     : readWords(text, names.deployment, initialRolesUntilUs);
@@ -62,7 +62,7 @@ function knownWordsOfFault(text: string, targets: readonly string[]): string {
  * The entry, as a scenario file would write it.
  * @throws InputError with the nearest form that can be read.
  */
-export function readFault(text: string, context: FaultContext): RawEntry {
+export function readFault(text: string, context: FaultTextContext): RawEntry {
   const read = readOrError(() => readValidEntry(text, context));
   if (!isInputError(read)) return read;
   const { deployment } = context.names;

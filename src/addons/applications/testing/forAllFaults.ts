@@ -9,7 +9,7 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { FAULT_GROUPS, type FaultGroup } from '../../../experiment/arbitraries/faultKinds.ts';
 import { failureSiteOf } from '../../../experiment/shrinking/failureSite.ts';
 import { LENGTH_SAMPLE, longestFaultsOf } from '../../../experiment/shrinking/faultLengths.ts';
-import { Coverage } from '../../../library/coverage.ts';
+import { SituationCoverage } from '../../../library/coverage.ts';
 import { nextRunOf, sampleText, withNextRun } from '../../../library/furtherRuns.ts';
 import { notCheckedIn } from '../../../library/notCheckedIn.ts';
 import { startedRuns } from '../../../library/startedRuns.ts';
@@ -136,7 +136,7 @@ async function search(
   let aborted: { readonly error: unknown } | null = null;
   let shrinkRuns = 0;
   const notChecked = new Map<string, KnownFailure>();
-  const coverage = new Coverage(mustReach);
+  const coverage = new SituationCoverage(mustReach);
   // Many shrinking steps change a number that the timeline does not depend on.
   const passedByInput = new Map<string, boolean>();
   const passes = async (replay: Replay): Promise<boolean> => {
