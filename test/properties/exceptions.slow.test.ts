@@ -18,7 +18,7 @@ function check(name, edit = (text) => text) {
   const observer = defineProperty({
     name: 'unmet',
     check: (scope) =>
-      onRepairedPhase(scope, (phase) => {
+      onRepairedPhase(scope, [], (phase) => {
         unmet = PHASE_PRECONDITIONS.filter((each) => !each.holds(phase)).map((each) => each.name);
       }),
   });

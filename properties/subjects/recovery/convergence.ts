@@ -9,7 +9,7 @@ import {
   roomForWrites,
 } from './phasePreconditions.ts';
 import { onRepairedPhase, type RepairedPhase } from './repairedPhase.ts';
-import { MAX_GAP_MS, resumedMsOf } from './writesResume.ts';
+import { MAX_GAP_MS, recoveryLimitMs, resumedMsOf } from './writesResume.ts';
 
 function roleProblemsOf({ cluster, group, servers, voters }: RepairedPhase): string[] {
   const masters = servers.filter(({ state }) => state.config.replicaof === null).map(({ name }) => name);
@@ -54,8 +54,9 @@ function checkConvergence(
   scope: PropertyScope,
   preconditions: readonly Precondition<[RepairedPhase]>[],
 ): void {
-  onRepairedPhase(scope, (phase) => {
-    if (!preconditions.every((each) => each.holds(phase))) return;
+  onRepairedPhase(scope, preconditions, (phase, metSinceMs) => {
+    const recoveredMs = metSinceMs + recoveryLimitMs(scope.cluster.scenario.deployment);
+    if (metSinceMs > phase.fromMs && recoveredMs > phase.nowMs) return;
     const roleProblems = roleProblemsOf(phase);
     const problems = [
       ...(roleProblems.length > 0 ? roleProblems : entryProblemsOf(phase)),
@@ -71,7 +72,7 @@ const SHARED_FIELDS = {
   precondition: 'healed',
   parameters: ['down-after-milliseconds', 'failover-timeout', 'min-replicas-to-write'],
   formula:
-    '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action; each Sentinel has a working entry for each node, and a second only after announcing hostnames or a failed lookup',
+    '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action, and the limit of writes-resume after an unmet precondition; each Sentinel has a working entry for each node, and a second only after announcing hostnames or a failed lookup',
   exercisedWhen: 'the run had faults, and lasted beyond the limit',
 } as const;
 

@@ -12,8 +12,6 @@ export interface GroupHistory {
   epochChanges: number;
   splitVoteMs: number;
   tiltEndMs: number;
-  /** The last save that followed a failed one. Until then, its server may have refused writes. */
-  recoveredSaveMs: number;
   /** True after SENTINEL RESET or REMOVE, a lookup that a fault made fail, or a rewrite of sentinel.conf that a full disk prevented. */
   mayHaveLostEntries: boolean;
   /** The Sentinels whose last switch failed, because a fault kept the new master's name from resolving. */
@@ -28,7 +26,6 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
     epochChanges: 0,
     splitVoteMs: NEVER,
     tiltEndMs: NEVER,
-    recoveredSaveMs: NEVER,
     mayHaveLostEntries: false,
     failedSwitches: new Set(),
     linkLostMs: new Map(),
@@ -45,11 +42,6 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
   );
   on('-tilt', ({ atMs }) => {
     history.tiltEndMs = atMs;
-  });
-  const withFailedSave = world.rewindable(new Set<string>());
-  on('disk-error', ({ node }) => withFailedSave.add(node));
-  on('saved-rdb', ({ node, atMs }) => {
-    if (withFailedSave.delete(node) && group.servers.includes(node)) history.recoveredSaveMs = atMs;
   });
   // A name that fails before time zero is a mistake in the files.
   const wrongNames = new Set<string>();

@@ -1,5 +1,5 @@
 /**
- * The preconditions of the liveness properties, judged at the end of a run. The connected set must have
+ * The preconditions of the liveness properties, judged from the last action to the end of a run. The connected set must have
  * enough Sentinels and replicas, and faults and commands must have left nothing behind that prevents
  * recovery.
  */

@@ -4,7 +4,7 @@ import { isOpen, pathOf } from '../../../models/network/conditions.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { RECONF_SLAVES, S_DOWN } from '../../../models/sentinel/flags.ts';
 import { type Instance, masterByName, type SentinelState } from '../../../models/sentinel/state.ts';
-import type { ClientPlan } from '../../../src/domain/scenario/scenario.ts';
+import type { ClientPlan, Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { settledMs } from '../../../src/domain/scenario/timeSpans.ts';
 import type { Process } from '../../../src/engine/worldState.ts';
 import { presentNodeAt } from '../../../src/simulation/run/addressResolution.ts';
@@ -15,8 +15,11 @@ import {
   masterGroupsOf,
 } from '../../../src/simulation/run/masterGroups.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
+import { memoize } from '../../../src/util/memoize.ts';
 import type { PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import { changingEntriesOf } from '../../definition/runPreconditions.ts';
+import { NEVER } from '../../records/processRecord.ts';
 import { instancesOf } from '../../world/clusterQueries.ts';
 import { type GroupHistory, observeHistory } from './groupHistory.ts';
 
@@ -41,7 +44,7 @@ export interface Voter {
   downForMs(entry: Instance): number;
 }
 
-/** The state of one group at the end of a run. Its *connected set* are the running nodes that reach most of its Sentinels. */
+/** The state of one group at a moment of that phase. Its *connected set* are the running nodes that reach most of its Sentinels. */
 export interface RepairedPhase {
   readonly cluster: Cluster;
   readonly group: MasterGroup;
@@ -103,6 +106,10 @@ function observeLinks(cluster: Cluster): (one: Process, other: Process) => boole
   return ({ machine: one }, { machine: other }) => initial[one]![other] === linkTextOf(cluster, one, other);
 }
 
+const phaseStartMs = memoize((scenario: Scenario): number =>
+  settledMs({ ...scenario, timeline: changingEntriesOf(scenario) }),
+);
+
 function phaseOf(
   scope: PropertyScope,
   group: MasterGroup,
@@ -129,12 +136,11 @@ function phaseOf(
       ({ machine }) => !isOpen(network, one.machine, machine) || !isOpen(network, machine, one.machine),
     );
   const voters = sentinels.filter(isMember).flatMap((process) => voterOf(cluster, process, group.name));
-  const scenario = scope.prepared.scenario;
   return {
     cluster,
     group,
     history,
-    fromMs: settledMs({ ...scenario, timeline: changingEntriesOf(scenario) }),
+    fromMs: phaseStartMs(scope.prepared.scenario),
     nowMs: scope.nowMs(),
     voters,
     // Leave out a replica of a replica, which Sentinel neither discovers nor reconfigures.
@@ -158,15 +164,36 @@ function phaseOf(
   };
 }
 
-/** Calls the handler at the end of a run that had faults, for each group. */
-export function onRepairedPhase(scope: PropertyScope, handler: (phase: RepairedPhase) => void): void {
+/** How often the preconditions are judged. A shorter gap in writes is no outage. */
+const SAMPLE_MS = 10_000;
+
+/**
+ * Calls the handler at the end of a run that had faults, for each group.
+ * `metSinceMs` is the time since which the phase has met all preconditions, and infinite if it does not now.
+ */
+export function onRepairedPhase(
+  scope: PropertyScope,
+  preconditions: readonly Precondition<[RepairedPhase]>[],
+  handler: (phase: RepairedPhase, metSinceMs: number) => void,
+): void {
+  const { world, scenario } = scope.cluster;
   const isIntact = observeLinks(scope.cluster);
-  const groups = masterGroupsOf(scope.cluster.scenario.deployment).map((group) => ({
-    group,
-    history: observeHistory(scope, group),
-  }));
-  scope.atEnd(() => {
-    if (changingEntriesOf(scope.prepared.scenario).length === 0) return;
-    for (const { group, history } of groups) handler(phaseOf(scope, group, history, isIntact));
-  });
+  const areMet = (phase: RepairedPhase): boolean => preconditions.every((each) => each.holds(phase));
+  for (const group of masterGroupsOf(scenario.deployment)) {
+    const history = observeHistory(scope, group);
+    const seen = world.rewindable({ metSinceMs: NEVER, mayBeUnmet: true });
+    world.bus.on('announce', () => {
+      seen.mayBeUnmet = true;
+    });
+    scope.every(SAMPLE_MS, () => {
+      if (!seen.mayBeUnmet || scope.nowMs() <= phaseStartMs(scope.prepared.scenario)) return;
+      seen.mayBeUnmet = !areMet(phaseOf(scope, group, history, isIntact));
+      if (seen.mayBeUnmet) seen.metSinceMs = scope.nowMs() + SAMPLE_MS;
+    });
+    scope.atEnd(() => {
+      if (changingEntriesOf(scope.prepared.scenario).length === 0) return;
+      const phase = phaseOf(scope, group, history, isIntact);
+      handler(phase, areMet(phase) ? Math.max(phase.fromMs, seen.metSinceMs) : Infinity);
+    });
+  }
 }

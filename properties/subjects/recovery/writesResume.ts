@@ -1,7 +1,7 @@
 /** Liveness while faults remain: the connected set of a group restores writes in time. */
 
 import type { ClientState } from '../../../models/client/state.ts';
-import { maxMasterSetting } from '../../../src/domain/deployment/deployment.ts';
+import { type Deployment, maxMasterSetting } from '../../../src/domain/deployment/deployment.ts';
 import type { ClientPlan } from '../../../src/domain/scenario/scenario.ts';
 import { resyncWaitMs } from '../../../src/domain/scenario/snapshotCosts.ts';
 import { minDurationUs } from '../../../src/domain/scenario/timeSpans.ts';
@@ -34,15 +34,24 @@ export function resumedMsOf(
 }
 
 /**
- * When the time limit starts: after the last action, TILT mode, a failed save, and the last retransmission that a partition
- * can have delayed.
+ * When the time limit starts: once the preconditions are met, TILT mode has ended, and a partition can delay no
+ * retransmission.
  */
-function startMsOf(scope: PropertyScope, { fromMs, history, members }: RepairedPhase): number {
+function startMsOf(scope: PropertyScope, { history, members }: RepairedPhase, metSinceMs: number): number {
   const network = networkOf(scope);
   const clearMs = members.flatMap((one) =>
     members.map((other) => network.clearSinceMs(one.machine, other.machine)),
   );
-  return Math.max(fromMs, history.tiltEndMs, history.recoveredSaveMs, ...clearMs.filter(Number.isFinite));
+  return Math.max(metSinceMs, history.tiltEndMs, ...clearMs.filter(Number.isFinite));
+}
+
+/** Allows for an interrupted attempt, its retry delay, a whole failover, and the repair of the other roles. */
+export function recoveryLimitMs(deployment: Deployment): number {
+  return (
+    60_000 +
+    2 * maxMasterSetting(deployment, 'downAfterMs') +
+    6 * maxMasterSetting(deployment, 'failoverTimeoutMs')
+  );
 }
 
 export const writesResume = defineProperty({
@@ -59,28 +68,22 @@ export const writesResume = defineProperty({
     'min-replicas-to-write',
   ],
   formula:
-    'no outage of over 10 s lasts beyond 60 s + 2 × down-after-milliseconds + 6 × failover-timeout + the time of the resyncs, counted from the last action, TILT mode, failed save or delayed retransmission',
+    'no outage of over 10 s lasts beyond 60 s + 2 × down-after-milliseconds + 6 × failover-timeout + the time of the resyncs, counted from the last action, TILT mode, unmet precondition or delayed retransmission',
   exercisedWhen:
     'the run had faults, a client with a timeout asked the Sentinels, and the run lasted beyond the limit',
   rules: ['S-SDOWN-5', 'S-START-2', 'S-ELECT-2', 'S-SELECT-2', 'S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6'],
   check(scope) {
     const { scenario } = scope.cluster;
-    const { deployment } = scenario;
-    // The limit allows for an interrupted attempt, its retry delay, a whole failover, and the repair of the
-    // other roles.
-    const failoverMs =
-      60_000 +
-      2 * maxMasterSetting(deployment, 'downAfterMs') +
-      6 * maxMasterSetting(deployment, 'failoverTimeoutMs');
+    const failoverMs = recoveryLimitMs(scenario.deployment);
     networkOf(scope);
-    onRepairedPhase(scope, (phase) => {
-      const startMs = startMsOf(scope, phase);
+    onRepairedPhase(scope, PHASE_PRECONDITIONS, (phase, metSinceMs) => {
+      const startMs = startMsOf(scope, phase, metSinceMs);
       const limitMs = failoverMs + resyncWaitMs(scenario, phase.fromMs);
       // Two conditions, since a run that is in sync ends without waiting for the time of the resyncs.
       const isLongEnough =
         1000 * (startMs + failoverMs) < minDurationUs(scope.prepared.scenario) &&
         1000 * (startMs + limitMs) < scope.prepared.scenario.durationUs;
-      if (!isLongEnough || !PHASE_PRECONDITIONS.every((each) => each.holds(phase))) return;
+      if (!isLongEnough) return;
       const nodes = [...phase.voters, ...phase.servers].map(({ name }) => name).join(', ');
       for (const client of phase.clients) {
         const resumedMs = resumedMsOf(scope, client);
