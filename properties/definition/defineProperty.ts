@@ -11,7 +11,6 @@ import {
 } from '../../src/library/clusterEvents.ts';
 import { type RunSummary, summaryOf } from '../../src/library/runSummary.ts';
 import { RunView } from '../../src/library/runView.ts';
-import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import {
   aBoolean,
   aFunction,
@@ -124,11 +123,7 @@ export function defineProperty(definition: PropertyDefinition): Property {
 export function oncePerRun<Value>(
   create: (context: CheckContext) => Value,
 ): (context: CheckContext) => Value {
-  const values = new WeakMap<Cluster, Value>();
-  return (context) => {
-    if (!values.has(context.cluster)) values.set(context.cluster, create(context));
-    return values.get(context.cluster)!;
-  };
+  return (context) => context.cluster.world.observer(create, context);
 }
 
 const readerOf = oncePerRun(({ cluster, zeroUs }) => new EventReader(cluster, zeroUs));

@@ -92,6 +92,7 @@ export class World {
   /** Null unless the machines are Kubernetes pods. */
   readonly podNetwork: PodNetwork | null;
   private readonly observerStates: object[] = [];
+  private readonly observers = new Map<unknown, unknown>();
   private readonly loops: EventLoops;
   private readonly lifecycle: ProcessLifecycle;
   private readonly controllers = new Map<string, Controller>();
@@ -140,6 +141,15 @@ export class World {
   rewindable<State extends object>(state: State): State {
     this.observerStates.push(state);
     return state;
+  }
+
+  /**
+   * Returns the observer that `create` made at its first use with this world. In a `WeakMap`, an observer would keep
+   * its world alive until a full garbage collection.
+   */
+  observer<Input, Observer>(create: (input: Input) => Observer, input: Input): Observer {
+    if (!this.observers.has(create)) this.observers.set(create, create(input));
+    return this.observers.get(create) as Observer;
   }
 
   /** Returns a function that takes the world back to this instant. It changes the state's objects in place. */

@@ -5,11 +5,10 @@ import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../domain/metrics/splitBrain.ts';
 import type { ServerSpan } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { memoize } from '../../util/memoize.ts';
 import { toMs } from '../../util/time.ts';
 import { createEndpointResolver } from './addressResolution.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, oncePerCluster } from './cluster.ts';
 import { clientProcessNames } from './machineLayout.ts';
 import { firstMaster } from './masterGroups.ts';
 import { processOf, rootsByServer } from './nodeRoles.ts';
@@ -116,4 +115,4 @@ class ClientReach {
 }
 
 /** The record begins with the first call. */
-export const clientReachOf = memoize((cluster: Cluster) => new ClientReach(cluster));
+export const clientReachOf = oncePerCluster((cluster) => new ClientReach(cluster));

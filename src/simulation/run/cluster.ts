@@ -81,6 +81,11 @@ export interface Cluster {
   readonly nameByAddress: ReadonlyMap<string, string>;
 }
 
+/** Creates a value once for each world. */
+export function oncePerCluster<Value>(create: (cluster: Cluster) => Value): (cluster: Cluster) => Value {
+  return (cluster) => cluster.world.observer(create, cluster);
+}
+
 export const OPERATOR_PREFIX = 'operator@';
 const NO_BOOT_TIME = { min: 0, max: 0 };
 const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };

@@ -2,9 +2,8 @@
 
 import type { RedisState } from '../../../models/redis/index.ts';
 import type { DiscardCause, WriteCopy, WriteTrace } from '../../domain/runResult/lostWrites.ts';
-import { memoize } from '../../util/memoize.ts';
 import { toMs } from '../../util/time.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, oncePerCluster } from './cluster.ts';
 import { processOf } from './nodeRoles.ts';
 
 /** The data of a server from one restart, full resync or flush to the next. */
@@ -118,4 +117,4 @@ class DataHistory {
 }
 
 /** The record begins with the first call. */
-export const dataHistoryOf = memoize((cluster: Cluster) => new DataHistory(cluster));
+export const dataHistoryOf = oncePerCluster((cluster) => new DataHistory(cluster));

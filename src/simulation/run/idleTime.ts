@@ -9,8 +9,7 @@ import {
   writesRarely,
 } from '../../domain/runResult/measureClient.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { memoize } from '../../util/memoize.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, oncePerCluster } from './cluster.ts';
 import { clientProcessNames } from './machineLayout.ts';
 import { processOf } from './nodeRoles.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
@@ -29,7 +28,7 @@ interface IdleRecord {
   spansBeforeFailure: number;
 }
 
-const idleRecordsOf = memoize((_: Cluster) => new Map<string, IdleRecord>());
+const idleRecordsOf = oncePerCluster(() => new Map<string, IdleRecord>());
 
 function closeSpan(record: IdleRecord): void {
   if (record.current !== null && !record.isRefuted) record.spans.push(record.current);
