@@ -37,7 +37,7 @@ import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMomen
 import { assertCommandsAreSound, assertUnsentCommandsAreSound, watchInjected } from './injectedCommands.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
-import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
+import { type ClusterRunSummary, type RunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
 import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
 import { MAX_ERROR_LINES } from './shortMessage.ts';
@@ -69,6 +69,22 @@ const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
   return { ...target, scenario, isDeployment: false };
 });
 
+/** The getter simulates again, since the run may advance. It must not hold the run, because V8 keeps it for long. */
+function withBreakdown(
+  summary: RunSummary,
+  prepared: PreparedRun,
+  seed: number,
+  setUp: SetUp | null,
+): ClusterRunSummary {
+  return Object.defineProperty(summary as ClusterRunSummary, 'breakdown', {
+    get: lazy(() => {
+      const replay = new Simulation(prepared, seed);
+      replay.runTo(prepared.scenario.durationUs);
+      return breakdownOf(prepared, documentAfter(setUp, replay));
+    }),
+  });
+}
+
 export class ConfiguredClusterRun extends RunView {
   readonly #target: PreparedRun;
   #simulation: Simulation;
@@ -78,6 +94,7 @@ export class ConfiguredClusterRun extends RunView {
   /** One step emits several events, so the next `waitFor` starts with those after the last match. */
   #unexamined: ClusterEvent[] = [];
   #isInHandler = false;
+  #isObserved = true;
   #setUp: SetUp | null = null;
   readonly #covered: [string, boolean][] = [];
   /** True in a predicate of `assertProperty`, which prints the runs of a failure itself. */
@@ -133,7 +150,8 @@ export class ConfiguredClusterRun extends RunView {
     if (duration !== 1 && duration !== 100) warnIfMeantAsSeconds(duration, 'run.advance', 200);
     this.#assertCanReach(endUs, 'run.advance');
     while (this.#simulation.nowUs < endUs) {
-      this.#step(endUs);
+      if (this.#subscriptions.size === 0) this.#runUnobserved(endUs);
+      else this.#step(endUs);
       this.#unexamined.length = 0;
     }
     assertCommandsAreSound(this.#simulation);
@@ -218,14 +236,7 @@ export class ConfiguredClusterRun extends RunView {
     noteFiguresRead(this);
     const [prepared, setUp] = [this.#endingAt(nowUs), this.#setUp];
     const summary = summaryOf(documentAfter(setUp, this.#simulation), setUp?.endMs);
-    return Object.defineProperty(summary as ClusterRunSummary, 'breakdown', {
-      get: lazy(() => {
-        // The run may have advanced since the summary.
-        const replay = new Simulation(prepared, this.seed);
-        replay.runTo(nowUs);
-        return breakdownOf(prepared, documentAfter(setUp, replay));
-      }),
-    });
+    return withBreakdown(summary, prepared, this.seed, setUp);
   }
 
   /**
@@ -270,7 +281,9 @@ export class ConfiguredClusterRun extends RunView {
     const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
     this.#simulation.runTo(0);
     warnOfKnownFailures(this.knownFailures);
-    this.#simulation.bus.on('announce', (raw) => this.#undelivered.push(reader.read(raw)));
+    this.#simulation.bus.on('announce', (raw) => {
+      if (this.#isObserved) this.#undelivered.push(reader.read(raw));
+    });
   }
 
   #restart(absent: readonly string[]): Simulation {
@@ -292,6 +305,17 @@ export class ConfiguredClusterRun extends RunView {
     const exceeded = exceededLimitOf(this.#endingAt(endUs).scenario);
     if (exceeded !== null)
       throw new RangeError(`${caller}: ${exceeded.message}; expected ${exceeded.expected}.`);
+  }
+
+  /** Advances without converting the events, which no handler would receive. */
+  #runUnobserved(endUs: number): void {
+    this.#undelivered.length = 0;
+    this.#isObserved = false;
+    try {
+      this.#simulation.runTo(endUs);
+    } finally {
+      this.#isObserved = true;
+    }
   }
 
   /** Advances to the next instant that has an event, but not beyond `endUs`. */
