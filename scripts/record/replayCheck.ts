@@ -40,6 +40,7 @@ function replayContextOf(prepared: PreparedRun, seed: number, lookAt: CheckConte
   const world = restricted(idle.world, {
     nowUs: () => replay.nowUs,
     rewindable: () => (state: unknown) => state,
+    observer: () => idle.world.observer.bind(idle.world),
   });
   const cluster = restricted(idle, { scenario: () => idle.scenario, world: () => world });
   const interference = restricted({} as CheckContext['interference'], {});
