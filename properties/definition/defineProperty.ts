@@ -3,12 +3,7 @@
 import type { EventName } from '../../models/events.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import {
-  type ClusterEvent,
-  EVENT_NAMES,
-  EventReader,
-  readSubscription,
-} from '../../src/library/clusterEvents.ts';
+import { type ClusterEvent, EventReader, readSubscription } from '../../src/library/clusterEvents.ts';
 import { type RunSummary, summaryOf } from '../../src/library/runSummary.ts';
 import { RunView } from '../../src/library/runView.ts';
 import {
@@ -114,7 +109,7 @@ export function defineProperty(definition: PropertyDefinition): Property {
     assumptions: [...(fields.preconditions ?? []).map(({ text }) => text), ...(fields.assumptions ?? [])],
     arena: precondition,
     witness: exercisedWhen,
-    hears: EVENT_NAMES,
+    hears: [],
     begin: (context) => createChecker(definition, context),
   };
 }
@@ -210,8 +205,10 @@ function createChecker(
       callAt(run.nowMs < 0 ? zeroUs : cluster.world.nowUs + intervalUs);
     },
     on(events, handler) {
-      for (const event of readSubscription(events, handler))
+      for (const event of readSubscription(events, handler)) {
         eventHandlers.set(event, [...(eventHandlers.get(event) ?? []), handler]);
+        context.subscribe?.(event);
+      }
     },
     at(atMs, handler) {
       const atUs = zeroUs + Math.round(1000 * atMs);

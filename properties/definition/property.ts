@@ -37,10 +37,12 @@ export interface CheckContext {
   readonly isActive?: () => boolean;
   /** Schedules a callback at simulation time `atUs`, before any other event at that time. */
   lookAt(atUs: number, callback: () => void): void;
+  /** Has the checker receive this event from now on, besides those of `Property.hears`. */
+  readonly subscribe?: (event: EventName) => void;
 }
 
 export interface Checker {
-  /** Called for each event listed in `Property.hears`, before the event has any further effect. */
+  /** Called for each event that it subscribes to, before the event has any further effect. */
   announced(simEvent: SimulationEvent): void;
   /** The probe: called once per simulated second from time zero, to check state that no event reports. */
   probed?(nowUs: number): void;
@@ -74,7 +76,7 @@ export interface Property {
   readonly dependsOnSettings?: boolean;
   /** Scenario name of the smallest known counterexample. Set only if `holds` is false. */
   readonly counterexample?: string;
-  /** Events that the property's checker subscribes to. */
+  /** Events that the property's checker receives without a call of `subscribe`. */
   readonly hears: readonly EventName[];
   begin(context: CheckContext): Checker;
 }

@@ -53,7 +53,8 @@ export class CheckerSet {
   readonly context: CheckContext;
   readonly #properties: readonly Property[];
   readonly #checkers: readonly Checker[];
-  readonly #listeners = new Map<EventName, Checker[]>();
+  /** The indexes of the checkers that subscribe to each event, in ascending order. */
+  readonly #listeners = new Map<EventName, readonly number[]>();
 
   constructor(
     simulation: Simulation,
@@ -66,7 +67,7 @@ export class CheckerSet {
     const context = { prepared, seed, cluster, zeroUs, interference, lookAt };
     this.context = context;
     this.#properties = properties;
-    this.#checkers = properties.map((property) => this.#createChecker(property, simulation));
+    this.#checkers = properties.map((property, index) => this.#createChecker(property, index, simulation));
     const dispatch = (simEvent: SimulationEvent) => this.dispatch(simEvent);
     const listener =
       interceptor === null
@@ -79,9 +80,9 @@ export class CheckerSet {
 
   /** Passes an event to the checkers that subscribe to it. */
   dispatch(simEvent: SimulationEvent): void {
-    const checkers = this.#listeners.get(simEvent.event);
-    if (checkers === undefined) return;
-    for (const checker of checkers) checker.announced(simEvent);
+    const indexes = this.#listeners.get(simEvent.event);
+    if (indexes === undefined) return;
+    for (const index of indexes) this.#checkers[index]!.announced(simEvent);
   }
 
   evaluate(run: RunDocument): PropertyResult[] {
@@ -96,14 +97,17 @@ export class CheckerSet {
     });
   }
 
-  #createChecker(property: Property, simulation: Simulation): Checker {
-    const checker = createGuardedChecker(withNamedErrors(property), this.context, simulation);
-    for (const event of property.hears) {
-      const checkers = this.#listeners.get(event);
-      if (checkers === undefined) this.#listeners.set(event, [checker]);
-      else checkers.push(checker);
-    }
-    return checker;
+  #createChecker(property: Property, index: number, simulation: Simulation): Checker {
+    const subscribe = (event: EventName): void => {
+      const indexes = this.#listeners.get(event) ?? [];
+      if (!indexes.includes(index))
+        this.#listeners.set(
+          event,
+          [...indexes, index].sort((a, b) => a - b),
+        );
+    };
+    for (const event of property.hears) subscribe(event);
+    return createGuardedChecker(withNamedErrors(property), { subscribe, ...this.context }, simulation);
   }
 
   #subscribeToActions({ bus, cluster }: Simulation): void {

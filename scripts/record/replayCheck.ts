@@ -60,14 +60,15 @@ function replayed(property: Property, prepared: PreparedRun, run: RunDocument): 
   const { replay, bus, context } = replayContextOf(prepared, run.seed, schedule);
   const parser = eventParser.begin(context);
   replay.isRestricted = true;
-  const checker = property.begin(context);
+  const heard = new Set<EventName>(property.hears);
+  const checker = property.begin({ subscribe: (event) => heard.add(event), ...context });
   const master = masterGroupsOf(prepared.scenario.deployment)[0]?.name;
   const announce = (raw: SimulationEvent) => {
     replay.isRestricted = false;
     bus.emit('announce', raw);
     parser.announced(raw);
     replay.isRestricted = true;
-    if (property.hears.includes(raw.event)) checker.announced(raw);
+    if (heard.has(raw.event)) checker.announced(raw);
   };
   for (let us = 0; checker.probed && us <= 1000 * run.durationMs; us += 1_000_000)
     schedule(us, () => checker.probed!(us));
