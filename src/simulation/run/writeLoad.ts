@@ -121,9 +121,12 @@ export function laggingReplicasOf(cluster: Cluster, master: string): string[] {
   const upstream = processOf(cluster, master).state as RedisState | null;
   if (upstream === null || rateOf(cluster) === 0) return [];
   const minOffset = upstream.offset - Math.max(MIN_LAG_BYTES, rateOf(cluster));
-  return runningRedis(cluster).flatMap(({ name, state: { link, replId, offset } }) =>
-    link.phase === 'connected' && replId === upstream.replId && offset < minOffset ? name : [],
-  );
+  return runningRedis(cluster)
+    .filter(
+      ({ state }) =>
+        state.offset < minOffset && state.link.phase === 'connected' && state.replId === upstream.replId,
+    )
+    .map(({ name }) => name);
 }
 
 /** Undefined without a load. */

@@ -2,6 +2,7 @@
 
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import { allDirectives, setDirective } from '../../../../models/redis/config/directives.ts';
+import { memoize } from '../../../util/memoize.ts';
 import type { Deployment, RedisNode } from '../deployment.ts';
 import type { DeploymentDraft } from '../deploymentDraft.ts';
 import {
@@ -9,6 +10,7 @@ import {
   formatVersion,
   parseServerName,
   type ServerVersion,
+  SIMULATED_VERSION,
 } from '../versions/serverVersion.ts';
 import { introducedIn, supportsName } from '../versions/versionSupport.ts';
 import { applyVersionDefaults, serverHas } from '../versions/versions.ts';
@@ -21,15 +23,15 @@ function directivesOf(config: RedisConfig): ReadonlyMap<string, string> {
   return new Map(allDirectives(config).map(([name, words]) => [name, words.join(' ')]));
 }
 
-function defaultsOf(server: ServerVersion | undefined): ReadonlyMap<string, string> {
+const defaultsOf = memoize((server: ServerVersion): ReadonlyMap<string, string> => {
   const config = defaultRedisConfig();
   applyVersionDefaults(config, server);
   return directivesOf(config);
-}
+});
 
 /** The directives that a node's files set, as far as they are known. */
 function explicitDirectives(
-  { config, server }: RedisNode,
+  { config, server = SIMULATED_VERSION }: RedisNode,
   lines?: ReadonlyMap<string, unknown>,
 ): readonly string[] {
   const defaults = defaultsOf(server);
@@ -43,7 +45,7 @@ function withVersion(
   server: ServerVersion,
 ): RedisNode {
   const config = { ...node.config, unmodelled: { ...node.config.unmodelled } };
-  const [before, explicit] = [defaultsOf(node.server), explicitDirectives(node, lines)];
+  const [before, explicit] = [defaultsOf(node.server ?? SIMULATED_VERSION), explicitDirectives(node, lines)];
   for (const [name, value] of defaultsOf(server))
     if (value !== before.get(name) && !explicit.includes(name)) setDirective(config, name, [value]);
   if (explicit.includes('bind') && !serverHas(server, 'protectedModeDespiteBind'))
