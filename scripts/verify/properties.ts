@@ -4,6 +4,7 @@
  * saves the counterexample as a scenario in `--out` and exits with 1.
  */
 
+import { setFlagsFromString } from 'node:v8';
 import { Command, CommanderError } from 'commander';
 import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
@@ -140,6 +141,8 @@ async function main(options: Options): Promise<number> {
 }
 
 tuneV8ForManyRuns();
+// Each full collection discards optimised code. These clusters are small, so the heap may grow further between two.
+setFlagsFromString('--heap-growing-percent=500');
 try {
   process.exitCode = await main(program.parse().opts<Options>());
 } catch (error) {
