@@ -2,7 +2,7 @@
  * Arrays indexed by connection number. Numbers are never reused, so `serve` would grow with every connection. Past
  * a length that few runs reach, a freed slot becomes a hole, and V8 stores the array sparsely.
  */
-export const DENSE_SLOTS = 4096;
+export const DENSE_SLOTS = 16_384;
 
 export function freeSlot<Slot>(slots: Slot[], index: number, empty: Slot): void {
   if (index < DENSE_SLOTS) slots[index] = empty;

@@ -2,7 +2,9 @@
  * The configuration and state of the generic client, which sends one write at a time at a fixed interval and
  * records every acknowledgement.
  */
+
 import type { Request } from '../commands.ts';
+import { objectList } from '../objectList.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { drawFrom, type RandomStream } from '../random.ts';
 import { TIMER_LATENESS_US } from './calibration.ts';
@@ -211,8 +213,8 @@ export function createClientState(spec: ClientSpec, host: Host, reader: Reader |
     sequence: 0,
     ackedSequences: [],
     ackedAtUs: [],
-    ackedBy: [],
-    refused: [],
+    ackedBy: objectList(),
+    refused: objectList(),
     received: createReceived(spec.reads === null ? receivedKindOf(spec.task) : 'read'),
     subscriptions: spec.subscribe ? spec.sentinels.map(() => 0) : [],
     timer,

@@ -2,7 +2,9 @@
  * The event queue. Most events are packets, which arrive in the order in which they were sent: they wait in a
  * list, at a constant cost. All others wait in a binary heap.
  */
+
 import type { End } from '../../models/network/connection.ts';
+import { objectList } from '../../models/objectList.ts';
 import { smallInteger } from '../../models/smallInteger.ts';
 
 /**
@@ -63,7 +65,7 @@ export interface EventQueue {
 }
 
 export function createQueue(): EventQueue {
-  return { heap: [], first: null, last: null, spare: null, size: 0, added: 0 };
+  return { heap: objectList(), first: null, last: null, spare: null, size: 0, added: 0 };
 }
 
 function precedes(one: QueuedEvent, other: QueuedEvent): boolean {

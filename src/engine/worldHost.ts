@@ -7,6 +7,7 @@ import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import type { End } from '../../models/network/connection.ts';
+import { objectList } from '../../models/objectList.ts';
 import type {
   ConnectionId,
   Host,
@@ -58,7 +59,7 @@ export class WorldHost implements Host {
   private target: Process | null = null;
   private machineState: MachineState | null = null;
   /** Connection ends with pending output or a pending close, in order of first use. */
-  private readonly dirty: End[] = [];
+  private readonly dirty: End[] = objectList();
   private dirtyCount = 0;
 
   constructor(world: WorldAccess) {

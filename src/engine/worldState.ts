@@ -3,6 +3,7 @@
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import { createNetwork, type Network } from '../../models/network/conditions.ts';
 import type { Connection, End } from '../../models/network/connection.ts';
+import { objectList } from '../../models/objectList.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Signal } from '../../models/process.ts';
 import { below, bitsOf } from '../../models/random.ts';
 import type { TlsSettings } from '../../models/tls.ts';
@@ -167,7 +168,7 @@ export function createWorldState(plan: WorldPlan): WorldState {
       state: null,
       disk: program.behaviour.format(program.spec),
       ends: [null],
-      inbox: [],
+      inbox: objectList(),
       hasRunTimers: false,
       unwritten: [],
       turn: 0,
@@ -178,7 +179,7 @@ export function createWorldState(plan: WorldPlan): WorldState {
       wakeAtUs: Number.POSITIVE_INFINITY,
       wakeQueuedUs: Number.POSITIVE_INFINITY,
     })),
-    connections: [],
+    connections: objectList(),
     network: createNetwork(
       mapPacked(plan.machines, ({ name }) => name),
       plan.network,

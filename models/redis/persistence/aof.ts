@@ -1,6 +1,7 @@
 /** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-10). */
 
 import type { Snapshot, StreamCommand } from '../../commands.ts';
+import { objectList } from '../../objectList.ts';
 import type { Host } from '../../process.ts';
 import { savedRdbFormat } from '../../serverTraits.ts';
 import { commandBytes } from '../bytes.ts';
@@ -13,7 +14,7 @@ import { aofRewriteSize, fitsOnDisk } from './diskAccount.ts';
 /** An AOF that holds nothing but a base. */
 export function createAof({ config, traits }: RedisState, base: Snapshot): AofFiles {
   const format = config.unmodelled['aof-use-rdb-preamble'] === 'no' ? undefined : savedRdbFormat(traits);
-  return { base, format, commands: [], writtenWallUs: [], commandBytes: 0 };
+  return { base, format, commands: objectList(), writtenWallUs: [], commandBytes: 0 };
 }
 
 /** True until the first rewrite (R-AOF-6), and after the files were deleted (R-AOF-10). Only the writes during a rewrite are then kept. */

@@ -1,6 +1,7 @@
 /** The replication backlog: a window over the stream, in whole commands (R-BKLG-1 to R-BKLG-3). */
 
 import type { StreamItem } from '../../commands.ts';
+import { objectList } from '../../objectList.ts';
 import { bulkItem } from '../bytes.ts';
 
 export interface Backlog {
@@ -18,7 +19,7 @@ const BLOCK_BYTES = 16_384;
 
 /** An empty backlog whose first byte will be `firstOffset`. */
 export function createBacklog(firstOffset: number): Backlog {
-  return { items: [], head: 0, histlen: 0, firstOffset };
+  return { items: objectList(), head: 0, histlen: 0, firstOffset };
 }
 
 export function appendToBacklog(backlog: Backlog, item: StreamItem): void {

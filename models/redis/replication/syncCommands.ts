@@ -2,6 +2,7 @@
 
 import { refuseByLimits } from '../../acl/access.ts';
 import { errorReply, OK, type Reply, type Request } from '../../commands.ts';
+import { objectList } from '../../objectList.ts';
 import type { Host } from '../../process.ts';
 import { drawHexId } from '../../random.ts';
 import { unixSeconds } from '../clock.ts';
@@ -122,7 +123,7 @@ function createReplica(host: Host, client: Client): Replica {
     heldUntilAck: false,
     secondConnection: null,
     roomBytes: 0,
-    buffer: [],
+    buffer: objectList(),
     bufferBytes: 0,
     overSoftSec: 0,
     syncOffset: -1,

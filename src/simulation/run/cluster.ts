@@ -110,18 +110,19 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
 }
 
 /** Returns the start-up parameters of each Sentinel, by name. */
-const sentinelSpecsOf = memoize((scenario: Scenario): ReadonlyMap<string, SentinelSpec> => {
-  const { machines, aliases } = machineLayoutOf(scenario);
-  const addressOf = new Map([...machines.map(({ name, address }) => [name, address] as const), ...aliases]);
-  const specOf = (node: SentinelNode): SentinelSpec => ({
-    config: sentinelConfig(node, addressOf),
-    traits: traitsOf(node.server),
-    configFile: node.configFile,
-    machine: DEFAULT_MACHINE,
-    literalTicks: false,
-  });
-  return new Map(scenario.deployment.sentinels.map((node) => [node.name, specOf(node)]));
-});
+const sentinelSpecsOf = memoize(
+  (scenario: Scenario): ReadonlyMap<string, Omit<SentinelSpec, 'literalTicks'>> => {
+    const { machines, aliases } = machineLayoutOf(scenario);
+    const addressOf = new Map([...machines.map(({ name, address }) => [name, address] as const), ...aliases]);
+    const specOf = (node: SentinelNode): Omit<SentinelSpec, 'literalTicks'> => ({
+      config: sentinelConfig(node, addressOf),
+      traits: traitsOf(node.server),
+      configFile: node.configFile,
+      machine: DEFAULT_MACHINE,
+    });
+    return new Map(scenario.deployment.sentinels.map((node) => [node.name, specOf(node)]));
+  },
+);
 
 function sentinelProgram(
   node: SentinelNode,
@@ -129,7 +130,7 @@ function sentinelProgram(
   scenario: Scenario,
   { literalTicks }: SimulationMode,
 ): Program {
-  const spec: SentinelSpec = { ...sentinelSpecsOf(scenario).get(node.name)!, literalTicks };
+  const spec: SentinelSpec = { literalTicks, ...sentinelSpecsOf(scenario).get(node.name)! };
   return nodeProgram(node, machine, sentinelBehaviour, spec);
 }
 

@@ -140,9 +140,13 @@ export function rdbSupportOf({ server, config }: RedisNode): RdbSupport | undefi
 /** The flags of a data server, whose configuration can bring back the words of Redis. */
 export function serverTraitsOf(node: RedisNode): ServerTraits {
   const { server, config } = node;
-  const traits = { ...traitsOf(server), rdb: rdbSupportOf(node) };
   const isCompatible = config.unmodelled['extended-redis-compatibility']?.toLowerCase() === 'yes';
-  return isCompatible ? { ...traits, infoServerMode: false } : traits;
+  // Unlike a spread, this keeps the hidden class that V8 has given the traits.
+  return Object.assign(
+    traitsOf(server),
+    { rdb: rdbSupportOf(node) },
+    isCompatible && { infoServerMode: false },
+  );
 }
 
 /** Applies the version's defaults where they differ from those of 7.0.15. */

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { DENSE_SLOTS } from '../../../../models/connectionSlots.ts';
+import { usedSlots } from '../../../../models/connectionSlots.ts';
 import { runningRedis } from '../../../../src/simulation/run/nodeRoles.ts';
 import { ask, serve, smallCluster, until } from './servedTestCluster.ts';
 
@@ -49,7 +49,7 @@ test('closed connections and evicted keys leave nothing behind, and a failover s
   const { connections, processes } = cluster.simulation.cluster.world.state;
   const [{ state }] = runningRedis(cluster.simulation.cluster);
   for (const slots of [connections, state.clients.entries, ...processes.map(({ ends }) => ends)])
-    expect(Object.keys(slots).length).toBeLessThanOrEqual(DENSE_SLOTS + 50);
+    expect(usedSlots<unknown>(slots).length).toBeLessThanOrEqual(100);
   expect(state.counts.evicted).toBeGreaterThan(0);
   expect(state.evicted.size).toBe(0);
   cluster.inject({ kill: 'm' });
