@@ -28,14 +28,13 @@ function copyOf(value: unknown, copies: Copies): unknown {
   return copyObject(value as Record<string, unknown>, copies);
 }
 
-/** Uses `slice`, which preserves V8's elements kind. */
+/** Uses only built-in functions, which preserve V8's elements kind. An indexed access would widen it. */
 function copyArray(array: readonly unknown[], copies: Copies): unknown[] {
   const copy = array.slice();
   copies.set(array, copy);
-  for (let i = 0; i < copy.length; i++) {
-    const item = copy[i];
-    if (typeof item === 'object' && item !== null) copy[i] = copyOf(item, copies);
-  }
+  array.forEach((item, index) => {
+    if (typeof item === 'object' && item !== null) Reflect.set(copy, index, copyOf(item, copies));
+  });
   return copy;
 }
 
