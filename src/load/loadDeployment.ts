@@ -1,15 +1,21 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
 import { omittedArgs, storedOptions } from '../domain/secrets/storedOptions.ts';
+import type { WorkloadSizes } from '../input/kubernetes/scaling.ts';
 import { applicationLoginsOf } from '../lint/applicationWirings.ts';
 import { isShippedFile } from '../util/examplesFolder.ts';
+import { type InputError, isInputError, readOrError } from '../util/parsing/diagnostic.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
-import { podsWithNodes } from '../domain/deployment/changes/podChanges.ts';
+import { podsWithNodes, scalingChangesOf } from '../domain/deployment/changes/podChanges.ts';
 import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { directivePositionsOf, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
+import {
+  type DeploymentDraft,
+  directivePositionsOf,
+  filesOfNodes,
+} from '../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../domain/deployment/hostGroups.ts';
 import { type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
 import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
@@ -52,7 +58,7 @@ import { child } from '../util/parsing/yamlTree.ts';
 import { capitalizeAdvice } from '../util/text/format.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
-import { cachedLoad } from './loadCache.ts';
+import { scalingLoad } from './loadCache.ts';
 import { reportOutsideSetup } from './outsideSetup.ts';
 import { reportPossibleAddress } from './possibleAddresses.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
@@ -71,11 +77,12 @@ export function readDeploymentSource(
   path: string,
   options: LoadOptions,
   collectsAllErrors = false,
+  podCounts?: WorkloadSizes,
 ): SourcedDeployment {
   // `allow` applies to every format, and adds to what the files allow.
   const { set: settings = [] } = options;
   const set = settings.filter((each) => !isAllowSetting(each));
-  const source = readTarget(path, { ...options, set }, collectsAllErrors);
+  const source = readTarget(path, { ...options, set }, collectsAllErrors, podCounts);
   reportUnknownStarts(source);
   reportOutsideSetup(path, source);
   reportPossibleAddress(source);
@@ -132,17 +139,20 @@ export interface LocatedDeployment {
   readonly options: LoadOptions;
 }
 
+interface UnchangedDeployment extends Omit<LocatedDeployment, 'deployment'> {
+  readonly draft: DeploymentDraft;
+  readonly deployment: Deployment | InputError;
+}
+
 /** The deployment as its files have it, with the path and the options that a search has chosen. */
-const readUnchanged = cachedLoad((path, options): LocatedDeployment => {
-  const source = readDeploymentSource(path, options);
+const readUnchanged = scalingLoad((path, options, podCounts): UnchangedDeployment => {
+  const source = readDeploymentSource(path, options, false, podCounts);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
   const profile = source.compose?.chosenProfiles;
-  const deployment = deploymentFrom(source, options);
-  return {
-    deployment,
-    path: foundPath,
-    options: { ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
-  };
+  const chosen = { ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) };
+  // Manifests that are invalid as they are may be valid once they are scaled.
+  const deployment = readOrError(() => deploymentFrom(source, options));
+  return { draft: source.draft, deployment, path: foundPath, options: chosen };
 });
 
 /** Marks the scripts of a built-in example, unless an option has brought text of the user into the deployment. */
@@ -157,14 +167,21 @@ function withShippedScripts(deployment: Deployment): Deployment {
 
 /** Like {@link loadDeployment}, for callers that read the files again or save their path. */
 export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  const { draft, deployment, ...chosen } = readUnchanged(path, options);
+  if (isInputError(deployment)) throw deployment;
   // A program may modify what it gets.
-  const found = copyState(readUnchanged(path, options));
+  const found = copyState({ ...chosen, deployment });
   const source = {
     path: found.path,
     reading: onlyLoadOptions({ ...options, ...found.options, change: [], fault: [] }),
   };
+  const changed = applyChanges(
+    { ...found.deployment, source },
+    options,
+    scalingChangesOf(draft, options.change),
+  );
   return {
-    deployment: withShippedScripts(withAllowComments(applyChanges({ ...found.deployment, source }, options))),
+    deployment: withShippedScripts(withAllowComments(changed)),
     path: found.path,
     options: { ...options, ...found.options },
   };

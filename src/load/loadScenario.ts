@@ -5,6 +5,7 @@
 
 import { basename } from 'node:path';
 import { withKubernetesTiming } from '../domain/deployment/changes/kubernetesTiming.ts';
+import { scalingChangesOf } from '../domain/deployment/changes/podChanges.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
@@ -261,14 +262,19 @@ function readScenario(
   const root = mappingOf(document, problems);
   const name = childText(root, 'name') ?? stem(file);
   const valid = validSections(root, problems);
-  const loaded = valid === null ? null : readDeployment(valid, name, given, problems);
+  const stored = valid === null ? null : readDeployment(valid, name, given, problems);
+  const reference = child(root, 'deployment');
+  const scaling = stored && reference ? scalingChangesOf(stored, options.change) : [];
+  const loaded =
+    scaling.length === 0 ? stored : loadReferencedDeployment(reference!, given, problems, scaling);
+  const change = (options.change ?? []).filter((each) => !scaling.includes(each));
   const written = loaded && withKubernetesTiming(loaded, child(valid!, 'kubernetes'), problems);
   // Without a deployment every target would be unknown, so report only the errors found so far.
   if (written === null) throw toInputError(problems);
   // Changes come first, so that the timeline is checked against the nodes and sites that result.
   const deployment = hasErrors(problems)
     ? written
-    : withChanges(withOwnWorkload(written, valid!, problems), valid!, options);
+    : withChanges(withOwnWorkload(written, valid!, problems), valid!, { ...options, change });
   const known = problems.length;
   const versions = readVersions(valid!, deployment, given, problems);
   const scenario = withResolvedPasswords(readSections(valid!, name, versions, problems));

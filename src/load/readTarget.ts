@@ -24,6 +24,7 @@ import { withHaproxyWorkloads } from '../input/kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../input/kubernetes/manifestFiles.ts';
 import { firstWorkloadNameOf, readManifests } from '../input/kubernetes/readManifests.ts';
 import { definesRedis } from '../input/kubernetes/relatedManifests.ts';
+import type { WorkloadSizes } from '../input/kubernetes/scaling.ts';
 import { withoutProxyClients } from '../lint/applicationCode.ts';
 import { type InputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT } from '../util/parsing/examples.ts';
@@ -158,7 +159,12 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
 }
 
 /** A folder stands for its manifests only if its other files are no deployment with Sentinels. */
-function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): SourcedDeployment {
+function readAnyFormat(
+  path: string,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+  podCounts?: WorkloadSizes,
+): SourcedDeployment {
   const isFolder = pathKind(path) === 'folder';
   const manifests = isFolder && isComposeFolder(path, options) ? [] : findManifests(path);
   const readOther = () => readOtherFormat(path, options, collectsAllErrors);
@@ -169,7 +175,7 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
   if (isWhole && !(other.dockerfile && manifests.some(definesRedis))) return other;
   const release = options.file?.length ? null : readRelease(manifests);
   if (release !== null) return release;
-  const draft = readManifests(path, manifests, options);
+  const draft = readManifests(path, manifests, options, podCounts);
   return {
     name: firstWorkloadNameOf(draft) ?? basename(resolve(path)),
     draft,
@@ -202,8 +208,10 @@ export function readTarget(
   path: string,
   options: LoadOptions,
   collectsAllErrors: boolean,
+  podCounts?: WorkloadSizes,
 ): SourcedDeployment {
-  const read = (target: string, reading: LoadOptions) => readAnyFormat(target, reading, collectsAllErrors);
+  const read = (target: string, reading: LoadOptions) =>
+    readAnyFormat(target, reading, collectsAllErrors, podCounts);
   const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
   const plain = readOrError(() => {
     rejectWrongPath(path);

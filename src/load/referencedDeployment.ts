@@ -2,7 +2,7 @@
 
 import { basename, dirname } from 'node:path';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
+import type { Change, LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { topologySchema } from '../domain/scenario/topologySchema.ts';
 import { omittedArgs, withGivenValues } from '../domain/secrets/storedOptions.ts';
@@ -23,6 +23,7 @@ import {
 } from '../util/parsing/yamlTree.ts';
 import { shellCommand } from '../util/text/shellCommand.ts';
 import { loadFromCommit } from './committedFiles.ts';
+import { withFurtherChanges } from './furtherChanges.ts';
 import { loadDeployment } from './loadDeployment.ts';
 import { readTopology } from './readTopology.ts';
 
@@ -80,11 +81,12 @@ export function loadSource(path: string, options: LoadOptions): Deployment {
   return applyChanges(withTopologyAsSource(deployment, path), options);
 }
 
-/** On failure, adds the errors to `problems` and returns null. */
+/** On failure, adds the errors to `problems` and returns null. `scaling` follows the stored changes. */
 export function loadReferencedDeployment(
   node: YamlNode,
   given: LoadOptions,
   problems: Problems,
+  scaling: readonly Change[] = [],
 ): Deployment | null {
   const from = dirname(node.at.file);
   const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
@@ -100,7 +102,7 @@ export function loadReferencedDeployment(
     return null;
   }
   try {
-    const reading = readLoadOptions(node, from, given);
+    const reading = withFurtherChanges(readLoadOptions(node, from, given), scaling);
     if (commit === undefined) return loadSource(full, reading);
     return loadFromCommit({ path: full, reading, commit: String(toPlain(commit)) }, commit.at, loadSource);
   } catch (error) {

@@ -1,4 +1,10 @@
-import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addWarning,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+} from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
 import { OMITTED } from '../../util/text/shownWords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
@@ -10,6 +16,8 @@ import {
   inOrderOfApplication,
   isChangeableIn,
 } from '../deployment/changes/changes.ts';
+import { nodeCountsText } from '../deployment/changes/nodeCounts.ts';
+import { hasMixedPods, MIXED_PODS_TEXT } from '../deployment/changes/podChanges.ts';
 import { placeOfChange } from '../deployment/changes/shownChange.ts';
 import { isShownSettingName, reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
@@ -51,14 +59,25 @@ export function withChangesInSource(deployment: Deployment, changes: readonly Ch
   return { ...deployment, source: { ...source, reading: { ...source.reading, change } } };
 }
 
-/** Applies the `--change` options to a deployment. */
+/** Says that a change of one number of nodes has also changed the other. */
+export function mixedPodWarningsOf(deployment: Deployment, scaled: readonly Change[]): Problems {
+  const problems: Problems = [];
+  if (scaled.length === 0 || !hasMixedPods(deployment)) return problems;
+  const message = `${MIXED_PODS_TEXT}, so both counts change together, to ${nodeCountsText(deployment)}`;
+  addWarning(problems, placeOfChange(scaled.at(-1)!), message);
+  return problems;
+}
+
+/** Applies the `--change` options to a deployment. Its reader has already made those in `scaled`. */
 export function applyChanges(
   deployment: Deployment,
   { change: changes = [], isStored }: LoadOptions,
+  scaled: readonly Change[] = [],
 ): Deployment {
   const problems = rateWarningsOf(changes);
   const result = inOrderOfApplication(changes).reduce(
     (current, requested) => {
+      if (scaled.includes(requested)) return current;
       const { name, value } = requested;
       const next = applySetting(current, requested, isStored === true);
       if (next === undefined) {
@@ -82,5 +101,6 @@ export function applyChanges(
   throwIfErrors(problems);
   for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
     addWarning(problems, placeOfChange(change), message);
+  problems.push(...mixedPodWarningsOf(result, scaled));
   return problems.length === 0 ? result : { ...result, notes: [...problems, ...result.notes] };
 }

@@ -35,6 +35,7 @@ import { withPinning } from './pinning.ts';
 import { readContainers } from './podContainers.ts';
 import { type PlannedPod, planPods } from './pods.ts';
 import { withoutUnrelated } from './relatedManifests.ts';
+import { type WorkloadSizes, withPodCounts } from './scaling.ts';
 import { readServices } from './services.ts';
 import { reportUnreadObjects } from './unreadObjects.ts';
 import { reportUnrendered } from './unrendered.ts';
@@ -255,13 +256,14 @@ export function readManifests(
   path: string,
   files: readonly ManifestFile[],
   options: LoadOptions,
+  podCounts: WorkloadSizes = {},
 ): DeploymentDraft {
   const problems: Problems = [];
   const settings = readSettings(options, problems);
   const allFiles = withoutUnrelated([...files, ...moreManifests(options, problems)]);
   reportUnrendered(allFiles, problems);
   throwIfErrors(problems);
-  const manifests = parseManifests(allFiles, settings.namespace, problems);
+  const manifests = withPodCounts(parseManifests(allFiles, settings.namespace, problems), podCounts);
   throwIfErrors(problems);
   const found = findWorkloads(manifests);
   if ([...found.values()].flat().every((container) => !runsServer(container)))

@@ -27,11 +27,15 @@ function overriddenLines(
 }
 
 /** @throws InputError for an unknown setting or an invalid value. */
-export function withChangesApplied(context: LintContext, options: LoadOptions): LintContext {
+export function withChangesApplied(
+  context: LintContext,
+  options: LoadOptions,
+  scaled?: readonly Change[],
+): LintContext {
   const { change = [] } = options;
   if (change.length === 0) return context;
   const { draft, compose } = context;
-  const changed = applyChanges(deploymentOf(context), options);
+  const changed = applyChanges(deploymentOf(context), options, scaled);
   const { redis, sentinels, boxes, aliases, addresses, wiring, kubernetes } = changed;
   const toDraft = <Node extends RedisNode | SentinelNode>(node: Node) => {
     const original = [...draft.redis, ...draft.sentinels].find((each) => each.node.name === node.name);

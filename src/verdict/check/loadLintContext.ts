@@ -1,18 +1,20 @@
 /** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
 
+import { scalingChangesOf } from '../../domain/deployment/changes/podChanges.ts';
 import { placeOfChange } from '../../domain/deployment/changes/shownChange.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
+import { mixedPodWarningsOf } from '../../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
-import { createLintContext, type LintContext } from '../../lint/lintContext.ts';
+import { createLintContext, deploymentOf, type LintContext } from '../../lint/lintContext.ts';
 import type { SourcedDeployment } from '../../load/deploymentSource.ts';
-import { cachedLoad } from '../../load/loadCache.ts';
+import { scalingLoad } from '../../load/loadCache.ts';
 import { composeDetailsOf, readDeploymentSource } from '../../load/loadDeployment.ts';
 import { prepare } from '../../load/prepare.ts';
 import { readScenarioSource } from '../../load/scenarioSource.ts';
@@ -87,28 +89,37 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
 }
 
 interface UnchangedFiles {
+  readonly draft: DeploymentDraft;
   readonly context: LintContext;
   readonly placement?: SourcedDeployment['placement'];
   readonly proxied?: DeploymentDraft | undefined;
 }
 
-const readUnchanged = cachedLoad((path, options): UnchangedFiles => {
-  const files = readOrError(() => readDeploymentSource(path, options, true));
-  if (files instanceof InputError) return { context: contextForRejectedFile(files, path) };
+const readUnchanged = scalingLoad((path, options, podCounts): UnchangedFiles => {
+  const files = readOrError(() => readDeploymentSource(path, options, true, podCounts));
+  if (files instanceof InputError) {
+    const context = contextForRejectedFile(files, path);
+    return { draft: context.draft, context };
+  }
   const { draft, placement, withProxies } = files;
   // Findings about the rest would be wrong without a file that is past a limit.
   throwIfErrors(draft.problems.filter(({ code }) => code === 'no-deployment'));
   const proxied = hasErrors(draft.problems) ? undefined : withProxies?.({ ...draft, problems: [] });
-  return { context: contextFromFiles(files), placement, proxied };
+  return { draft, context: contextFromFiles(files), placement, proxied };
 });
 
 function loadFiles(path: string, options: LoadOptions): LintContext {
   const { context: unchanged, placement, proxied } = readUnchanged(path, options);
   if (unchanged.draft.isRejected) return unchanged;
-  const context = withChangesApplied(unchanged, options);
+  const scaled = scalingChangesOf(unchanged.draft, options.change);
+  const context = withChangesApplied(unchanged, options, scaled);
   return {
     ...context,
-    problems: [...context.problems, ...uniqueDiagnostics(proxied?.problems ?? [])],
+    problems: [
+      ...context.problems,
+      ...uniqueDiagnostics(proxied?.problems ?? []),
+      ...mixedPodWarningsOf(deploymentOf(context), scaled),
+    ],
     workloadPlaces: new Map(workloadPlacesOf(placement)),
     prepareProxyTest: () =>
       unlessInputError(() => (proxied?.proxies?.length ? prepare(path, { ...options, fault: [] }) : null)),

@@ -1,7 +1,8 @@
 /** A variant as `run` and `test` load it. */
 
+import { scalingChangesOf } from '../../../domain/deployment/changes/podChanges.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { isAsLoaded, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { withFaultOptions } from '../../../load/faultOptions.ts';
 import { prepare } from '../../../load/prepare.ts';
@@ -50,7 +51,8 @@ function load(
   settings: readonly RequestedSetting[],
 ): PreparedRun {
   const change = settings.map(({ name, value }) => ({ name, value }));
-  if (prepared === undefined)
+  const isScaled = prepared && scalingChangesOf(prepared.scenario.deployment, change).length > 0;
+  if (prepared === undefined || (isScaled && isAsLoaded(prepared)))
     return prepare(path, { ...reading, change: [...(reading.change ?? []), ...change] });
   return withChanges(prepared, change);
 }

@@ -1,11 +1,13 @@
 /** Builds the variants of a study: every combination of the varied values, and the named variants. */
 
 import { nodesInScope } from '../../../domain/deployment/changeScope.ts';
+import { inOrderOfApplication, isChangeableIn } from '../../../domain/deployment/changes/changes.ts';
+import { isNodeCount } from '../../../domain/deployment/changes/nodeCounts.ts';
 import {
-  inOrderOfApplication,
-  isChangeableIn,
-  isNodeCount,
-} from '../../../domain/deployment/changes/changes.ts';
+  hasMixedPods,
+  MIXED_PODS_TEXT,
+  scalingChangesOf,
+} from '../../../domain/deployment/changes/podChanges.ts';
 import { reportUnknownSetting } from '../../../domain/deployment/changes/unknownSetting.ts';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -14,10 +16,11 @@ import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts'
 import { isHiddenValue, shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
 import { keywordsOfSetting } from '../../../domain/shown/shownSetting.ts';
 import { assignMachines } from '../../../experiment/faults/machines.ts';
-import { prepare } from '../../../load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';
+import { capitalize } from '../../../util/text/format.ts';
+import { prepareConfiguration } from './configuration.ts';
 import { changeOf, type RequestedSetting, settingNames, settingOf, withSetting } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudySetting } from './studySetting.ts';
@@ -86,13 +89,21 @@ export interface VariantBase {
   readonly scenario: Scenario;
 }
 
-/** Loads the nodes again if their number is varied, so that an added node does not copy the `--change` of another. */
-function withNodeCounts(base: Scenario, prepared: PreparedRun, settings: readonly StudySetting[]): Scenario {
-  const { change = [], ...reading } = prepared.reading ?? {};
-  const counts = settings.filter(({ name }) => isNodeCount(name));
-  const hasScope = change.some(({ name }) => nodesInScope(name, base.deployment) !== null);
-  if (counts.length === 0 || !hasScope || !isAsLoaded(prepared)) return base;
-  const { deployment } = prepare(prepared.path, { ...reading, change: [...change, ...counts] }).scenario;
+/**
+ * Loads the nodes again if their number is varied: only a reader scales pods, and an added node must not copy the
+ * `--change` of another.
+ */
+function withNodeCounts(
+  base: Scenario,
+  prepared: PreparedRun,
+  requested: readonly RequestedSetting[],
+): Scenario {
+  const { path, reading = {} } = prepared;
+  const settings = requested.filter(({ name }) => isNodeCount(name));
+  const hasScope = reading.change?.some(({ name }) => nodesInScope(name, base.deployment) !== null);
+  const needsReader = hasScope || scalingChangesOf(base.deployment, settings).length > 0;
+  if (settings.length === 0 || !needsReader || !isAsLoaded(prepared)) return base;
+  const { deployment } = prepareConfiguration({ source: { path, reading }, settings }, []).scenario;
   return { ...base, deployment };
 }
 
@@ -107,7 +118,7 @@ export function buildVariant(
   const scenario = finalize(
     inOrderOfApplication(requestedSettings).reduce(
       (current, requested) => applySetting(current, requested, problems),
-      withNodeCounts(base, prepared, settings),
+      withNodeCounts(base, prepared, requestedSettings),
     ),
   );
   const changes = settings.map(changeOf).filter((each) => isChangeableIn(scenario.deployment, each.name));
@@ -129,4 +140,13 @@ export function buildVariant(
       change: [...(reading.change ?? []), ...changes],
     },
   };
+}
+
+/** Says that a varied number of nodes has changed the other too. */
+export function mixedPodSentences(variants: readonly Pick<Variant, 'settings' | 'scenario'>[]): string[] {
+  const isAffected = variants.some(
+    ({ settings, scenario }) =>
+      settings.some(({ name }) => isNodeCount(name)) && hasMixedPods(scenario.deployment),
+  );
+  return isAffected ? [`${capitalize(MIXED_PODS_TEXT)}, so both counts change together.`] : [];
 }

@@ -17,7 +17,7 @@ import { valuesOf, valueText, variedSettingsOf } from '../shared/settingValues.t
 import type { Variant } from '../shared/studyDefinition.ts';
 import type { StudyRequest } from '../shared/studyFile.ts';
 import type { StudySetup } from '../shared/studyResult.ts';
-import type { VariantBase } from '../shared/variants.ts';
+import { mixedPodSentences, type VariantBase } from '../shared/variants.ts';
 import { hasSites, presetNameOf } from './selectFaults.ts';
 
 const distinctAscending = (values: readonly number[]) => [...new Set(values)].sort((a, b) => a - b);
@@ -140,6 +140,7 @@ export function caveatTexts(variants: readonly Variant[]): string[] {
     ({ scenario }) => configuredMastersOf(scenario.deployment).length > 1,
   );
   return [
+    ...mixedPodSentences(variants),
     ...new Set(
       variants.flatMap(({ scenario, settings }) =>
         unmetChanges(scenario.deployment, settings).map(

@@ -33,6 +33,7 @@ import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
 import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
+import { isNodeCount } from './nodeCounts.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
 import { SETTINGS } from './settingTable.ts';
@@ -184,8 +185,6 @@ export function inOrderOfApplication<Setting extends { readonly name: string }>(
   };
   return settings.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
-
-export const isNodeCount = (name: string): boolean => name === 'replicas' || name === 'sentinels';
 
 const allSettingNames = (): string[] => [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...directiveNames()];
 

@@ -6,6 +6,7 @@ import { LIMITS } from '../../../util/limits.ts';
 import type { Deployment, NodeGroups, RedisNode, SentinelNode } from '../deployment.ts';
 import { namesInUse, numberedNames } from '../placement.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
+import { countedNodes, isNodeCount } from './nodeCounts.ts';
 import { spreadOverHosts, spreadOverSites, withAddedNodesInSites } from './placementChanges.ts';
 
 /** Names `count` copies of the node `template`. */
@@ -142,22 +143,18 @@ export function changeCount(
   count: number,
   naming: Naming = hyphenatedNames,
 ): ChangeResult {
-  const countsNodes = name === 'replicas' || name === 'sentinels';
+  const countsNodes = isNodeCount(name);
   if (count === 0 && !countsNodes)
     return refuseChange(`the number of ${name === 'sites' ? name : 'hosts'} cannot be 0`, 'at least 1');
   const isValid = count <= LIMITS.changedNodes;
-  // A pod's scripts, its other containers and its Services all depend on the number of pods.
+  // A pod's scripts, its other containers and its Services all depend on the number of pods, so only a reader scales them.
   if (isValid && deployment.kubernetes !== undefined && countsNodes) {
-    const nodes =
-      name === 'sentinels'
-        ? deployment.sentinels
-        : deployment.redis.filter(({ config }) => config.replicaof !== null);
-    return count === nodes.length
-      ? { deployment }
-      : refuseChange(
-          `the manifests decide the number of ${name}`,
-          `${nodes.length}; for another number, change replicas in the manifests`,
-        );
+    const { length } = countedNodes(deployment, name);
+    if (count === length) return { deployment };
+    return refuseChange(
+      `these pods are already loaded, so their number of ${name} is fixed`,
+      `${length}; for another number, give the path of the manifests, or a chart's values with -f`,
+    );
   }
   return isValid
     ? COUNT_SETTERS[name](deployment, count, naming)

@@ -1,6 +1,9 @@
 /** Keeps the pods of a deployment in step with its nodes. */
+import type { Deployment } from '../deployment.ts';
 import type { PodSetup } from '../hostGroups.ts';
+import type { Change } from '../loadOptions.ts';
 import type { Kubernetes, Pod } from '../platforms/kubernetes.ts';
+import { nodeCountOf } from './nodeCounts.ts';
 
 export function withPods(
   kubernetes: Kubernetes,
@@ -45,6 +48,25 @@ export function podsWithNodes({ containerSetup, kubernetes }: PodSetup, names: r
     ),
   };
 }
+
+/** The changes that scale pods. Only the reader of the manifests can make them. */
+export function scalingChangesOf({ kubernetes }: PodSetup, changes: readonly Change[] = []): Change[] {
+  return kubernetes === undefined ? [] : changes.filter((each) => nodeCountOf(each) !== null);
+}
+
+/** True if a pod holds a server and a Sentinel, so that their numbers change together. */
+export function hasMixedPods({
+  kubernetes,
+  wiring,
+  redis,
+  sentinels,
+}: Pick<Deployment, 'kubernetes' | 'wiring' | 'redis' | 'sentinels'>): boolean {
+  const isMixed = (names: readonly string[]): boolean =>
+    [redis, sentinels].every((nodes) => nodes.some(({ name }) => names.includes(name)));
+  return kubernetes !== undefined && [...wiring.shared.values()].some(isMixed);
+}
+
+export const MIXED_PODS_TEXT = 'each pod has a server and a Sentinel';
 
 /** `a`, `b` … `z`, `aa`. */
 export function letters(index: number): string {
