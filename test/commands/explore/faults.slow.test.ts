@@ -47,7 +47,7 @@ test('a built-in check that fails inside a passing range, but at neither end, is
   );
   const [result, warning, blank] = out.split('\n');
   expect(result).toMatch(/^WARN {2}down-after-milliseconds from 1 s to (120 s|2 min) meets/);
-  expect(warning).toMatch(/^ {6}With [45] s, no failover happens/);
+  expect(warning).toMatch(/^ {6}With [45] s(, as with the current value)?, no failover happens/);
   expect([blank, status]).toEqual(['', 1]);
 });
 

@@ -13,7 +13,7 @@ import {
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
-import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
+import { asksAboutCurrent, withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
 import type { DeploymentSource } from '../shared/configuration.ts';
 import { type Configuration, prepareConfiguration, withClientSetting } from '../shared/configuration.ts';
 import {
@@ -167,5 +167,6 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
     return { ...study, configurations: all };
   }
   const current = { ...configurationOf('current', sources[0]!, []), isCurrent: true };
-  return { ...study, configurations: withCurrent(all, current, fault) };
+  const configurations = withCurrent(all, current, fault);
+  return { ...study, configurations, isAboutCurrent: asksAboutCurrent(original) };
 }

@@ -1,9 +1,11 @@
 /** Says which part of the downtime differs between variants, and which varied setting has played no part. */
 
+import { union } from 'es-toolkit';
 import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { asLowerBound, formatDowntime } from '../../../util/text/format.ts';
+import type { RunOutcome } from '../../../verdict/search/tally.ts';
 import {
   MIN_PART_MS,
   unusedSettingText,
@@ -11,6 +13,7 @@ import {
   worstPartsOf,
 } from '../../../verdict/search/worstOutage.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
+import { sameRunsText, situationSentences, unusedSettingsOf } from '../shared/unusedSettings.ts';
 import type { Judged } from './searchRange.ts';
 import { nameAfter, plainNameOf } from './variantNames.ts';
 
@@ -61,6 +64,21 @@ function differingSettingsOf(pair: Pair, names: readonly string[]): string[] {
   return names.filter((name) => valueIn(pair[0], name) !== valueIn(pair[1], name));
 }
 
+/** The limits of a check, and the length of a run, follow the settings even where nothing else does. */
+function resultOf({ ending, reached, verdicts }: RunOutcome): unknown {
+  return [ending, reached, verdicts.map(({ violation, value }) => [violation === null, value])];
+}
+
+export function unusedSettingsIn(judged: readonly Judged[]): string[] {
+  return unusedSettingsOf(
+    judged.map(({ trial: { configuration, results } }) => ({
+      path: configuration.source.path,
+      settings: configuration.settings,
+      series: [results[0]!.outcomes.toSorted((a, b) => a.index - b.index).map(resultOf)],
+    })),
+  );
+}
+
 export function movedPartSentences(judged: readonly Judged[]): string[] {
   const measured = judged.filter(({ variant }) => variant.figures[0]!.median);
   const worstOutages = lazy((): WorstOutage[] =>
@@ -89,11 +107,15 @@ export function movedPartSentences(judged: readonly Judged[]): string[] {
     const own = comparable.filter((pair) => differingSettingsOf(pair, names).includes(name));
     return own.length > 0 && own.every(haveSameFigures);
   });
+  const withSameRuns = unusedSettingsIn(judged);
+  const unusedTextOf = (name: string): string => {
+    const ofDowntime = unused.includes(name) ? unusedSettingText(name, worstOutages()) : undefined;
+    if (ofDowntime !== undefined) return ofDowntime;
+    if (withSameRuns.includes(name)) return sameRunsText(name);
+    return [`The setting ${name} changed none of these figures.`, ...situationSentences(name)].join(' ');
+  };
   return [
     ...differenceSentences(comparable.length > 0 ? comparable : all),
-    ...unused.map(
-      (name) =>
-        unusedSettingText(name, worstOutages()) ?? `The setting ${name} changed none of these figures.`,
-    ),
+    ...union(unused, withSameRuns).map(unusedTextOf),
   ];
 }

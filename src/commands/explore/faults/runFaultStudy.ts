@@ -20,7 +20,9 @@ import { type Configuration, prepareConfiguration } from '../shared/configuratio
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { codesInFilesOf } from '../shared/studyFailures.ts';
+import { sameRunsText } from '../shared/unusedSettings.ts';
 import type { ValueRange } from '../shared/valueRange.ts';
+import { mixedPodSentences } from '../shared/variants.ts';
 import {
   comparisonSentences,
   lossNotes,
@@ -33,11 +35,12 @@ import { describeTrial } from './describeTrial.ts';
 import { withExplainedFailure } from './explainFailure.ts';
 import { withValue } from './faultStudy.ts';
 import { intervalsOf, limitsOf, type ProbedInterval } from './findLimits.ts';
-import { movedPartSentences } from './movedParts.ts';
+import { movedPartSentences, unusedSettingsIn } from './movedParts.ts';
 import { promotionSentences } from './promotedReplicas.ts';
 import { regressionSentences } from './regressions.ts';
 import { type ConfigurationJudge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
+  currentSentence,
   type FaultScope,
   goalHint,
   type ProbedVariant,
@@ -88,6 +91,12 @@ function listSentences(study: FaultStudy, listed: readonly Judged[], scope: Faul
   return [change, ...failures, ...(allPass ? [] : unequal), ...details];
 }
 
+/** Without a threshold, a configuration that passes leaves the lead to the comparison. */
+function currentSentences(study: FaultStudy, { variant }: Judged, scope: FaultScope): string[] {
+  if (variant.verdict === 'PASS' && variant.requirements.length === 0) return [];
+  return [currentSentence(study, variant, scope)];
+}
+
 function rangeAnswerSentences(
   study: FaultStudy,
   range: ValueRange,
@@ -95,6 +104,9 @@ function rangeAnswerSentences(
   scope: FaultScope,
 ): string[] {
   const differences = [
+    ...unusedSettingsIn(searches.flat())
+      .filter((name) => name === range.setting.name)
+      .map(sameRunsText),
     ...unequalPassesOf(searches.flat().map(({ variant }) => variant)).map(unequalPassSentence),
     ...searches.flatMap(promotionSentences),
   ];
@@ -188,21 +200,23 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     codesInFilesOf(prepareConfiguration({ source: configurations[0]!.source, settings: [] }, [])),
   );
   const intervals = searches.flatMap(intervalsOf);
-  const accepted = [
+  const current = judged.find(({ variant }) => variant.isCurrent);
+  const subject = study.isAboutCurrent ? current : undefined;
+  const deciding = subject === undefined ? judged : [subject];
+  const passing = [
     ...intervals.flatMap(limitsOf),
     ...listed.filter(({ variant }) => variant.verdict === 'PASS'),
   ];
+  const accepted = passing.filter((each) => deciding.includes(each));
   // A race can fail a built-in check between two limits, and at neither of them.
-  const inside = accepted.some(failsBesideThresholds) ? [] : judged.filter(failsBesideThresholds).slice(0, 1);
-  const knownFailures = await knownFailuresIn(
-    isOutOfTime ? [] : [...accepted, ...inside],
-    variants,
-    codesInFiles,
-    host.stop,
-  );
+  const inside = accepted.some(failsBesideThresholds)
+    ? []
+    : deciding.filter(failsBesideThresholds).slice(0, 1);
+  const context = { all: variants, current, codesInFiles, stop: host.stop };
+  const knownFailures = await knownFailuresIn(isOutOfTime ? [] : [...accepted, ...inside], context);
   if (accepted.length + inside.length === 0)
     knownFailures.push(
-      ...(await knownFailuresIn(judged, variants, codesInFiles, host.stop, async (trial) => [
+      ...(await knownFailuresIn(deciding, context, async (trial) => [
         ...ineffectiveActionsOf(trial),
         ...(await trial.unknownInput()),
         ...unreadFilesOf(trial.prepared.scenario.deployment).filter(({ mayRefute }) => !mayRefute),
@@ -212,7 +226,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];
   const ofTargets = targets.map((all) => all.map(({ variant }) => variant));
   // The first target is only what the others are compared with.
-  const asked = study.isComparison ? targets.slice(1) : [judged];
+  const asked = study.isComparison ? targets.slice(1) : [deciding];
   const timelines = targets.map(([first]) =>
     hasTimeline(prepareConfiguration(first!.trial.configuration, [])),
   );
@@ -237,11 +251,15 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const conclude = () => [
     ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
+    ...(subject === undefined ? [] : currentSentences(study, subject, scope)),
     ...(range === null
       ? listSentences(study, listed, scope)
       : rangeAnswerSentences(study, range, searches, scope)),
+    ...mixedPodSentences(
+      judged.map(({ trial, variant }) => ({ ...variant, scenario: trial.prepared.scenario })),
+    ),
     ...movedPartSentences(listed),
-    ...(accepted.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
+    ...(passing.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
     ...confirmationSentences(intervals, !hasTimeline(typical)),
     ...slower.map(halfSpeedSentence),
   ];

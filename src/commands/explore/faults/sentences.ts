@@ -154,3 +154,11 @@ export function passingSentence(
     ...goals.map((goal) => `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goal}.`),
   );
 }
+
+const VERBS = { PASS: 'meets', FAIL: 'does not meet', INCONCLUSIVE: 'is not shown to meet' } as const;
+
+export function currentSentence(study: FaultStudy, { verdict }: FaultVariant, scope: FaultScope): string {
+  return fittingWording(
+    ...goalWordings(study, scope).map((goal) => `The current configuration ${VERBS[verdict]} ${goal}.`),
+  );
+}

@@ -27,17 +27,27 @@ function hasSameOutage({ figures: [own] }: FaultVariant, { figures: [other] }: F
   return Math.abs(own.value! - other.value!) <= SAME_OUTAGE_SHARE * own.value!;
 }
 
-/** A failure that is due to some of them names those, or in a range the first. `codesInFiles` are of the current files. */
+interface FailureContext {
+  readonly all: readonly FaultVariant[];
+  readonly current: Judged | undefined;
+  /** Of the current files. */
+  readonly codesInFiles: () => readonly string[];
+  readonly stop: AbortSignal;
+}
+
+/** A failure that is due to some of them names those, or in a range the first. */
 export async function knownFailuresIn(
   accepted: readonly Judged[],
-  all: readonly FaultVariant[],
-  codesInFiles: () => readonly string[],
-  stop: AbortSignal,
+  { all, current, codesInFiles, stop }: FailureContext,
   failuresOf = async (trial: Trial): Promise<KnownFailure[]> => trial.knownFailures(),
 ): Promise<StudyFailure[]> {
   const found: { failure: KnownFailure; variant: FaultVariant }[] = [];
   for (const { trial, variant } of accepted)
     if (!stop.aborted) found.push(...(await failuresOf(trial)).map((failure) => ({ failure, variant })));
+  // The current configuration may share a failure although it has missed a threshold.
+  const isCurrentOpen = current !== undefined && !accepted.includes(current) && !stop.aborted;
+  const mayBeCharged = accepted.length > 1 && found.some(({ failure }) => !isInFiles(failure));
+  const ofCurrent = isCurrentOpen && mayBeCharged ? await failuresOf(current.trial) : [];
   return [...groupBy(found, ({ failure }) => failure.code).values()].map((alike) => {
     const told = alike.find((each) => !each.failure.independentFailures?.length) ?? alike[0]!;
     const first = told.variant;
@@ -47,13 +57,16 @@ export async function knownFailuresIn(
       (failure.code === 'writes-go-on' && hasSameOutage(first, variant));
     const affected = accepted.map(({ variant }) => variant).filter(isAffected);
     const isCommon = affected.length === accepted.length;
+    if (ofCurrent.some(({ allow }) => allow === failure.allow)) affected.unshift(current!.variant);
     if (isBesideQuestion(failure)) {
       const isShared = isInFiles(failure)
         ? codesInFiles().includes(failure.code)
         : isCommon || affected.some(({ isCurrent }) => isCurrent);
       if (isShared) return failureOfFiles(failure);
     } else if (isCommon) return failure;
-    return failureWith(first.value === null ? namesOf(affected, all) : fullNameOf(first), failure);
+    if (first.value === null) return failureWith(namesOf(affected, all), failure);
+    const isAlsoCurrent = !first.isCurrent && affected.some(({ isCurrent }) => isCurrent);
+    return failureWith(`${fullNameOf(first)}${isAlsoCurrent ? ', as with the current value' : ''}`, failure);
   });
 }
 

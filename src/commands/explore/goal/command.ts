@@ -15,6 +15,7 @@ import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requ
 import { prepare } from '../../../load/prepare.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
+import { asksAboutCurrent } from '../shared/completeRequest.ts';
 import type { GoalAnswer } from '../shared/goalAnswer.ts';
 import type { StudyRequest } from '../shared/studyFile.ts';
 import { describeGoal } from './describeGoal.ts';
@@ -25,10 +26,11 @@ const LONG_SEARCH_MS = 15_000;
 
 /** Null if the options ask for a year, a range or a comparison. */
 export function goalTargetOf(
-  { sources, dimensions, namedVariants, faults, require }: StudyRequest,
+  question: StudyRequest,
   { fault, shard, from, on }: ExploreRequest,
 ): PreparedRun | null {
-  if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return null;
+  if (!asksAboutCurrent(question)) return null;
+  const { sources, faults, require } = question;
   if (faults || fault?.length || shard || from || on || require.some((text) => text.includes('..')))
     return null;
   const base = prepare(sources[0]!.path, sources[0]!.reading);

@@ -15,7 +15,7 @@ import { type Deployment, maxMasterSetting } from '../../../domain/deployment/de
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import { shownChangeValue } from '../../../domain/scenario/shownOptions.ts';
-import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
+import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
@@ -24,11 +24,11 @@ import { withChanges } from '../../../library/defineCluster.ts';
 import { instructionFor } from '../../../lint/repairs/instruction.ts';
 import { repairClause } from '../../../lint/repairs/repair.ts';
 import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
-import { failureText } from '../../../verdict/faultSummary.ts';
+import { failedWorstFirst, failureText } from '../../../verdict/faultSummary.ts';
 import { measuredText } from '../../../verdict/measuredValues.ts';
 import { howToExercise } from '../../../verdict/search/checkAdvice.ts';
 import { type SearchFinding, verdictOfSearch } from '../../../verdict/search/search.ts';
-import { titleOf } from '../../../verdict/search/searchPlan.ts';
+import { type SearchPlan, titleOf } from '../../../verdict/search/searchPlan.ts';
 import { brokenThresholdText } from '../../../verdict/search/splitVote.ts';
 import { isCountSetting, settingOf } from '../shared/dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from '../shared/goalAnswer.ts';
@@ -123,6 +123,38 @@ function tieSentences({ before, prepared, splitVote, knownFailures }: GoalResult
   ];
 }
 
+const goalTextOf = ({ requirements, requiresRestarts }: SearchPlan): string =>
+  ['the threshold', 'both thresholds'][requirements.length + Number(requiresRestarts === true) - 1] ??
+  'all thresholds';
+
+/** Empty if the answer says so itself, or if no run has measured a threshold. */
+function currentSentences(result: GoalResult, end: GoalAnswer['end'], hasEdits: boolean): string[] {
+  const { plan, summary } = result.before;
+  const thresholds = summary.findings.filter(({ check }) => check.requirement !== null);
+  const missed = thresholds.filter(({ verdict }) => verdict === 'falsified');
+  const lead = 'The current configuration';
+  if (hasUnknownRoles(result.prepared.scenario.deployment)) return [];
+  if (missed.length > 0) {
+    const names = formatList(missed.map(({ check }) => `"${titleOf(check)}"`));
+    return [
+      fittingWording(
+        `${lead} does not meet ${names}.`,
+        `${lead} misses ${pluralize(missed.length, 'threshold')}.`,
+      ),
+    ];
+  }
+  if (
+    end !== 'firm' ||
+    !hasEdits ||
+    thresholds.length === 0 ||
+    thresholds.some(({ verdict }) => verdict !== 'held')
+  )
+    return [];
+  const [failed] = failedWorstFirst(summary.findings);
+  const reason = failed ? `fails the check "${titleOf(failed.check)}"` : 'further runs may fail';
+  return [`${lead} meets ${goalTextOf(plan)} in one test, but ${reason}.`];
+}
+
 function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAnswer['end']): string[] {
   const {
     conflict,
@@ -157,8 +189,7 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
     ({ check, verdict }) => check.requirement && verdict === 'not tested',
   );
   if (untested) return [`"${untested.check.name}" cannot be measured.`, howToExercise(untested.check)];
-  const thresholds = plan.requirements.length + (plan.requiresRestarts ? 1 : 0);
-  const goal = ['the threshold', 'both thresholds'][thresholds - 1] ?? 'all thresholds';
+  const goal = goalTextOf(plan);
   const count = changes.length + repaired.repairs.length;
   const counted = `${pluralize(count, 'change')} ${count === 1 ? 'meets' : 'meet'} ${goal}.`;
   const values = changes.map(
@@ -217,7 +248,10 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
         );
   return {
     verdict: verdictOf(result, end),
-    sentences: sentencesOf(result, changes, end).toSpliced(1, 0, ...replacedUnknownTexts(result)),
+    sentences: [
+      ...currentSentences(result, end, edits.length > 0),
+      ...sentencesOf(result, changes, end).toSpliced(1, 0, ...replacedUnknownTexts(result)),
+    ],
     knownFailures: knownFailures.map((each) => (isOfFiles(each) ? failureOfFiles(each) : each)),
     changes: result.changes.map(({ name, value }) => ({ name, value: shownChangeValue({ name, value }) })),
     edits: edits.map(({ text, at }) => ({ text, at })),

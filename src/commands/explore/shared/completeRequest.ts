@@ -13,13 +13,17 @@ export function withNumberedPasswords(request: StudyRequest): StudyRequest {
   };
 }
 
-/** Adds suggested settings to vary if the request has a single deployment and varies nothing. */
+/** True if the request has a single deployment and varies nothing. */
+export const asksAboutCurrent = ({ sources, dimensions, namedVariants }: StudyRequest): boolean =>
+  sources.length === 1 && dimensions.length + namedVariants.length === 0;
+
+/** Adds suggested settings to vary if the request names none. */
 export function withSuggestions(request: StudyRequest): {
   readonly request: StudyRequest;
   readonly because: readonly string[];
 } {
-  const { sources, dimensions, namedVariants } = request;
-  if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return { request, because: [] };
+  if (!asksAboutCurrent(request)) return { request, because: [] };
+  const { sources } = request;
   const { scenario } = sources[0]!.prepared ?? prepare(sources[0]!.path, sources[0]!.reading);
   const suggestions = suggestDimensions(scenario.deployment);
   return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };

@@ -45,6 +45,8 @@ export interface Study {
   readonly varied: readonly string[];
   /** True if several deployments are compared. Differences are then reported against the first. */
   readonly isComparison: boolean;
+  /** True if the user has named no variant, so that the others are only suggestions. */
+  readonly isAboutCurrent?: boolean;
   /** The same variants under the timelines of their scenarios. */
   readonly timelines?: FaultStudy;
   /** Why the timelines cannot run, as a sentence. */
@@ -102,6 +104,8 @@ export interface FaultStudy extends FaultStudyExtent {
   readonly require: readonly string[];
   /** True if several targets are compared with the first. */
   readonly isComparison?: boolean;
+  /** True if the user has named no variant and no range. The current configuration then decides the verdict. */
+  readonly isAboutCurrent?: boolean | undefined;
   /** True if only a target's timeline asks for this study, and neither `--fault` nor a range. */
   readonly isImplied?: boolean;
 }

@@ -154,6 +154,8 @@ export interface VariantAnswer {
   readonly isComparedTarget?: true;
   /** Why `test` fails it with the same thresholds. Only variants that would be recommended, and compared targets, are tested. */
   readonly testFailure?: string;
+  /** Set if the current configuration fails the same check of `test`. */
+  readonly sharesTestFailure?: true;
   /** Under the scenario's timeline. Set with {@link Answer.timelines}. */
   readonly figures?: readonly WorstFigure[];
   /** Null for the current configuration, and if that was not simulated. */
@@ -275,6 +277,8 @@ export interface Answer {
    * rate does so when made up to 100 times higher or lower, and in interim results.
    */
   readonly turns: string | null;
+  /** Set if the rates are assumed, and those of another preset or a tenfold change of one give another result. */
+  readonly dependsOnRates?: true;
   /**
    * Why the study ended. `firm`: more runs would not change the result. `budget`: the time or run limit was
    * reached. `stopped`: interrupted by Ctrl-C. `underway`: an interim result.

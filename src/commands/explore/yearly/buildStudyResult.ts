@@ -169,6 +169,7 @@ export function buildStudyResult(
       isRecommended: candidate === best,
       ...(compared.includes(candidate) && { isComparedTarget: true }),
       ...(candidate.test?.failure && { testFailure: clausesText(candidate.test.failure) }),
+      ...(candidate.test?.isShared && { sharesTestFailure: true }),
       versusCurrent: stats.comparison(candidate),
       runs: runCountOf(candidate),
       year: estimateFigures((figure) => stats.yearly(candidate, figure)),

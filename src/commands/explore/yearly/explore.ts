@@ -32,7 +32,7 @@ import { measureSingleFaults } from './singleFaultFigures.ts';
 import type { SampledVariant } from './statistics.ts';
 import { knownFailuresOfStudy } from './studyVerdict.ts';
 import { rejectedOf } from './summary.ts';
-import { testVariant } from './testVariant.ts';
+import { isSharedFailure, testVariant } from './testVariant.ts';
 import { withTimelineResult } from './timelines.ts';
 import { saveWorstRun } from './worstRun.ts';
 
@@ -82,6 +82,18 @@ async function testLeadingVariants(sampler: AdaptiveSampler, stop: AbortSignal):
   if (sampler.best === first || sampler.best === null) return false;
   sampler.reopen();
   return true;
+}
+
+/** Tests the current configuration if the question is about it, or if it may share the failure of a variant. */
+async function testCurrent(
+  { current, candidates, study }: AdaptiveSampler,
+  stop: AbortSignal,
+): Promise<void> {
+  const failed = candidates.flatMap((each) => (each !== current && each.test?.failure ? each.test : []));
+  const isAsked = study.isAboutCurrent && study.requirements.length > 0;
+  if (current === null || study.goalSearch || stop.aborted || (failed.length === 0 && !isAsked)) return;
+  if (!study.timelines) current.test ??= await testVariant(current.variant, study, stop);
+  for (const test of failed) test.isShared = current.test && (await isSharedFailure(test, current.test));
 }
 
 /** True if the table would show more writes lost in a partition than a threshold allows that is not marked as missed. */
@@ -166,6 +178,7 @@ async function* answersOf(
     for (const candidate of study.goalSearch || timelines ? [] : sampler.candidates)
       if (!stop.aborted && losesTooMuchInPartition(sampler, candidate))
         candidate.test ??= await testVariant(candidate.variant, study, stop);
+    await testCurrent(sampler, stop);
     const knownFailures = stop.aborted || timelines ? [] : await knownFailuresOfStudy(sampler);
     const rejected = sampler.best && rejectedOf(sampler, sampler.bestOf(sampler.candidates))?.test;
     if (rejected && !stop.aborted) rejected.cause = (await rejected.advice?.())?.cause;

@@ -19,7 +19,7 @@ import {
   uniqueDiagnostics,
 } from '../../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
-import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
+import { asksAboutCurrent, withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
 import { settingOf, standardName } from '../shared/dimensions.ts';
 import type { GoalAnswer } from '../shared/goalAnswer.ts';
 import { planVariants } from '../shared/planVariants.ts';
@@ -131,7 +131,8 @@ export function planStudy(
     settings.some(({ name }) => REPLICA_READ_SETTINGS.includes(name)),
   );
   const varied = variedSettingsOf(variants, bases.length > 1);
-  const own = planTimelines(request, bases, { ...options, variants, varied }, hasOwnRuns);
+  const isAboutCurrent = asksAboutCurrent(original);
+  const own = planTimelines(request, bases, { ...options, variants, varied, isAboutCurrent }, hasOwnRuns);
   // A timeline also takes thresholds that a year cannot measure.
   const require = [
     ...projectThresholdsOf(bases[0]!.prepared).filter(isYearlyThreshold),
@@ -156,6 +157,7 @@ export function planStudy(
     varied,
     ...own,
     isComparison: request.sources.length > 1,
+    isAboutCurrent,
     faults,
     requirements: requirementsOf(require, scenario),
     ...(testThresholds.length > 0 && { testThresholds }),

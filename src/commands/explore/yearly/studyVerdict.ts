@@ -73,7 +73,7 @@ async function sharedFailureOf(
     const codes = codesInFilesOf({ ...current.variant, isDeployment: false });
     return codes.includes(failure.code) ? failure : undefined;
   }
-  if (current.test === undefined || (isOfTest && current.test.check !== test!.check)) return undefined;
+  if (current.test === undefined || (isOfTest && !test!.isShared)) return undefined;
   return (await failuresOfVariant(current.test)).find(({ code }) => code === failure.code);
 }
 

@@ -9,13 +9,18 @@ import { standardName } from '../shared/dimensions.ts';
 import { adviceOf, cellOf, titleOf, valuesOf } from '../shared/settingValues.ts';
 import { goalText } from '../shared/studyRequirements.ts';
 import type { Answer, Decision, Estimate } from '../shared/studyResult.ts';
+import { sameRunsText, unusedSettingsOf } from '../shared/unusedSettings.ts';
 import { changesText, downtimeText, lossesOf, scopeOf, worseFiguresText } from './changeTexts.ts';
 import { comparedVariantsOf, regressionTexts } from './comparedTargets.ts';
 import { quantileEstimate } from './evaluateRequirement.ts';
-import { sensitivityText } from './sensitivity.ts';
+import { METRICS } from './sample.ts';
+import { dependsOnRates, sensitivityText } from './sensitivity.ts';
 import { runCountOf, type SampledVariant, type StudyStatistics } from './statistics.ts';
 
-type Summary = Pick<Answer, 'sentences' | 'decision' | 'advice' | 'goal' | 'decides' | 'turns'>;
+type Summary = Pick<
+  Answer,
+  'sentences' | 'decision' | 'advice' | 'goal' | 'decides' | 'turns' | 'dependsOnRates'
+>;
 
 function nameOf({ study }: StudyStatistics, { variant }: SampledVariant): string {
   return variant.isCurrent ? 'the current configuration' : `“${titleOf(variant, study.varied)}”`;
@@ -111,6 +116,13 @@ function requirementText(stats: StudyStatistics, best: SampledVariant): string[]
   ];
 }
 
+/** Two targets, or workloads that the user cannot choose, are compared and not recommended. */
+function isComparedOnly({ study, candidates, current }: StudyStatistics, decision: Decision): boolean {
+  if (current === null || decision !== 'change') return false;
+  if (study.isComparison && candidates.length === 2) return true;
+  return study.varied.length === 1 && ['data', 'load'].includes(study.varied[0]!);
+}
+
 /** The first sentence starts in lower case, so that it can follow "So far". */
 function decisionText(stats: StudyStatistics, best: SampledVariant, decision: Decision): string[] {
   const { study, candidates, current } = stats;
@@ -121,9 +133,7 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
   if (others.length === 1 && (study.isComparison || decision === 'trade-off'))
     return pairText(stats, others[0]!);
   if (decision === 'change') {
-    // The user cannot choose the workload, so it is compared and not recommended.
-    if (study.varied.some((name) => name === 'data' || name === 'load') && study.varied.length === 1)
-      return pairText(stats, best);
+    if (isComparedOnly(stats, decision)) return pairText(stats, best);
     const gains = changesText(stats.comparison(best)!.changes);
     return [`${actionText(stats, best)}.`, `The change gives ${gains}.`];
   }
@@ -147,25 +157,37 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
 /** The pause and partition figures come from few runs, so only a difference of this factor counts. */
 const CLEAR_FACTOR = 1.25;
 
-/** One clause for each figure of a single fault in which `chosen` does worse than `other`. Yearly figures hide these. */
-function drawbacksOf(stats: StudyStatistics, chosen: SampledVariant, other: SampledVariant): string[] {
+/** One clause for each figure of a single fault in which `chosen` does better, or worse, than `other`. These need no rates. */
+function differencesOf(
+  stats: StudyStatistics,
+  chosen: SampledVariant,
+  other: SampledVariant,
+  side: 'gain' | 'cost',
+): string[] {
+  const [worse, better] = side === 'cost' ? [chosen, other] : [other, chosen];
+  const instead = (ofWorse: string, ofBetter: string): string =>
+    side === 'cost' ? `${ofWorse} instead of ${ofBetter}` : `${ofBetter} instead of ${ofWorse}`;
   const clauses: string[] = [];
-  const [crash, otherCrash] = [chosen, other].map((candidate) =>
+  const [crash, betterCrash] = [worse, better].map((candidate) =>
     quantileEstimate(stats.crashSample(candidate)?.downtimes ?? [], 50),
   );
-  if (crash && otherCrash && otherCrash.high !== null && crash.low > otherCrash.high)
+  if (crash && betterCrash && betterCrash.high !== null && crash.low > betterCrash.high)
     clauses.push(
-      `a master crash stops writes for ${downtimeText(crash.value)} instead of ${downtimeText(otherCrash.value)}`,
+      `a master crash stops writes for ${instead(downtimeText(crash.value), downtimeText(betterCrash.value))}`,
     );
-  if (chosen.singleFaults === undefined || other.singleFaults === undefined) return clauses;
-  const { longestPauseMs: pauseMs, partitionLostWrites: lost } = chosen.singleFaults;
-  const { longestPauseMs: otherPauseMs, partitionLostWrites: otherLost } = other.singleFaults;
-  if (pauseMs !== null && otherPauseMs !== null && otherPauseMs > CLEAR_FACTOR * pauseMs)
+  if (worse.singleFaults === undefined || better.singleFaults === undefined) return clauses;
+  const { longestPauseMs: pauseMs, partitionLostWrites: lost } = worse.singleFaults;
+  const { longestPauseMs: betterPauseMs, partitionLostWrites: betterLost } = better.singleFaults;
+  if (pauseMs !== null && betterPauseMs !== null && betterPauseMs > CLEAR_FACTOR * pauseMs)
     clauses.push(
-      `a pause starts a failover after ${downtimeText(pauseMs)} instead of ${downtimeText(otherPauseMs)}`,
+      `a pause starts a failover after ${instead(downtimeText(pauseMs), downtimeText(betterPauseMs))}`,
     );
-  if (lost > CLEAR_FACTOR * otherLost + 1)
-    clauses.push(`a partition loses ${formatNumber(lost)} writes instead of ${formatNumber(otherLost)}`);
+  if (lost > CLEAR_FACTOR * betterLost + 1) {
+    const [own, others] = [chosen, other].map(({ singleFaults }) =>
+      formatNumber(singleFaults!.partitionLostWrites),
+    );
+    clauses.push(`a partition loses ${own} writes instead of ${others}`);
+  }
   return clauses;
 }
 
@@ -174,17 +196,66 @@ function drawbackText(stats: StudyStatistics, best: SampledVariant, decision: De
   const { current, candidates } = stats;
   if (current === null) return [];
   if (!best.variant.isCurrent) {
-    const clauses = drawbacksOf(stats, best, current);
+    const clauses = differencesOf(stats, best, current, 'cost');
     if (clauses.length > 0) return [`What gets worse: ${formatList(clauses)}.`];
     return decision === 'change' && best.singleFaults !== undefined
       ? ['None of the measured figures gets clearly worse.']
       : [];
   }
-  const other = candidates.find((candidate) => drawbacksOf(stats, best, candidate).length > 0);
+  const other = candidates.find((candidate) => differencesOf(stats, best, candidate, 'cost').length > 0);
   if (other === undefined || decision !== 'keep') return [];
   return [
-    `The cost of not choosing ${nameOf(stats, other)}: ${formatList(drawbacksOf(stats, best, other))}.`,
+    `The cost of not choosing ${nameOf(stats, other)}: ${formatList(differencesOf(stats, best, other, 'cost'))}.`,
   ];
+}
+
+function isRateDependent(stats: StudyStatistics, best: SampledVariant): boolean {
+  if (best.variant.isCurrent || isComparedOnly(stats, decisionOf(stats, best))) return false;
+  return dependsOnRates(stats, best);
+}
+
+/** Stands for the advice to change, if that rests on assumed rates. The first sentence starts in lower case. */
+function rateFreeText(stats: StudyStatistics, best: SampledVariant): string[] {
+  const { study, current } = stats;
+  const name = nameOf(stats, best);
+  const hasThresholds = study.requirements.length > 0;
+  const { changes = [] } = stats.comparison(best) ?? {};
+  const year = changes.length === 0 ? 'has the lowest combined cost' : `gives ${changesText(changes)}`;
+  const meets = hasThresholds ? `${meetsText(stats, best)}${scopeOf(study.requirements)}, and ` : '';
+  const atRates = `at the assumed fault rates, ${name} ${meets}${year}.`;
+  if (current === null) return [atRates];
+  const sides = [differencesOf(stats, best, current, 'gain'), differencesOf(stats, best, current, 'cost')];
+  const tradeOff = sides.filter(({ length }) => length > 0).map((each) => formatList(each));
+  if (tradeOff.length === 0)
+    return [`${name} differs little in a crash, a pause or a partition of the master.`, atRates];
+  return [`with ${name}, ${tradeOff.join(', but ')}.`, atRates];
+}
+
+/** Answers a question that names no variant. Empty if the advice to keep it does. */
+function currentText(stats: StudyStatistics, best: SampledVariant | null): string[] {
+  const { study, current } = stats;
+  if (!study.isAboutCurrent || study.requirements.length === 0 || current === null || current === best)
+    return [];
+  const scope = current.test?.missed ? '' : scopeOf(study.requirements);
+  const results = stats.requirementResults(current);
+  const missed = study.requirements.filter((_, index) => results[index]!.verdict === 'missed');
+  const result =
+    missed.length === 0
+      ? meetsText(stats, current)
+      : `does not meet ${formatList(missed.map(({ text }) => `“${text}”`))}`;
+  return [`The current configuration ${result}${scope}.`];
+}
+
+function unusedSettingTexts({ candidates }: StudyStatistics): string[] {
+  if (candidates.some(({ singleFaults }) => singleFaults === undefined)) return [];
+  const variants = candidates.map(({ variant, samples, singleFaults }) => ({
+    ...variant,
+    series: [
+      [singleFaults],
+      ...samples.flatMap((each) => METRICS.map((metric) => each?.rounds[metric] ?? [null])),
+    ],
+  }));
+  return unusedSettingsOf(variants).map(sameRunsText);
 }
 
 function yearlyCountText({ value, high }: Estimate, what: string): string {
@@ -276,17 +347,24 @@ function goalOf(stats: StudyStatistics, current: SampledVariant): string {
   return goalText(figure, 1.1 * Math.min(...bounds));
 }
 
+const sharedText = ({ test }: SampledVariant): string =>
+  test?.isShared ? ', as the current configuration does' : '';
+
 /** `leader` would be recommended, if `test` did not fail it. */
 function noRecommendationText(stats: StudyStatistics, leader: SampledVariant): string[] {
   const name = nameOf(stats, leader);
   const scope = scopeOf(stats.study.requirements);
   if (stats.study.requirements.length > 0)
     return [
-      `No variant is recommended: those that meet the goal${scope} fail sentinelsim test.`,
-      `${capitalize(name)} ${meetsText(stats, leader)}${scope}, but fails sentinelsim test.`,
+      `No variant is recommended: those that meet the goal${scope} fail sentinelsim test${sharedText(leader)}.`,
+      `${capitalize(name)} ${meetsText(stats, leader)}${scope}${leader.test?.isShared ? '' : ', but fails sentinelsim test'}.`,
     ];
   const [other = leader] = comparedVariantsOf(stats);
-  const refusal = `No variant is recommended, because ${name} fails sentinelsim test.`;
+  const refusal = leader.test?.isShared
+    ? `No variant is recommended yet: the current configuration fails sentinelsim test, and ${name} does not cure that.`
+    : `No variant is recommended, because ${name} fails sentinelsim test.`;
+  if (!stats.study.isComparison && isRateDependent(stats, leader))
+    return [...rateFreeText(stats, leader), refusal];
   if (stats.comparison(other) !== null) return [...pairText(stats, other), refusal];
   const decision = decisionOf(stats, leader);
   if (decision === 'trade-off') return [...decisionText(stats, leader, decision), refusal];
@@ -310,7 +388,7 @@ function rejectionText(stats: StudyStatistics, leader: SampledVariant): string[]
   return rejected === undefined
     ? []
     : [
-        `${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${clausesText(rejected.test!.failure!)}.${cause ? ` Cause: ${cause}` : ''}`,
+        `${capitalize(nameOf(stats, rejected))} fails sentinelsim test${sharedText(rejected)}: ${clausesText(rejected.test!.failure!)}.${cause ? ` Cause: ${cause}` : ''}`,
       ];
 }
 
@@ -326,11 +404,14 @@ export function summarizeStudy(
       sentences: ['Inconclusive: the study ended before every variant had run every fault.'],
     };
   const leader = stats.bestOf(stats.candidates);
-  const regressions = regressionTexts(stats);
-  const withRegressions = (texts: readonly string[]) => [...regressions, ...texts];
-  if (leader === null) return { ...undecided, sentences: withRegressions(unmetRequirementsText(stats)) };
+  const lead = [...currentText(stats, best), ...regressionTexts(stats)];
+  const withLead = (texts: readonly string[]) => [
+    ...lead,
+    ...texts.toSpliced(1, 0, ...unusedSettingTexts(stats)),
+  ];
+  if (leader === null) return { ...undecided, sentences: withLead(unmetRequirementsText(stats)) };
   if (best === null) {
-    const texts = withRegressions(noRecommendationText(stats, leader)).map(capitalize);
+    const texts = withLead(noRecommendationText(stats, leader)).map(capitalize);
     return {
       ...undecided,
       sentences:
@@ -344,16 +425,17 @@ export function summarizeStudy(
     };
   }
   const decision = decisionOf(stats, best);
-  const conclusion = withRegressions(decisionText(stats, best, decision));
+  const isUnsure = end !== 'underway' && isRateDependent(stats, best);
+  const conclusion = withLead(isUnsure ? rateFreeText(stats, best) : decisionText(stats, best, decision));
   const [first, ...others] = [
     ...conclusion,
     ...rejectionText(stats, leader),
-    ...drawbackText(stats, best, decision),
+    ...(isUnsure ? [] : drawbackText(stats, best, decision)),
     capitalize(costText(stats, best)),
   ];
   const isInconclusive = conclusion.length > 0 && (end === 'budget' || end === 'stopped');
   const opening = isInconclusive
-    ? regressions.length > 0
+    ? lead.length > 0
       ? [first!, inconclusiveText(stats, end)]
       : [inconclusiveText(stats, end), `Result so far: ${first}`]
     : [capitalize(first!)];
@@ -362,6 +444,7 @@ export function summarizeStudy(
     decision,
     advice: stats.current === null ? [] : adviceOf(best.variant, stats.current.variant),
     goal: decision === 'trade-off' ? goalOf(stats, best) : null,
+    ...(isUnsure && { dependsOnRates: true }),
     decides: decidingRequirement(stats, best),
     turns: end === 'underway' ? null : sensitivityText(stats, best, (candidate) => nameOf(stats, candidate)),
   };

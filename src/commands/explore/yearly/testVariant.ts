@@ -21,6 +21,8 @@ export interface VariantTest {
   readonly failure: Clauses | null;
   /** The check that has failed. */
   readonly check?: string | undefined;
+  /** Set if the current configuration fails that check too. */
+  isShared?: boolean | undefined;
   /** All checks that fail. Takes a whole test. */
   failedChecks?(): Promise<string[]>;
   /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
@@ -85,4 +87,11 @@ export async function testVariant(
     }),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
+}
+
+/** A missed threshold is the answer to the question, and so is told for each variant. */
+export async function isSharedFailure(test: VariantTest, ofCurrent: VariantTest): Promise<boolean> {
+  if (test.failure === null || ofCurrent.failure === null || test.missed !== undefined) return false;
+  if (test.check === undefined) return test.failure.main === ofCurrent.failure.main;
+  return test.check === ofCurrent.check || ((await ofCurrent.failedChecks?.()) ?? []).includes(test.check);
 }

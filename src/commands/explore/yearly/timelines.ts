@@ -13,13 +13,16 @@ import type { StudyRequest } from '../shared/studyFile.ts';
 import type { Answer } from '../shared/studyResult.ts';
 import type { VariantBase } from '../shared/variants.ts';
 
-type StudyOutline = Pick<Study, 'variants' | 'varied' | 'seed' | 'runs' | 'timeMs' | 'command' | 'isFixed'>;
+type StudyOutline = Pick<
+  Study,
+  'variants' | 'varied' | 'seed' | 'runs' | 'timeMs' | 'command' | 'isFixed' | 'isAboutCurrent'
+>;
 
 /** Fault rates and shards ask for a year alone. */
 export function planTimelines(
   { faults, require, question, sources }: StudyRequest,
   bases: readonly VariantBase[],
-  { variants, varied, seed, runs, timeMs, command, isFixed }: StudyOutline,
+  { variants, varied, seed, runs, timeMs, command, isFixed, isAboutCurrent }: StudyOutline,
   hasOwnRuns: boolean,
 ): Pick<Study, 'timelines' | 'timelineError' | 'caveats'> {
   if (!bases.some(({ prepared }) => hasTimeline(prepared))) return { caveats: [] };
@@ -54,7 +57,15 @@ export function planTimelines(
   const isComparison = sources.length > 1;
   return {
     caveats,
-    timelines: { ...extent, question, require, configurations, isComparison, isImplied: true },
+    timelines: {
+      ...extent,
+      question,
+      require,
+      configurations,
+      isComparison,
+      isAboutCurrent,
+      isImplied: true,
+    },
   };
 }
 

@@ -54,7 +54,8 @@ export function bestTradeOffs(answer: Answer): Map<VariantAnswer, string> {
 /** The role of a variant, or else how it compares with the current configuration. */
 export function statusOf(answer: Answer, variant: VariantAnswer): string {
   if (variant.isCurrent) return 'current';
-  if (variant.testFailure !== undefined) return 'fails test';
+  if (variant.testFailure !== undefined && !variant.sharesTestFailure) return 'fails test';
+  if (variant.isRecommended && answer.dependsOnRates) return 'best at these rates';
   if (variant.isRecommended) return answer.end === 'firm' ? 'recommended' : 'best so far';
   if (answer.requirements.length > 0) return '';
   const standing = variant.versusCurrent?.standing ?? '';
