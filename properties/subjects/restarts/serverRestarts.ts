@@ -254,8 +254,10 @@ function checkData(scope: PropertyScope): void {
       persisted[index]!.probe(state);
       const { config, persistence, load, link } = state;
       const isServing = load === null && (config.replicaof === null || link.phase === 'connected');
-      if (isServing && config.appendonly && persistence.aof === 'off')
-        scope.fail(`${name} writes no AOF, despite appendonly yes`);
+      if (!isServing || !config.appendonly || persistence.aof !== 'off') return;
+      const why =
+        config.replDisklessLoad === 'swapdb' ? ', as after a failed load with repl-diskless-load swapdb' : '';
+      scope.fail(`${name} writes no AOF, despite appendonly yes${why}`);
     });
   });
   scope.afterAction(() => {
@@ -273,6 +275,7 @@ function checkData(scope: PropertyScope): void {
 
 export const restartKeepsTheData = defineProperty({
   name: 'restart-keeps-the-data',
+  dependsOnSettings: true,
   statement:
     'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
   preconditions: [noStartScript, sameFiles],

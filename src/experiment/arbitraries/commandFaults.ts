@@ -76,6 +76,13 @@ function wrongCredentialOf({ config }: RedisNode): [name: string, wrong: string,
     : ['masteruser', 'unknown-user', config.masteruser];
 }
 
+/** A failed load with swapdb can leave the AOF off (examples/surprises/swapdb-stops-the-aof.yaml). */
+function withoutSwapdbBesideAof([name, value]: [string, string], { redis }: Deployment): [string, string] {
+  if (value === 'swapdb') return [name, 'on-empty-db'];
+  const hasSwapdb = redis.some(({ config }) => config.replDisklessLoad === 'swapdb');
+  return name === 'appendonly' && hasSwapdb ? [name, 'no'] : [name, value];
+}
+
 /** The nodes that a fault is aimed at, and functions that make its timeline entries. */
 function contextOf(draft: FaultDraft, deployment: Deployment, targets: FaultTargets, aim?: FaultAim) {
   const server: Target = [pickAimed(targets.servers, draft.node, aim)];
@@ -92,6 +99,7 @@ function contextOf(draft: FaultDraft, deployment: Deployment, targets: FaultTarg
   const restart = (target: Target) => entryAt(draft.atMs + draft.forMs, { do: 'start', target });
   return {
     draft,
+    deployment,
     targets,
     aim,
     server,
@@ -153,9 +161,12 @@ const BUILDERS = {
     };
     return [entryAt(draft.atMs, { do: 'redis-cli', target: server, ...invocation })];
   },
-  'config-set'({ draft, targets, server, isForAll, send }) {
+  'config-set'({ draft, deployment, targets, server, isForAll, send }) {
     return SERVER_VALUE_GROUPS.map((values, index) => {
-      const setting = pickSetting(values, draft.extra + index * draft.other);
+      const setting = withoutSwapdbBesideAof(
+        pickSetting(values, draft.extra + index * draft.other),
+        deployment,
+      );
       // With a priority of 0 everywhere, no failover could follow.
       const target = isForAll && setting[0] !== 'replica-priority' ? targets.servers : server;
       return send(target, 'CONFIG', 'SET', ...setting);

@@ -207,6 +207,13 @@ function withRecoverableTimers(deployment: Deployment, stated: TopologyConstrain
   );
 }
 
+/** A failed load with swapdb can leave the AOF off (examples/surprises/swapdb-stops-the-aof.yaml). */
+function withoutSwapdbBesideAof(deployment: Deployment): Deployment {
+  return deployment.redis
+    .filter(({ config }) => config.appendonly && config.replDisklessLoad === 'swapdb')
+    .reduce((changed, { name }) => set(changed, 'repl-diskless-load', 'on-empty-db', name), deployment);
+}
+
 /** The version comes first, because it decides which directives exist. */
 const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
   [55, version],
@@ -245,11 +252,12 @@ export function deploymentDraftOf(constraints: TopologyConstraints): fc.Arbitrar
     .map(([drawn, common]) => (settings) => {
       const options = { ...constraints, mustRecover: settings === 'recoverable' };
       const first = options.mustRecover ? withRecoverableTimers(common, constraints) : common;
-      return drawn.reduce<Deployment>(
+      const varied = drawn.reduce<Deployment>(
         (deployment, pick, index) =>
           pick === null ? deployment : VARIATIONS[index]![1](deployment, pick, options),
         { ...first, isRandom: true },
       );
+      return withoutSwapdbBesideAof(varied);
     });
 }
 

@@ -23,6 +23,12 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
     to: 'mymaster 1000',
     breaks: ['downtime at least 5s at most 8s'],
   },
+  'swapdb-stops-the-aof': {
+    change: 'a load that ends before the crash',
+    from: 'key-load-delay, 200',
+    to: 'key-load-delay, 1',
+    breaks: ['keys on r2 at most 30500'],
+  },
   'clock-step-stops-failover': {
     change: 'a clock step of one second',
     from: 'by: 3s',
