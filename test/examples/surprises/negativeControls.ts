@@ -26,7 +26,7 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   'swapdb-stops-the-aof': {
     change: 'a load that ends before the crash',
     from: 'key-load-delay, 200',
-    to: 'key-load-delay, 1',
+    to: 'key-load-delay, 0',
     breaks: ['keys on r2 at most 30500'],
   },
   'clock-step-stops-failover': {
