@@ -49,6 +49,13 @@ test.each(['crash @master for 5s', 'host-down @master', 'link-down @master'])(
   },
 );
 
+test.each(['link-down', 'packet-loss', 'unreachable'])('%s from an empty list hits nothing', (kind) => {
+  const run = defineCluster().start();
+  run.inject({ [kind]: '@master', from: [] });
+  run.advance('1s');
+  expect(run.toScenario()).toContain('timeline: []');
+});
+
 test('a wrong text gets its nearest form, and shows no password', () => {
   const run = defineCluster().start();
   expect(() => run.inject('crahs @master')).toThrow("write 'crash @master'");

@@ -12,6 +12,8 @@ import { formatList, formatMs } from '../../util/text/format.ts';
 import { isPresent, resolveTarget } from './nodeRoles.ts';
 import type { Simulation } from './simulation.ts';
 
+const TWO_SIDED_FAULTS: readonly unknown[] = ['partition', 'link-down', 'packet-loss'];
+
 /** A property test may draw zero nodes. */
 export function hasNoTargets(entry: unknown): boolean {
   if (!isRecord(entry)) return false;
@@ -22,7 +24,7 @@ export function hasNoTargets(entry: unknown): boolean {
   const value = entry[name];
   return (
     (name !== 'command' && isEmpty(value)) ||
-    (name === 'partition' && isEmpty(entry.from)) ||
+    (TWO_SIDED_FAULTS.includes(FAULT_BY_WORD.get(name)?.name) && isEmpty(entry.from)) ||
     (Array.isArray(value) && value.some(isEmpty))
   );
 }
