@@ -49,6 +49,9 @@ export interface Evidence {
   };
 }
 
+/** Overrides what would distort a share: the bias towards the ends of each range, and settings of `fc.configureGlobal`. */
+const INDEPENDENT_DRAWS = { unbiased: true, ignoreEqualValues: false, skipEqualValues: false, examples: [] };
+
 export const ASSERT_OPTIONS: OptionChecks<AssertOptions> = {
   seed: expecting('an integer', Number.isInteger),
   numRuns: aWholeNumber(1),
@@ -79,6 +82,5 @@ export function parametersOf({
   ...options
 }: AssertOptions): Record<string, unknown> {
   const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-  // The bias towards the ends of each range would distort a share.
-  return holdsIn === undefined ? given : { ...given, unbiased: true };
+  return holdsIn === undefined ? given : { ...given, ...INDEPENDENT_DRAWS };
 }

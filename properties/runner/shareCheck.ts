@@ -56,7 +56,7 @@ export class ShareCheck {
       this.#draws++;
       return property.run(values);
     };
-    const parameters = { ...parametersOf(this.#options), numRuns: this.#maxRuns };
+    const parameters = { ...parametersOf(this.#options), numRuns: this.#maxRuns, endOnFailure: true };
     return [{ ...property, run }, parameters];
   }
 
@@ -77,15 +77,18 @@ export class ShareCheck {
     return { ...parametersOf(this.#options), seed, path: String(this.#firstFailure), numRuns: 1 };
   }
 
-  failureText(): string {
+  /** Null unless the share is too low. */
+  failureText(): string | null {
+    if (this.#verdict() !== 'below') return null;
     return `The share is below the required ${this.#percent(this.#required)} %: ${this.#sampleText()}.`;
   }
 
   /** @throws Error if the share is too low. Call it if the repeated case has not failed. */
   assertNotBelow(): void {
-    if (this.#verdict() !== 'below') return;
+    const failure = this.failureText();
+    if (failure === null) return;
     throw new Error(
-      `${this.failureText()}\nNo run is saved: a failing case held when it was repeated, so the check depends on more than its values.`,
+      `${failure}\nNo run is saved: a failing case held when it was repeated, so the check depends on more than its values.`,
     );
   }
 
@@ -104,7 +107,8 @@ export class ShareCheck {
   }
 
   #hasSkippedTooMany(): boolean {
-    const { maxSkipsPerRun = DEFAULT_SKIPS_PER_RUN } = this.#options;
+    const maxSkipsPerRun: number =
+      this.#options.maxSkipsPerRun ?? fc.readConfigureGlobal().maxSkipsPerRun ?? DEFAULT_SKIPS_PER_RUN;
     return this.#draws - this.#runs >= maxSkipsPerRun * Math.max(this.#runs, this.#minRuns) + 1;
   }
 
@@ -114,6 +118,7 @@ export class ShareCheck {
     const verdict = this.#verdict();
     if (verdict === 'below') return true;
     if (!this.#lacksEvidence()) return verdict === 'above';
+    if (verdict === null && this.#sample.cases > 0) return false;
     return this.#runs >= (this.#options.maxRuns ?? this.#minRuns + MAX_FURTHER_RUNS);
   }
 

@@ -35,6 +35,8 @@ export class TestEvidence {
     if (this.#share !== null) {
       const counted = yield this.#share.counting(property);
       const replay = this.#share.endCounting(counted.seed);
+      // A global `timeout` of fast-check fails a case that the share has not counted.
+      if (counted.counterexample !== null) return counted;
       return replay === null ? ({ ...counted, failed: false } as CheckDetails) : yield [property, replay];
     }
     const parameters = parametersOf(this.#options);
@@ -57,7 +59,8 @@ export class TestEvidence {
 
   /** The error for a failed case. */
   errorOf(parts: readonly string[], cause: unknown): Error {
-    const share = this.#share === null ? '' : `${this.#share.failureText()} One case that fails:`;
+    const failure = this.#share?.failureText();
+    const share = failure ? `${failure} One case that fails:` : '';
     const maxLines = this.#options.verbose ? Infinity : MAX_ERROR_LINES;
     return new Error(shortMessage([share, ...parts], maxLines), cause === undefined ? {} : { cause });
   }

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import { assertAsyncProperty, assertProperty, defineProperty, runOf } from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -73,6 +73,43 @@ test('a low share fails even if its failing case holds when it is repeated', () 
   let calls = 0;
   const property = fc.property(numbers, () => ++calls > 50);
   expect(() => assertProperty(property, { holdsIn: 0.9 })).toThrow(/^The share is below.*50 of 100/);
+});
+
+describe('with a global configuration of fast-check', () => {
+  afterEach(() => fc.resetConfigureGlobal());
+
+  test.each([{ ignoreEqualValues: true }, { skipEqualValues: true }, { examples: Array(200).fill([1]) }])(
+    'the share is that of independent draws (%#)',
+    (configuration) => {
+      const property = fc.property(fc.oneof(fc.constant(-1), fc.nat()), (number) => number >= 0);
+      const check = () => assertProperty(property, { holdsIn: 0.9, seed: 1 });
+      const [expected] = messageOf(check).split('\n');
+      fc.configureGlobal(configuration);
+      expect(check).toThrow(expected);
+    },
+  );
+
+  test('a case that times out fails the test, although the share is high enough', async () => {
+    fc.configureGlobal({ timeout: 1000 });
+    let calls = 0;
+    const property = fc.asyncProperty(numbers, async () => {
+      if (++calls === 90) await new Promise(() => {});
+    });
+    await expect(assertAsyncProperty(property, { holdsIn: 0.9, seed: 1 })).rejects.toThrow(
+      /^Error: Property timeout/,
+    );
+  });
+});
+
+test('a situation may be reached in any run that the share needs', () => {
+  let calls = 0;
+  const property = fc.property(numbers, () => {
+    if (++calls !== 400) return;
+    const run = defineCluster({ downAfter: '1s' }).start();
+    run.inject('crash @master');
+    run.waitFor('+odown');
+  });
+  expect(assertProperty(property, { holdsIn: 0.99, mustReach: ['odown'] }).reached.odown).toBe(1);
 });
 
 test.each([0, 1, 99, '99%', Number.NaN])('holdsIn %s is refused', (holdsIn) => {
