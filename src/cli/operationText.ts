@@ -1,13 +1,12 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
 import { causeText } from '../diagnosis/causeText.ts';
-import { defectsFixText } from '../diagnosis/defects/defect.ts';
+import { defectsFixText, instructionsOf } from '../diagnosis/defects/defect.ts';
 import type { OperationAdvice } from '../diagnosis/repair/adviseOnOperations.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { operationTitle, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
-import { notSimulated } from '../explain/fixText.ts';
 import { groupBy } from '../util/sorted.ts';
 import { formatList, joinSentences } from '../util/text/format.ts';
 import { durationCell } from '../verdict/measuredValues.ts';
@@ -38,11 +37,10 @@ function operationFixText({ cause, defects }: OperationAdvice): string {
   const moves = defects.flatMap(({ move }) => move ?? []);
   const conditions = defects.flatMap(({ condition }) => condition ?? []);
   return [
-    ...defects.map(({ fix, isFixTried = true }) => asSentence(isFixTried ? fix : notSimulated(fix))),
+    asSentence(instructionsOf(defects)),
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
     ...(defects.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
     `${['Tried', formatList(conditions)].join(' ').trim()}: it survives every operation.`,
-    ...defects.flatMap(({ remark }) => (remark === undefined ? [] : asSentence(remark))),
   ].join(' ');
 }
 

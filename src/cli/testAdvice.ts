@@ -24,10 +24,11 @@ import {
   withoutFullStop,
 } from '../util/text/format.ts';
 import { durationCell } from '../verdict/measuredValues.ts';
+import type { RecordedSearch } from '../verdict/search/recordedSearch.ts';
 import type { SearchSummary } from '../verdict/search/search.ts';
 import { titleOf } from '../verdict/search/searchPlan.ts';
 import type { DeploymentTest } from '../verdict/testDeployment.ts';
-import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
+import { asSentence, type CauseAndFix, causeAndFixLines, type FixInstruction } from './causeAndFix.ts';
 import { fileText, placeText } from './positionText.ts';
 
 /** The worst write downtime and lost writes. */
@@ -82,10 +83,14 @@ const otherDefectsText = ({ cause, otherDefects }: FirstDiagnosis): string =>
     .flatMap((each) => defectText(each) ?? [])
     .join('; ');
 
-/** The defects that show only once the repairs are made. */
-function revealedDefectsText({ cause, otherDefects, suspect }: FailureAdvice): string {
-  const defects = untoldOf(suspect?.defects ?? [], [...cause.defects, ...otherDefects]);
-  return defects.length === 0 ? '' : defectsText({ ...suspect, defects });
+/** The defects that show only once the repairs are made, and those of the repairs if the Cause has none of them. */
+function revealedDefectsText({ cause, otherDefects, suspect, repairs }: FailureAdvice): string {
+  const told = [...cause.defects, ...otherDefects];
+  const isUnrelated = told.length > 0 && repairs.every(({ defect }) => defect === undefined);
+  const repaired = isUnrelated
+    ? repairs.map(({ cause, at, text }) => ({ cause: cause ?? undefined, at, fix: text }))
+    : [];
+  return defectsText({ defects: untoldOf([...repaired, ...(suspect?.defects ?? [])], told) });
 }
 
 /** For what the repairs have left. Advice on the placement is a guess, so it is left out once a defect is known. */
@@ -96,62 +101,39 @@ function remainingFixText({ suspect, objection, timelineFix }: FailureAdvice, pl
   return placementFix === undefined ? '' : asSentence(notSimulated(withoutFullStop(placementFix)));
 }
 
-/** The defects whose fix, as `check` gives it, has other words than the edits that have removed them. */
-function generallyFixedOf({ cause, repairs, result }: FailureAdvice): Defect[] {
-  // A test that passes has lost its proven defects, by whichever edit.
-  const hasPassed = failedChecksOf(result!).length === 0;
-  const gone = hasPassed ? cause.defects.filter(({ choice }) => choice === undefined) : [];
-  const needsWords = (defect: Defect): boolean => {
-    const own = repairs.filter((each) => each.defect === defect);
-    if (defect.rule === undefined || own.some(({ alternatives }) => alternatives.length > 0)) return false;
-    return (
-      defect.isFixGeneral ||
-      !own.some(({ candidate }) => defect.repairs?.some(({ key }) => key === candidate.key))
-    );
-  };
-  return [...gone, ...repairs.flatMap(({ defect }) => defect ?? [])].filter(needsWords);
-}
-
-function editSentences(advice: FailureAdvice): string[] {
-  const { repairs } = advice;
-  const editOf = ({ text, steps = [], isByHand, alternatives }: FailureAdvice['repairs'][number]) =>
-    alternativesLead(alternatives) + repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
-  const defects = generallyFixedOf(advice);
-  const general = new Set(defects.map(({ fix }) => `${fix}.`));
-  for (const { text } of repairs) general.delete(`${text}.`);
-  const first = repairs.find(({ defect }) => defect && defects.includes(defect)) ?? repairs[0];
+/** The edits with which the whole test has run again, in their order, and its result. */
+function triedText({ repairs }: FailureAdvice, { summary }: RecordedSearch): string {
+  const edits = repairs.map(({ text, steps = [], isByHand }) =>
+    repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps }),
+  );
   const moves = repairs.flatMap(({ move }) => move ?? []);
+  if (moves.length > 0) edits.push(briefTradeOff(...moves));
   const steps = repairs.flatMap((each) => each.steps ?? []);
-  return [
-    // The edits keep their order: a higher quorum blocks every failover until the new Sentinels run.
-    ...repairs.flatMap((each) =>
-      each === first && general.size > 0 ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
-    ),
-    ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
-    ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
-      ? ['Back up the data first.']
-      : []),
-  ];
+  if (steps.includes('recreate') || steps.includes('review-durability'))
+    edits.push('Back up the data first.');
+  const failed = failedTitlesOf(summary);
+  if (failed.length === 0)
+    return `${edits.join(' ')} Tried: no check fails in ${pluralize(summary.runs, 'run')}.`;
+  const checks = failed.length === 1 ? 'this check still fails' : 'these checks still fail';
+  return `${edits.join(' ')} Tried, but ${checks}: ${formatList(failed)}.`;
 }
 
-function fixText(advice: FailureAdvice, placementFix?: string): string {
-  const { result, searchRuns, suspect, isForOtherErrors } = advice;
-  const rest = remainingFixText(advice, placementFix);
-  if (result === null)
-    return (
-      rest ||
-      `None was found in ${pluralize(searchRuns, 'trial run')} with other settings. sentinelsim explain tries further changes.`
-    );
-  const edits = editSentences(advice);
-  const failed = failedTitlesOf(result.summary);
-  if (failed.length === 0) {
-    const tried = `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.`;
-    return [...edits, tried, ...(suspect === null ? [] : [rest])].join(' ');
+/** What the whole test has not tried has a row of its own. */
+function fixesOf(advice: FailureAdvice, placementFix?: string): FixInstruction[] {
+  const { result, repairs, searchRuns, suspect, isForOtherErrors } = advice;
+  const rest = { text: remainingFixText(advice, placementFix) };
+  if (result === null) {
+    const none = `None was found in ${pluralize(searchRuns, 'trial run')} with other settings. sentinelsim explain tries further changes.`;
+    return [{ text: rest.text || none }];
   }
-  const tried = `Tried, but ${failed.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(failed)}.`;
-  const isForOthers = rest !== '' && isForOtherErrors;
-  const sentences = isForOthers ? [rest, 'For other errors:', ...edits, tried] : [...edits, tried, rest];
-  return sentences.join(' ').trim();
+  const alternatives = [...new Set(repairs.flatMap((each) => each.alternatives))].join(', or ');
+  const safer = alternatives === '' ? [] : [{ text: notSimulated(alternatives) }];
+  const text = `${safer.length > 0 ? 'Otherwise, as a trade-off: ' : ''}${triedText(advice, result)}`;
+  const tried = { text, cost: costText(advice) };
+  if (rest.text === '' || (suspect === null && failedChecksOf(result).length === 0)) return [...safer, tried];
+  return isForOtherErrors
+    ? [rest, ...safer, { ...tried, text: `For other errors: ${text}` }]
+    : [...safer, tried, rest];
 }
 
 /** The Cause of a run and the fix of its defects, as whole sentences. If brief, a defect stands alone. */
@@ -227,7 +209,7 @@ export function fixRowsOf(advice: FailureAdvice | undefined, placementFix?: stri
     defect: defectsText(cause) || others || undefined,
     runCause: reasonsText(cause) || undefined,
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
-    fixes: [{ text: fixText(advice, placementFix), cost: costText(advice) }],
+    fixes: fixesOf(advice, placementFix),
   };
 }
 

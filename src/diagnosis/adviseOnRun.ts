@@ -8,7 +8,7 @@ import { lazy } from '../util/memoize.ts';
 import { withOtherValues } from '../verdict/unknownValues.ts';
 import type { RunCause } from './cause.ts';
 import { costOf, stopsWritesForGood } from './cost.ts';
-import { cureOf, defectsFixText } from './defects/defect.ts';
+import { cureOf, defectsFixText, isEditReplayed } from './defects/defect.ts';
 import { type FixKind, FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import type { LossPart } from './lossParts.ts';
@@ -39,11 +39,10 @@ const MAX_FIXES: Readonly<Record<FixKind, number>> = { lasting: 3, immediate: 2 
 
 /** A real edit of the deployment has a cost. An ideal part is not what the fix advises, and an action is no setting. */
 export function defectFixOf(run: ReplayedRun, cause: RunCause): DefectFix | undefined {
-  const changed = cureOf(cause)?.prepared;
-  const isEdit = cause.defects.every(({ ideal, atMs }) => ideal === undefined && atMs === undefined);
-  const text = defectsFixText(cause, isEdit && changed !== undefined);
+  const hasCost = isEditReplayed(cause) && cause.defects.every(({ atMs }) => atMs === undefined);
+  const text = defectsFixText(cause, hasCost);
   if (text === '') return undefined;
-  return { text, cost: changed && isEdit ? costOf(run, changed) : undefined };
+  return { text, cost: hasCost ? costOf(run, cureOf(cause)!.prepared) : undefined };
 }
 
 function needsSearch({ harm, defects, isUndone }: RunCause, run: ReplayedRun): boolean {

@@ -1,17 +1,20 @@
-/** Finds the Cause of a run: its gravest harm, the action that triggered it, the reasons and the defects. */
+/** Finds the Cause of a run: its gravest harm, the faults that mattered, the reasons and the defects. */
 
 import { isTopology } from '../domain/deployment/deployment.ts';
 import { hasUnknownRoles } from '../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../domain/verdict/outcomes.ts';
-import type { FigureName } from '../explain/figures.ts';
+import { afterRunOf, isOperatorAction } from '../experiment/followUps/afterRun.ts';
+import { type FigureName, figuresOf, sizeOf } from '../explain/figures.ts';
 import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
+import { aimOf } from './cure.ts';
 import type { Defect, FoundDefects } from './defects/defect.ts';
 import type { DefectSources } from './defects/findDefects.ts';
 import { findDefects } from './defects/findDefects.ts';
 import { harmReasonOf, type Reason, unnecessaryFailoverReason } from './harmReasons.ts';
 import { type Harm, harmsOf, mainConditionOf } from './harms.ts';
 import type { ReplayedRun } from './replay.ts';
-import { findTrigger, type Trigger } from './trigger.ts';
+import type { TimelineStep } from './steps.ts';
+import { findFollowUpTrigger, findTrigger, type Trigger } from './trigger.ts';
 import { undoneFailoverOf } from './undoneFailover.ts';
 
 export interface RunCause extends FoundDefects {
@@ -24,6 +27,8 @@ export interface RunCause extends FoundDefects {
    * Set if `trigger` and `reasons` explain a requested failover that the Sentinels undid, instead of `harm`.
    */
   readonly isUndone?: true;
+  /** Set if some of several steps have made a follow-up fault worse. `text` names that fault. */
+  readonly followUp?: { readonly text: string; readonly trigger: Trigger };
 }
 
 export interface CauseInput extends DefectSources {
@@ -36,8 +41,13 @@ function observedCauseOf(harm: Harm | undefined, run: ReplayedRun): RunCause {
   if (harm === undefined) return { harm, trigger: undefined, reasons: [], defects: [] };
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
   const reasons = [earlier, harmReasonOf(harm.figure, run)].filter((each) => each !== undefined);
-  const trigger = harm.figure === 'failedSteps' ? undefined : findTrigger(harm.figure, run);
+  const figure = sizeOf(figuresOf(run)[aimOf(harm)]) > 0 ? aimOf(harm) : harm.figure;
+  const trigger = figure === 'failedSteps' ? undefined : findTrigger(figure, run);
   return { harm, trigger, reasons, defects: [] };
+}
+
+function stepsIn(trigger: Trigger | undefined): TimelineStep[] {
+  return [trigger?.step ?? [], trigger?.omissions.flatMap(({ steps }) => steps) ?? []].flat();
 }
 
 /** Clears the `cause` of each defect that the trigger or a reason already states. */
@@ -47,7 +57,7 @@ function withoutRepeats(
   run: ReplayedRun,
 ): Defect[] {
   const isAlreadyStated = ({ choice, rule, atMs }: Defect): boolean => {
-    if (atMs !== undefined) return atMs === trigger?.atMs || atMs === trigger?.commandAtMs;
+    if (atMs !== undefined) return stepsIn(trigger).some((step) => step.atMs === atMs);
     if (choice === 'client') return conditionNamed(mainConditionOf(run)).isOfClient === true;
     // In a topology, a reason cannot cite the line of its setting, but a finding can.
     if (rule !== undefined && isTopology(run.prepared.scenario.deployment)) return false;
@@ -56,8 +66,7 @@ function withoutRepeats(
   return defects.map((each) => (isAlreadyStated(each) ? { ...each, cause: undefined } : each));
 }
 
-/** Finds the Cause of a run. This is expensive: it simulates the run again, with and without its suspects. */
-export function diagnoseCause(run: ReplayedRun, { missed = [], ...sources }: CauseInput = {}): RunCause {
+function causeOfHarm(run: ReplayedRun, { missed = [], ...sources }: CauseInput): RunCause {
   const [harm] = harmsOf(run, missed);
   if (hasUnknownRoles(run.prepared.scenario.deployment) || run.document.unsimulatedCommands)
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
@@ -73,12 +82,30 @@ export function diagnoseCause(run: ReplayedRun, { missed = [], ...sources }: Cau
   return { ...observed, ...found, defects: withoutRepeats(found.defects, observed, run) };
 }
 
+function followUpCauseOf(run: ReplayedRun, missed: readonly FigureName[]): RunCause['followUp'] {
+  const { prepared, document } = run;
+  const { timeline, next } = prepared.scenario;
+  if (missed.some((name) => name !== 'spoiltFailover') || next !== undefined) return undefined;
+  if (timeline.length < 2 || !timeline.some(isOperatorAction) || document.unsimulatedCommands)
+    return undefined;
+  const { followUp } = afterRunOf(prepared, document.seed);
+  const trigger = followUp && findFollowUpTrigger(followUp, run);
+  return trigger && { text: followUp.text, trigger };
+}
+
+/** Finds the Cause of a run. This is expensive: it simulates the run again, with and without its suspects. */
+export function diagnoseCause(run: ReplayedRun, input: CauseInput = {}): RunCause {
+  const cause = causeOfHarm(run, input);
+  const followUp = followUpCauseOf(run, input.missed ?? []);
+  if (followUp === undefined) return cause;
+  if (cause.harm?.needsFix || cause.isUndone) return { ...cause, followUp };
+  return { ...cause, trigger: undefined, reasons: [], followUp };
+}
+
 /** The times of the events that the Cause names. */
-export function eventsOfCause({ trigger, reasons, defects }: RunCause): number[] {
+export function eventsOfCause({ trigger, followUp, reasons, defects }: RunCause): number[] {
   return [
-    ...defects.map(({ atMs }) => atMs),
-    trigger?.atMs,
-    trigger?.commandAtMs,
+    ...[...defects, ...stepsIn(trigger), ...stepsIn(followUp?.trigger)].map(({ atMs }) => atMs),
     ...reasons.flatMap(({ eventsAtMs }) => eventsAtMs),
   ].filter((atMs) => atMs !== undefined);
 }

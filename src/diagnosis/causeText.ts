@@ -1,25 +1,57 @@
 /** Formats a Cause as text. Separate from cause.ts, so that printing a Cause does not load the search. */
 
-import { joinSentences } from '../util/text/format.ts';
+import { effectsText, valuesText } from '../explain/figures.ts';
+import { groupBy } from '../util/sorted.ts';
+import { formatList, joinSentences } from '../util/text/format.ts';
 import type { RunCause } from './cause.ts';
-import { defectsText, isAboutSetting } from './defects/defect.ts';
+import { defectsText, evidenceText, isAboutSetting } from './defects/defect.ts';
 import type { Reason } from './harmReasons.ts';
+import type { Omission } from './trigger.ts';
+
+function stepsText({ steps }: Omission): string {
+  const names = formatList(steps.map(({ name }) => name));
+  if (steps.length === 1) return names;
+  return `${steps.length === 2 ? 'both' : 'all of'} ${names}`;
+}
+
+/** For omissions that each have the same effect. */
+function withoutText(omissions: readonly Omission[]): string {
+  return `without ${omissions.length > 1 ? 'either ' : ''}${omissions.map(stepsText).join(' or ')}`;
+}
+
+function omissionTexts({ trigger, followUp }: RunCause): string[] {
+  const texts = [...groupBy(trigger?.omissions ?? [], ({ effect }) => valuesText(effect))].map(
+    ([values, alike], index) =>
+      `${withoutText(alike)}: ${index === 0 ? effectsText([alike[0]!.effect]) : values}`,
+  );
+  if (followUp === undefined) return texts;
+  return [
+    ...texts,
+    `${withoutText(followUp.trigger.omissions)}, ${followUp.text} would be no worse than before`,
+  ];
+}
 
 /** The trigger and the reasons as text, without the defects. */
-export function reasonsText({ trigger, reasons }: RunCause): string {
-  const start = reasons[0]?.masterFaultAtMs === trigger?.atMs ? undefined : trigger?.text;
+export function reasonsText(cause: RunCause): string {
+  const { trigger, reasons } = cause;
+  const steps = [trigger?.step, ...(trigger?.omissions.flatMap((each) => each.steps) ?? [])];
+  const beginsWithStep = steps.some(
+    (step) => step !== undefined && step.atMs === reasons[0]?.masterFaultAtMs,
+  );
+  const start = beginsWithStep ? undefined : trigger?.step?.text;
   const shownReasons = reasons.filter(({ isSelfEvident }) => !isSelfEvident || start === undefined);
-  return joinSentences([start, ...shownReasons.map(({ text }) => text)]);
+  return joinSentences([start, ...shownReasons.map(({ text }) => text), ...omissionTexts(cause)]);
 }
 
 /** The Cause as text, without a final full stop. Defects come first. Undefined if nothing is known. */
 export function causeText(cause: RunCause): string | undefined {
   const named = cause.defects.filter((each) => each.cause !== undefined);
-  if (named.length === 0) return joinSentences([reasonsText(cause), defectsText(cause)]) || undefined;
   const isRepeat = ({ subject, eventsAtMs }: Reason): boolean =>
     subject !== undefined &&
     named.some((each) => isAboutSetting(each, subject)) &&
-    eventsAtMs.every((atMs) => atMs === cause.trigger?.atMs);
+    eventsAtMs.every((atMs) => atMs === cause.trigger?.step?.atMs);
   const reasons = cause.reasons.filter((each) => !isRepeat(each));
-  return joinSentences([defectsText(cause), reasonsText({ ...cause, reasons })]);
+  return (
+    joinSentences([defectsText(cause), reasonsText({ ...cause, reasons }), evidenceText(cause)]) || undefined
+  );
 }

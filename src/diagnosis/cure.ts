@@ -23,7 +23,7 @@ import { lostMsOf } from '../verdict/search/runEnding.ts';
 import { type Harm, harmOfMissed, hasLoss, isSerious, mainConditionOf } from './harms.ts';
 import { outlookAfterDuration } from './outlook.ts';
 import { maxOutageMsAfter, otherSeedsOf, type ReplayedRun, replay, shortReplay } from './replay.ts';
-import { endDifferenceOf, endsWorse, hasWorstEnd, isStillDown } from './runEnd.ts';
+import { endDifferenceOf, endsWorse, hasWorstEnd, isStillDown, keepsEffects } from './runEnd.ts';
 import { nextMasterRunsOf, withSharedFaults, withShortFaults } from './variants.ts';
 
 /** The run with a change of its files, clients or timeline. */
@@ -104,14 +104,14 @@ function lowersHarm(aim: FigureName, harmed: ReplayedRun, changed: ReplayedRun, 
   return left < MAX_REMAINING_SHARE * (sizeOf(before[aim]) - past);
 }
 
-/** True if the change trades the harm for a graver one. */
+/** True if the change trades the harm for a graver one, or avoids it by making an action fail. */
 function doesOtherHarm(
   aim: FigureName,
   harmed: ReplayedRun,
   changed: ReplayedRun,
   change: ChangedRun,
 ): boolean {
-  if (endsWorse(harmed, changed)) return true;
+  if (endsWorse(harmed, changed) || !keepsEffects(harmed, changed)) return true;
   // Writes that never resume are trivially not lost.
   if (isStillDown(changed) && LOSS_FIGURES.includes(aim)) return aim !== 'lostKeys';
   if (isLastResort(harmed, changed, change)) return !isStillDown(harmed) || isStillDown(changed);
@@ -160,6 +160,11 @@ export class CureTrials {
     const figureOf = (each: ReplayedRun): Figure | null => figuresOf(each, client)[this.#aim];
     const [harm, rest] = [figureOf(this.#original), figureOf(this.replayOf(prepared))];
     return sizeOf(figureOf(run)) >= (harm!.value + sizeOf(rest)) / 2;
+  }
+
+  /** True if more is left of the harm than an ordinary failover costs. */
+  leavesHarm(prepared: PreparedRun): boolean {
+    return isSerious(this.#aim, this.replayOf(prepared));
   }
 
   /** True if the change cures the run with its own seed. */

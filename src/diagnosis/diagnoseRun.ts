@@ -19,7 +19,7 @@ import { figureOfExpectation } from '../verdict/search/checkAdvice.ts';
 import { independentFailuresOfRun } from '../verdict/unknownValues.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { diagnoseCause, type RunCause } from './cause.ts';
-import { cureOf, defectsFixText } from './defects/defect.ts';
+import { defectsFixText, isEditReplayed } from './defects/defect.ts';
 import type { Reload } from './fixes/fix.ts';
 import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
 import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
@@ -70,7 +70,7 @@ function withFixOf(cause: RunCause, problem: PermanentProblem): PermanentProblem
   const isOwn = cause.defects.some(({ at }) => at !== undefined && isSameLine(at, problem.at));
   if (!isOwn) return { ...problem, fix: `${notSimulated(withoutFullStop(problem.fix))}.` };
   const fix = `${defectsFixText(cause)}.`;
-  return cureOf(cause) === undefined ? { ...problem, fix } : { ...problem, fix, isFixConfirmed: true };
+  return isEditReplayed(cause) ? { ...problem, fix, isFixConfirmed: true } : { ...problem, fix };
 }
 
 export function diagnoseRun(

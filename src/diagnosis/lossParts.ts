@@ -27,16 +27,11 @@ export interface LossPart {
   readonly setting?: SourcedSetting | undefined;
   /** The time of the event that lost the first of the writes. See `lossOnsetMs`. */
   readonly onsetMs: number;
-  /**
-   * Set if replication worked, and the writes were lost only because a stale server became the master: the
-   * latest time at which that happened.
-   */
-  readonly takeoverMs?: number;
   /** The copy of the first write whose removal made the loss final. */
   readonly discardedCopy: WriteCopy | undefined;
 }
 
-type PartTexts = Pick<LossPart, 'text' | 'reason' | 'isSelfEvident' | 'way' | 'takeoverMs'>;
+type PartTexts = Pick<LossPart, 'text' | 'reason' | 'isSelfEvident' | 'way'>;
 
 const holdersOf = ({ by, trace }: LostWrite): string[] => [
   ...new Set(trace?.copies.map(({ node }) => node).filter((node) => node !== by)),
@@ -70,7 +65,6 @@ function unreplicatedTexts(write: LostWrite, run: ReplayedRun, { node, gap }: Wr
   return {
     text,
     reason: `${node} was down while ${write.by} acknowledged writes, and then ${takeover}`,
-    takeoverMs: discardedCopyOf(write)?.discard?.t ?? run.document.durationMs,
   };
 }
 
@@ -94,7 +88,7 @@ function textsOf(write: LostWrite, run: ReplayedRun): PartTexts {
  * The time of the event that lost the write: a restart or deletion, or else the write itself, which was not
  * replicated.
  */
-export function lossOnsetMs({ t, trace }: LostWrite): number {
+function lossOnsetMs({ t, trace }: LostWrite): number {
   return trace?.gap === 'restart' || trace?.gap === 'deletion' ? trace.at : t;
 }
 

@@ -54,6 +54,8 @@ export interface ReplayedRun extends MeasuredRun {
    * True if the run ends with an extra master, but only one that a majority of the Sentinels cannot reach.
    */
   hasCutOffMaster(): boolean;
+  /** Set if its figures leave out a set-up: simulates another run, and measures it in the same way. */
+  readonly repeat?: (prepared: PreparedRun, seed: number) => ReplayedRun;
   /** A server's setting at the end. */
   finalSetting(server: string, name: string): SourcedSetting;
 }

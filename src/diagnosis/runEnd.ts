@@ -1,6 +1,8 @@
 /** Compares how a run ends with and without a fix. */
 
 import { lostDatasetText } from '../domain/metrics/lostDataset.ts';
+import { errorCodeOf } from '../domain/runResult/actions/rejectedCommands.ts';
+import type { RunAction } from '../domain/runResult/runDocument.ts';
 import { figuresOf, sizeOf } from '../explain/figures.ts';
 import { hasExtraMaster } from '../simulation/run/clusterHealth.ts';
 import type { ReplayedRun } from './replay.ts';
@@ -32,6 +34,28 @@ export function endsWorse(original: ReplayedRun, fixed: ReplayedRun): boolean {
   const before = badStatesOf(original);
   const after = badStatesOf(fixed, failsOverInPartition(original, fixed));
   return after.some((state) => !before.includes(state));
+}
+
+const hasFailed = ({ reply }: RunAction): boolean =>
+  reply === null || (reply !== undefined && errorCodeOf(reply) !== null);
+
+/** True if each action that took effect in `original`, and that `changed` has too, still does. */
+export function keepsEffects(
+  { document: original }: ReplayedRun,
+  { document: changed }: ReplayedRun,
+): boolean {
+  const isNewlyIneffective = changed.ineffectiveActions?.some(
+    ({ t, action }) =>
+      original.actions.some((each) => each.t === t) &&
+      !original.ineffectiveActions?.some((each) => each.t === t && each.action === action),
+  );
+  const isNewlyRejected = changed.actions.filter(hasFailed).some(({ t, args }) => {
+    const isSame = (each: RunAction): boolean =>
+      each.t === t && each.args.slice(1).join() === args.slice(1).join();
+    const [before, after] = [original, changed].map(({ actions }) => actions.filter(isSame));
+    return before!.length > 0 && before!.filter(hasFailed).length < after!.filter(hasFailed).length;
+  });
+  return !isNewlyIneffective && !isNewlyRejected;
 }
 
 /**

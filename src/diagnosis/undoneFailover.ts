@@ -1,12 +1,17 @@
 /** Why the Sentinels have undone a failover that one of them was asked for. */
 
 import type { IneffectiveAction } from '../domain/runResult/runDocument.ts';
+import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import type { Reason } from './harmReasons.ts';
 import type { ReplayedRun } from './replay.ts';
-import { type Trigger, triggerFrom } from './trigger.ts';
+import { stepsOf } from './steps.ts';
+import type { Trigger } from './trigger.ts';
 
 const undoneIn = ({ document }: ReplayedRun): IneffectiveAction | undefined =>
   document.ineffectiveActions?.find(({ reason }) => reason === 'demoted');
+
+const asksSentinel = ({ verb }: TimelineEntry): boolean =>
+  'words' in verb && /\bsentinel failover\b/i.test(verb.words.join(' '));
 
 function reasonOf({ document }: ReplayedRun, { t, node }: IneffectiveAction): Reason[] {
   const changes = document.events.filter(
@@ -32,9 +37,7 @@ function reasonOf({ document }: ReplayedRun, { t, node }: IneffectiveAction): Re
  */
 export function undoneFailoverOf(run: ReplayedRun): { trigger: Trigger; reasons: Reason[] } | undefined {
   const undone = undoneIn(run);
-  const action = run.document.actions.find(
-    ({ t, args }) => t === undone?.t && /^sentinel$/i.test(String(args[1])),
-  );
-  if (undone === undefined || action === undefined) return undefined;
-  return { trigger: triggerFrom(action, run), reasons: reasonOf(run, undone) };
+  const step = stepsOf(run).findLast(({ atMs, entries }) => atMs === undone?.t && entries.some(asksSentinel));
+  if (undone === undefined || step === undefined) return undefined;
+  return { trigger: { step, omissions: [] }, reasons: reasonOf(run, undone) };
 }

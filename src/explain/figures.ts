@@ -201,22 +201,23 @@ function isInSeconds(name: FigureName, { value, isOpen }: Figure): boolean {
   return FIGURES[name].unit === 'ms' && !isOpen && value > 0 && value < MINUTES_FROM_MS;
 }
 
+/** Such as "91.3 → 95.0 s". */
+export function valuesText({ figure, before, after }: Effect): string {
+  if (after === null) return 'cannot be counted afterwards';
+  if (before === null) return `${valueText(figure, after)} afterwards`;
+  if (valueText(figure, before) === valueText(figure, after)) return `${valueText(figure, after)}, as before`;
+  const sharesUnit = isInSeconds(figure, before) && isInSeconds(figure, after);
+  const first = sharesUnit ? formatSeconds(before.value) : valueText(figure, before);
+  return `${first} → ${valueText(figure, after)}`;
+}
+
 /** Such as "lost writes 448 → 0; write downtime 91.3 → 95.0 s". */
 export function effectsText(effects: readonly Effect[]): string {
   const isCompared = ({ before, after }: Effect) => Number(before !== null && after !== null);
-  const texts = effects
+  return effects
     .toSorted((a, b) => isCompared(b) - isCompared(a))
-    .map(({ figure, before, after }) => {
-      const { label } = FIGURES[figure];
-      if (after === null) return `${label} cannot be counted afterwards`;
-      if (before === null) return `${label} ${valueText(figure, after)} afterwards`;
-      if (valueText(figure, before) === valueText(figure, after))
-        return `${label} ${valueText(figure, after)}, as before`;
-      const sharesUnit = isInSeconds(figure, before) && isInSeconds(figure, after);
-      const first = sharesUnit ? formatSeconds(before.value) : valueText(figure, before);
-      return `${label} ${first} → ${valueText(figure, after)}`;
-    });
-  return texts.join('; ');
+    .map((effect) => `${FIGURES[effect.figure].label} ${valuesText(effect)}`)
+    .join('; ');
 }
 
 /** Lost writes and write downtime, as far as the run measures them. */

@@ -32,7 +32,15 @@ function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: Prep
   const lost = clientsWithCountedLoss(document.clients).flatMap((client) =>
     lostAfter(setUp, simulation, document, client),
   );
-  return { ...run, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
+  const repeat = (other: PreparedRun, seed: number): ReplayedRun => replayFrom(setUp.endMs, other, seed);
+  return { ...run, repeat, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
+}
+
+/** All that happens up to `setUpMs` is the set-up. */
+function replayFrom(setUpMs: number, prepared: PreparedRun, seed: number): ReplayedRun {
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo(Math.floor(1000 * setUpMs));
+  return replayAfter(setUpOf(simulation), simulation, prepared);
 }
 
 /** The run from its last fault or command on. Undefined if nothing that counts precedes that. */
@@ -40,9 +48,7 @@ function lastStepOf({ prepared, document }: ReplayedRun, setUp: SetUp | null): R
   const steps = document.actions.filter((each) => !isRepair(each) && each.t > (setUp?.endMs ?? -Infinity));
   const stepMs = steps.at(-1)?.t ?? 0;
   if (stepMs <= 0 || steps[0]!.t === stepMs) return undefined;
-  const simulation = new Simulation(prepared, document.seed);
-  simulation.runTo(Math.round(1000 * stepMs) - 1);
-  return replayAfter(setUpOf(simulation), simulation, prepared);
+  return replayFrom(stepMs - 0.0005, prepared, document.seed);
 }
 
 function unknownLossNote({ document }: ReplayedRun): string | undefined {

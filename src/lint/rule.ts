@@ -63,8 +63,6 @@ export interface Hit {
   readonly denial?: Denial | undefined;
   /** Sentences that follow the fix: a condition, or another way out. */
   readonly remark?: string | undefined;
-  /** Set if `remark` is another way out. */
-  readonly hasAlternative?: boolean;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */

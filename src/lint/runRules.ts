@@ -34,7 +34,6 @@ export interface LintFinding
     Hit,
     | 'cause'
     | 'remark'
-    | 'hasAlternative'
     | 'consequence'
     | 'keepsSnapshot'
     | 'isUnusual'
@@ -57,8 +56,6 @@ export interface LintFinding
   /** Ends with the remark. */
   readonly fix: string;
   readonly fixWithoutRemark: string;
-  /** True if `fix` has the words of `repairs`, and not a general advice. */
-  readonly isFixedByRepairs?: boolean;
   readonly repeats: readonly Repeat[];
   readonly repairs: readonly RepairCandidate[];
   readonly advice: readonly SettingAdvice[];
@@ -147,7 +144,6 @@ export function findAll(
       remark: hit.remark && asPrinted(hit.remark),
       fault,
       repairs,
-      isFixedByRepairs: edit !== undefined,
       repeats: [],
       advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
       fix: asPrinted(hit.remark ? `${fix} ${hit.remark}` : fix),

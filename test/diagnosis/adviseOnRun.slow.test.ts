@@ -111,8 +111,8 @@ test('Sentinels that no longer monitor the master are named', () => {
 
 test('a flush is the cause of a lost data set', () => {
   expect(adviceOn(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause).toContain('receives FLUSHALL');
-  expect(defectsFixText(diagnose(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause())).toContain(
-    'Replayed without FLUSHALL',
+  expect(defectsFixText(diagnose(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause())).toMatch(
+    /^Restore a backup[^→]*$/,
   );
 });
 
@@ -276,7 +276,7 @@ test('new writes do not make up for lost keys', () => {
 test.each([
   [
     ['command: [redis-1, FLUSHALL]', 'rolling-restart @sentinels at 1s'],
-    /^at 0.0 s, redis-1 receives FLUSHALL$/,
+    /^at 0.0 s, redis-1 receives FLUSHALL\. Without FLUSHALL on redis-1 at 0.0 s: lost [^.]*$/,
   ],
   [
     ['command: [redis-1, CONFIG, SET, min-replicas-to-write, 3]', 'command: [redis-1, PING]'],

@@ -11,7 +11,7 @@ test.each([
   ['partition redis-1 at 9s for 30s', 'lostWrites'],
 ])('the Cause of "%s" is about %s, and passes over an earlier harmless fault', (fault, figure) => {
   const cause = diagnoseCause(diagnose(['pause sentinel-2 for 100ms', fault]).original());
-  expect(cause).toMatchObject({ harm: { figure }, trigger: { atMs: 9000 } });
+  expect(cause).toMatchObject({ harm: { figure }, trigger: { step: { atMs: 9000 } } });
 });
 
 test.each([

@@ -92,7 +92,7 @@ test('there is no Fix if nothing helps', () => {
 test('a later command that ends the outage is not left out with those that began it', () => {
   const set = (value, at) => `command @master CONFIG SET min-replicas-to-write ${value} at ${at}`;
   const fix = defectsFixText(diagnose([set(3, '0s'), set(4, '5s'), set(1, '40s')]).cause());
-  expect(fix).toMatch(/^Leave out CONFIG SET min-replicas-to-write at 0.0 s and 5.0 s, /);
+  expect(fix).toMatch(/^Leave out CONFIG SET min-replicas-to-write at 0.0 s and 5.0 s\. Replayed/);
 });
 
 test('of many findings whose repairs cure a run together, only the one that it needs is named', () => {

@@ -88,8 +88,9 @@ test('a placement is the Cause if exactly the nodes that its finding counts are 
 });
 
 test('a finding that no replay can try is counted, and not named as the Cause', async () => {
-  const faults = faultsOf('down host-0', 'crash sentinel-2');
-  const text = await textOf('run', withDefects('all servers on one host'), ...faults);
+  const args = [withDefects('all servers on one host'), ...faultsOf('down host-0', 'crash sentinel-2')];
+  expect(await textOf('run', ...args)).not.toContain('Untried');
+  const text = await textOf('run', ...args, '--verbose');
   const [, cause, untried] = / Cause (.*) Untried (.*)/.exec(text);
   expect(cause).toContain('No replica can take over');
   expect(cause).not.toContain('if the host');
@@ -114,7 +115,7 @@ test.each([
         ...lines.slice(0, count),
       ];
     expect(await textOf('run', FORMS.Compose(layout), ...faultsOf(...faults))).toMatch(
-      /The tested edit: Remove sentinel known-sentinel .* Replayed: /,
+      /Fix Remove sentinel known-sentinel .* Replayed: /,
     );
   },
 );

@@ -9,15 +9,16 @@ import { asSentence, causeAndFixTexts } from '../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../src/cli/testAdvice.ts';
 import { causeText } from '../../src/diagnosis/causeText.ts';
-import { cureOf } from '../../src/diagnosis/defects/defect.ts';
+import { cureOf, isEditReplayed } from '../../src/diagnosis/defects/defect.ts';
 import { diagnoseRun } from '../../src/diagnosis/diagnoseRun.ts';
 import { lossPartsOf } from '../../src/diagnosis/lossParts.ts';
 import { replay } from '../../src/diagnosis/replay.ts';
+import { settingsOfNode } from '../../src/domain/deployment/config/nodeSettings.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { eventsWithStartUp, MINOR_LOSS_WRITES } from '../../src/domain/runResult/runDocument.ts';
 import { CHECK_NAMES } from '../../src/domain/scenario/checkNames.ts';
 import { promptFailoverMs } from '../../src/domain/scenario/timeSpans.ts';
-import { effectsText, figuresOf, LOSS_FIGURES, sizeOf } from '../../src/explain/figures.ts';
+import { effectsText, figuresOf, LOSS_FIGURES, sizeOf, valuesText } from '../../src/explain/figures.ts';
 import { LAST_RESORT } from '../../src/explain/fixText.ts';
 import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import { mainPartOf, mainPartsOf } from '../../src/simulation/conditions/breakdown.ts';
@@ -250,6 +251,7 @@ function preparedWith({ options, entry, omittedEntries = [] }, args) {
 function promisedRunsOf({ args, advice, screen }) {
   const promised = (label, prepared, effects, actsAtMs = 0) => ({
     text: rowOf(screen, label),
+    isEdit: label === 'Fix',
     fixed: replay(prepared, 1),
     effects,
     actsAtMs,
@@ -285,6 +287,10 @@ function standardViolationsOf({ run, figure }, { text, fixed, effects, actsAtMs 
         `another replay differs in ${each.figure}: ${text}`,
       ),
     ]),
+    ...unless(
+      (fixed.document.ineffectiveActions?.length ?? 0) <= (run.document.ineffectiveActions?.length ?? 0),
+      `an action no longer takes effect: ${text}`,
+    ),
     ...unless(left < harm / 3 || left <= ordinary, `it leaves ${left} of ${harm}: ${text}`),
     ...unless(
       isLastResort || lossOf(after) <= Math.max(MINOR_LOSS_WRITES, 1.1 * lossOf(before)),
@@ -301,11 +307,85 @@ function meetsTheStandard(observed) {
   if (text + rowOf(screen, 'Now') === '') return null;
   return [
     ...unless(
-      text === '' || /→|\.(?:conf|yaml):\d/.test(rowOf(screen, 'Cause') + text),
+      text === '' || /→|not simulated|\.(?:conf|yaml):\d/.test(rowOf(screen, 'Cause') + text),
       `neither replayed nor of a defect: ${text}`,
     ),
     ...promisedRunsOf(observed).flatMap((each) => standardViolationsOf(observed, each)),
   ];
+}
+
+/** The settings that differ on a node that both deployments have. */
+function changedSettingsOf(before, after) {
+  const nodesOf = ({ redis, sentinels }) => [...redis, ...sentinels];
+  const names = nodesOf(before).flatMap((node) => {
+    const edited = nodesOf(after).find(({ name }) => name === node.name) ?? node;
+    const [old, now] = [node, edited].map(settingsOfNode);
+    return [...old.keys(), ...now.keys()]
+      .filter((key) => old.get(key) !== now.get(key))
+      .map((key) => {
+        const name = key.replace(/^sentinel /, '').split(' ')[0];
+        const addressOf = (settings) => settings.get(key).replace(/ \d+$/, '');
+        return name === 'monitor' && addressOf(old) === addressOf(now) ? 'quorum' : name;
+      });
+  });
+  return [...new Set(names)];
+}
+
+const NAMED_SETTING =
+  /\b(?:quorum|appendonly|appendfsync|masterauth|requirepass|(?:min|repl|replica|down|failover|announce|auth)-[a-z-]+)\b/g;
+
+/** Precondition: a Fix has figures, and edits the deployment. New nodes and addresses change settings of their own. */
+function namesItsEdit(observed) {
+  const { run, advice, screen } = observed;
+  const fix = promisedRunsOf(observed).find(({ isEdit }) => isEdit);
+  const [before, after] = [run, fix?.fixed].map((each) => each?.prepared.scenario.deployment);
+  if (fix === undefined || /^(?:Leave out|Run [A-Z]+ |Instead of)/.test(fix.text)) return null;
+  const [instruction] = fix.text.split(/\. Replayed: |: [^:]*→/);
+  const changed = changedSettingsOf(before, after);
+  const isLayout = /fixed IP|^Run \w+ Sentinels/.test(instruction);
+  const named = instruction.replace(/\(.*?\)/g, '').match(NAMED_SETTING) ?? [];
+  return [
+    ...unless(!/not simulated|\bOr\b|, or /.test(fix.text), `other advice is joined: ${fix.text}`),
+    ...unless(!rowOf(screen, 'Fix').includes('Replayed') || isEditReplayed(advice), `no edit: ${fix.text}`),
+    ...changed.flatMap((name) =>
+      unless(isLayout || instruction.includes(name), `it also changes ${name}: ${fix.text}`),
+    ),
+    ...named.flatMap((name) =>
+      unless(isLayout || changed.includes(name), `it leaves ${name} as it is: ${fix.text}`),
+    ),
+  ];
+}
+
+/** The arguments without the `--fault` options that give these entries of the timeline. */
+function argsWithout(args, entries) {
+  const keysOf = (timeline) => timeline.map((each) => JSON.stringify(each));
+  const isLeftOut = (index) => {
+    if (args[index] !== '--fault') return false;
+    const rest = keysOf(preparedRunOf(args.toSpliced(index, 2)).scenario.timeline);
+    return keysOf(entries).some((key) => !rest.includes(key));
+  };
+  return args.filter((_, index) => !isLeftOut(index) && !isLeftOut(index - 1));
+}
+
+/** Precondition: the Cause gives the harm without some faults, and others remain. Only an open figure depends on the duration. */
+function omissionsAreTrue({ args, run, advice }) {
+  const omissions = advice.trigger?.omissions ?? [];
+  if (omissions.length === 0) return null;
+  return omissions.flatMap(({ steps, effect }) => {
+    const rest = argsWithout(
+      args,
+      steps.flatMap(({ entries }) => entries),
+    );
+    const { figure } = effect;
+    if (!rest.includes('--fault') || effect.after.isOpen || figure === 'strandedWrites') return [];
+    const after = figuresOf(replay(preparedRunOf(rest), 1))[figure];
+    if (after === null) return [];
+    const values = valuesText({ figure, before: figuresOf(run)[figure], after });
+    return [
+      ...unless(causeOf(advice).includes(values), `${rest.slice(1)} gives ${values}: ${causeOf(advice)}`),
+      ...unless(sizeOf(after) <= 0.8 * sizeOf(effect.before), `no clear gain: ${values}`),
+    ];
+  });
 }
 
 /** Precondition: the screen has a Cause. These clusters are sound, so an action has started each harm. */
@@ -317,7 +397,8 @@ function storyHasItsEvents({ run, advice, screen }) {
   const pattern = /\b(?:[Aa]t|since) (-?[\d.]+) s\b/g;
   // A defect precedes the trigger.
   const leadsWithDefect = advice.defects.some((each) => each.cause !== undefined && each.atMs === undefined);
-  const [trigger] = timesIn(leadsWithDefect ? cause : cause.split(/\. /)[0], pattern);
+  const isListed = leadsWithDefect || advice.followUp || advice.trigger?.step === undefined;
+  const [trigger] = timesIn(isListed ? cause : cause.split(/\. /)[0], pattern);
   const isAction = run.document.actions.some(({ t }) => Math.abs(t - 1000 * trigger) <= 50);
   return [
     ...unless(isAction, `it begins with no action: ${cause}`),
@@ -480,6 +561,8 @@ export const LAWS = {
   addsUp,
   citesTruly,
   meetsTheStandard,
+  namesItsEdit,
+  omissionsAreTrue,
   storyHasItsEvents,
   hasOneCause,
   blamesWhatMatters,

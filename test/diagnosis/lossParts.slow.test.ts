@@ -13,7 +13,7 @@ function lossOf(config, ...faults) {
 
 test('a stale server that starts as the master is no fault of a setting, and its start is the trigger', () => {
   const { setting, trigger } = lossOf('compose', 'shutdown r1 for 50s', 'recreate all at 30s');
-  expect([setting, trigger.atMs]).toEqual([undefined, 30_000]);
+  expect([setting, trigger.omissions.at(-1).steps[0].atMs]).toEqual([undefined, 30_000]);
 });
 
 test('the writes that a lagging replica lacks are charged to WAIT', () => {

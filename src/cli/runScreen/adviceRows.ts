@@ -47,12 +47,13 @@ const instructionOf = (fix: TriedFix): FixInstruction => ({
 
 /** True for a minor harm, and for one ordinary failover, whose rows say all that the Cause would. */
 export function isCauseMinor(
-  { harm, defects, reasons, losses, breakdown, isUndone }: RunAdvice,
+  { harm, trigger, followUp, defects, reasons, losses, breakdown, isUndone }: RunAdvice,
   document: RunDocument,
 ): boolean {
   if (harm === undefined || harm.needsFix || isUndone || LOSS_FIGURES.includes(harm.figure)) return false;
-  if (defects.length + losses.length > 0 || reasons.length > 1) return false;
+  if (followUp || defects.length + losses.length > 0 || reasons.length > 1) return false;
   if (harm.figure !== 'downtimeMs') return true;
+  if (trigger?.omissions.length) return false;
   return promotionsOf(document).length === 1 && mainPartOf(breakdown!).condition === 'detection';
 }
 
@@ -73,16 +74,17 @@ function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): F
 
 /** Unless verbose, at most one Fix and one Now. */
 export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAndFix {
-  const rows = { cause: causeText(advice), untried: untriedText(advice) };
+  const cause = causeText(advice);
   if (!isVerbose) {
     const own = defectInstructionsOf(unlessHarmful(advice.defectFix()));
     const fixes = own.length > 0 ? own : bestInstructionsOf(advice, 'lasting');
-    return { ...rows, fixes, now: bestInstructionsOf(advice, 'immediate') };
+    return { cause, fixes, now: bestInstructionsOf(advice, 'immediate') };
   }
   const all = advice.fixes();
   const lasting = all.filter(({ isImmediate }) => !isImmediate).map(instructionOf);
   return {
-    ...rows,
+    cause,
+    untried: untriedText(advice),
     fixes: [...defectInstructionsOf(advice.defectFix()), ...lasting],
     now: all.filter(({ isImmediate }) => isImmediate).map(instructionOf),
   };

@@ -5,7 +5,7 @@
 import { briefTradeOff, unmeasuredTradeOff } from '../../domain/deployment/changes/tradeOffs.ts';
 import { effectsText } from '../../explain/figures.ts';
 import { LAST_RESORT, notSimulated } from '../../explain/fixText.ts';
-import type { RepairCandidate } from '../../lint/repairs/repair.ts';
+import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { defectOf, losesData, remarkOutsideCheck } from '../../lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -23,16 +23,11 @@ export interface Defect {
   readonly atMs?: number;
   /** The instruction that removes the defect, without a full stop. Empty if there is none. */
   readonly fix: string;
-  /** True if `fix` is a lint finding's general advice, which does not describe the edits in `repairs`. */
-  readonly isFixGeneral?: boolean;
   /** What `check` adds to the fix, such as an alternative. No replay has tried it. */
   readonly remark?: string | undefined;
-  readonly hasAlternative?: boolean | undefined;
-  /** Whether `fix` itself was simulated. Default: true if the evidence comes from replays. */
-  readonly isFixTried?: boolean;
-  /** The instruction that was replayed, if `fix` is more general. */
-  readonly testedEdit?: string | undefined;
-  /** What a replay changes in place of `fix`, as in "with unlimited disk space". */
+  /** The edit that a replay makes, as an instruction. Absent if no edit of the files or the timeline does that. */
+  readonly edit?: string | undefined;
+  /** What a replay changes if there is no `edit`, as in "with unlimited disk space". */
   readonly condition?: string | undefined;
   /** The id of the lint rule that reports the defect. */
   readonly rule?: string | undefined;
@@ -75,9 +70,7 @@ export function defectOfFinding(finding: LintFinding): Defect {
     cause: defectOf(finding),
     at: finding.at,
     fix: withoutFullStop(finding.fixWithoutRemark),
-    isFixGeneral: !finding.isFixedByRepairs,
     remark: remark && withoutFullStop(remark),
-    hasAlternative: finding.hasAlternative,
     rule: finding.rule.id,
     losesData: losesData(finding),
     repairs: finding.repairs,
@@ -87,52 +80,67 @@ export function defectOfFinding(finding: LintFinding): Defect {
 export const isAboutSetting = ({ setting, move, ideal }: Defect, name: string): boolean =>
   name === setting || name === move?.setting || ideal?.settings?.test(name) === true;
 
+/** True if the repair is one of the defect's own, or changes its setting. */
+export function concernsDefect(
+  { key }: RepairCandidate,
+  plan: Repair | null | undefined,
+  { repairs = [], setting, ideal }: Defect,
+): boolean {
+  if (repairs.some((each) => each.key === key)) return true;
+  const settings = plan?.operations.flatMap((each) => (each.do === 'set' ? each.settings : [])) ?? [];
+  return settings.some(({ name }) => setting === name || ideal?.settings?.test(name));
+}
+
 /** The defect's cause, followed by its file and line if known. Undefined if it has no `cause`. */
 export function defectText({ cause, at }: Pick<Defect, 'cause' | 'at'>): string | undefined {
   if (cause === undefined || at === undefined || at.file === '') return cause;
   return `${cause} (${lineText(at)})`;
 }
 
-function replayedText({ defects }: FoundDefects, { effects, isLastResort }: Cure): string {
-  const conditions = defects.flatMap(({ condition }) => condition ?? []);
-  const lead = conditions.length === 0 ? 'Replayed' : `Replayed ${formatList(conditions)}`;
+function replayedText(lead: string, { effects, isLastResort }: Cure): string {
   return joinSentences([`${lead}: ${effectsText(effects)}`, isLastResort && LAST_RESORT]);
 }
 
-/**
- * The defects as text, without a final full stop. Includes the result of the replays only if no defect has a
- * fix, since `defectsFixText` reports it otherwise.
- */
-export function defectsText(found: FoundDefects): string {
-  const text = found.defects.flatMap((each) => defectText(each) ?? []).join('; ');
+/** The defects as text, without a final full stop. */
+export const defectsText = ({ defects }: FoundDefects): string =>
+  defects.flatMap((each) => defectText(each) ?? []).join('; ');
+
+/** True if a replay has made exactly the edits of the defects, and they have ended the harm. */
+export const isEditReplayed = (found: FoundDefects): boolean =>
+  cureOf(found) !== undefined && found.defects.every(({ edit }) => edit !== undefined);
+
+/** The figures of a replay that no edit can repeat. They show where the defect is, and promise nothing of a Fix. */
+export function evidenceText(found: FoundDefects): string | undefined {
   const cure = cureOf(found);
-  const hasFix = found.defects.some(({ fix }) => fix !== '');
-  return joinSentences([text, cure && !hasFix ? replayedText(found, cure) : undefined]);
+  // The trigger has the figures of an action that it names.
+  const defects = found.defects.filter(({ atMs, cause }) => atMs === undefined || cause !== undefined);
+  if (cure === undefined || isEditReplayed(found) || defects.length === 0) return undefined;
+  const conditions = new Set(defects.map(({ condition = 'with the edit of the Fix' }) => condition));
+  return replayedText(`replayed ${formatList([...conditions])}`, cure);
+}
+
+/** The edits that replays have made, and then the fixes that none has tried. */
+export function instructionsOf(defects: readonly Defect[]): string {
+  const edits = defects.flatMap(({ edit }) => edit ?? []);
+  const untried = defects.filter(({ edit, fix }) => fix !== '' && edit === undefined);
+  if (untried.length === 0) return joinSentences(edits);
+  const advice = notSimulated(joinSentences(untried.map(({ fix }) => fix)));
+  return joinSentences([...edits, advice, ...untried.map(({ remark }) => remark)]);
 }
 
 /**
  * The fixes of the defects as text, without a final full stop. Empty if they have none.
- * @param isCostMeasured Leaves out the trade-offs that the follow-up faults show, and alternatives, whose cost is unknown.
+ * @param isCostMeasured Leaves out the trade-offs that the follow-up faults show.
  */
 export function defectsFixText(found: FoundDefects, isCostMeasured = false): string {
   const { defects, evidence } = found;
   const cure = cureOf(found);
-  const isReplayed = cure !== undefined || evidence === 'insufficient';
-  const own = defects.filter(({ fix }) => fix !== '');
-  if (own.length === 0) return '';
-  const isTried = ({ isFixTried = isReplayed }: Defect): boolean => isFixTried;
-  const untried = joinSentences(own.filter((each) => !isTried(each)).map(({ fix }) => fix));
-  const tried = own
-    .filter(isTried)
-    .flatMap(({ fix, testedEdit }) => [fix, testedEdit && `The tested edit: ${testedEdit}`]);
-  const fixes = [...tried, untried && notSimulated(untried)];
-  const remarks = own
-    .filter(({ hasAlternative }) => !(isCostMeasured && hasAlternative))
-    .map(({ remark }) => remark);
+  const text = instructionsOf(defects);
+  if (text === '') return '';
   if (evidence === 'insufficient')
-    return joinSentences([...fixes, 'Replays do not show that this alone is enough', ...remarks]);
+    return joinSentences([text, 'Replays do not show that this alone is enough']);
   const moves = defects.flatMap(({ move }) => move ?? []);
   const stock = moves.length === 0 ? undefined : withoutFullStop(briefTradeOff(...moves));
   const tradeOff = isCostMeasured ? unmeasuredTradeOff(moves) : stock;
-  return joinSentences([...fixes, cure && replayedText(found, cure), tradeOff, ...remarks]);
+  return joinSentences([text, isEditReplayed(found) ? replayedText('Replayed', cure!) : undefined, tradeOff]);
 }

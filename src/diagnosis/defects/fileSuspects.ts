@@ -4,7 +4,9 @@
  * unlimited disk).
  */
 
+import { uniqBy } from 'es-toolkit';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { isTopologyWithTimeline } from '../../domain/scenario/preparedRun.ts';
@@ -13,6 +15,7 @@ import { repairClause } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { breaksLinks, losesData } from '../../lint/runRules.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
+import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { isAboutApplication } from '../../verdict/check/reportOrder.ts';
 import {
@@ -35,7 +38,7 @@ import {
 import type { Revision } from '../remedies/revision.ts';
 import { RepairSelector } from '../remedies/selection.ts';
 import type { Defect } from './defect.ts';
-import { defectOfFinding } from './defect.ts';
+import { concernsDefect, defectOfFinding } from './defect.ts';
 
 export interface Suspect {
   readonly defect: Defect;
@@ -48,6 +51,7 @@ export interface Suspect {
 const HARMLESS_IN_RUNS: readonly string[] = ['harmless', 'needs-attacker'];
 /** The most choices of the user that are reverted, one at a time. Each costs a replay. */
 const MAX_REVERTS = 12;
+const MAX_OWN_EDITS = 4;
 
 const isReported = ({ severity, rule, causedBy }: LintFinding): boolean =>
   severity !== 'note' && causedBy === undefined && rule.id !== NOT_CHECKED_RULE;
@@ -110,16 +114,40 @@ export class FileSuspects {
     return this.#selector().withRevertsFor([], (each) => each === finding);
   }
 
+  /** Null if the edits change nothing, or leave nothing to simulate. */
+  #withEdits(defect: Defect, edits: readonly RepairCandidate[]): Suspect | null {
+    const { revision, effective } = this.#selector().apply(edits);
+    if (effective.length === 0 || revision.prepared() === null) return null;
+    // Only the applied repairs tell: after more Sentinels are added, the quorum may need no change.
+    const applied = revision.repairs.slice(this.revision.repairs.length);
+    const move = applied.find((each) => each.move)?.move;
+    return { edits, defect: { ...defect, move, edit: joinSentences(applied.map(repairClause)) } };
+  }
+
+  /** Each edit of `check --fix` that concerns a defect, for which only an ideal part or nothing was replayed. */
+  *editsFor({ ideal, condition: _, ...defect }: Defect): Generator<Suspect[]> {
+    const { table, reverts, planOf } = this.#selector();
+    const own = uniqBy([...(defect.repairs ?? []), ...table, ...reverts], ({ key }) => key).filter((each) => {
+      const plan = planOf(each);
+      if (plan === null || saferAlternativeTo(plan.move) !== undefined) return false;
+      const isAtLine =
+        each.reverts !== undefined && defect.at !== undefined && isSameLine(plan.at, defect.at);
+      return isAtLine || concernsDefect(each, plan, { ...defect, ...(ideal && { ideal }) });
+    });
+    for (const each of own.slice(0, MAX_OWN_EDITS)) {
+      const suspect = this.#withEdits(defect, [each]);
+      if (suspect !== null) yield [suspect];
+    }
+  }
+
   /** Null if the finding has no repair that can be replayed. */
   readonly ofFinding = memoize((finding: LintFinding): Suspect | null => {
     const edits = this.#editsOf(finding);
-    const { revision, effective } = this.#selector().apply(edits);
-    // Only the applied repairs tell: after more Sentinels are added, the quorum may need no change.
-    const move = revision.repairs.slice(this.revision.repairs.length).find((each) => each.move)?.move;
+    const edited = this.#withEdits(defectOfFinding(finding), edits);
+    const move = edited?.defect.move;
     const choice = finding.severity === 'warning' ? move?.setting : undefined;
-    const reverts = edits.filter((each) => each.reverts !== undefined);
-    const testedEdit = joinSentences(reverts.map((each) => this.#selector().planOf(each)?.text)) || undefined;
-    const defect = { ...defectOfFinding(finding), move, choice, setting: reverts[0]?.reverts, testedEdit };
+    const setting = edits.find((each) => each.reverts !== undefined)?.reverts;
+    const defect = { ...defectOfFinding(finding), move, choice, setting };
     const remedies = this.#plainRemedies().filter(
       ({ repairs, rules }) =>
         sharesRepair(finding.repairs, repairs) && rules?.includes(finding.rule.id) !== false,
@@ -129,8 +157,9 @@ export class FileSuspects {
     const isCovered = (edit: RepairCandidate): boolean =>
       sharesRepair([edit], remedies[0]!.repairs) &&
       !edit.needs.some((each) => this.#takes('new-nodes', each));
-    if (remedies.length === 1 && edits.every(isCovered)) return { defect, remedy: remedies[0]! };
-    return effective.length > 0 && revision.prepared() !== null ? { defect, edits } : null;
+    if (remedies.length === 1 && edits.every(isCovered))
+      return { defect: { ...defect, edit: repairClause(remedies[0]!) }, remedy: remedies[0]! };
+    return edited && { edits, defect: { ...defect, edit: edited.defect.edit } };
   });
 
   /**
@@ -149,7 +178,7 @@ export class FileSuspects {
       steps,
       setting,
       choice: setting === undefined ? move?.setting : undefined,
-      ...(ideal && { condition: ideal.condition, isFixTried: false }),
+      ...(ideal ? { condition: ideal.condition } : { edit: own.fix }),
       repairs: [...repairs, ...findings.flatMap((each) => each.repairs)],
     };
     return { defect, remedy };

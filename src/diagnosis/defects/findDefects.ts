@@ -173,8 +173,12 @@ function firstCureOf(
     const rest = needed.filter((each) => each !== suspect);
     if (rest.length > 0 && isCure(rest)) needed = rest;
   }
-  // Several changes can hide a defect that one of those which were dropped removes.
-  const single = needed.length > 1 && [...curing].find((each) => !needed.includes(each) && isCure([each]));
+  // Several changes, or one that leaves a serious harm, can hide a defect that one of those which were dropped removes.
+  const leavesHarm = (set: readonly Suspect[]): boolean => trials.leavesHarm(preparedOf(set)!);
+  const isBetter = (each: Suspect): boolean =>
+    (needed.length > 1 || (cures([each]) === true && !leavesHarm([each]))) && isCure([each]);
+  const mayHide = needed.length > 1 || leavesHarm(needed);
+  const single = mayHide && [...curing].find((each) => !needed.includes(each) && isBetter(each));
   if (single) needed = [single];
   return { defects: needed.map(({ defect }) => defect), evidence: confirm(preparedOf(needed)!)! };
 }
@@ -190,7 +194,11 @@ function replayedDefectsOf(
     const evidence = trials.cures({ prepared }) && trials.confirm({ prepared });
     if (evidence) return { defects: [defect], evidence };
   }
-  return firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, proven));
+  const found = firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, proven));
+  const [defect, other] = found?.defects ?? [proven?.defect];
+  if (defect === undefined || defect.edit !== undefined || other !== undefined || !mayHaveDefect(harm, run))
+    return found;
+  return firstCureOf(run, trials, suspects, suspects.editsFor(defect)) ?? found;
 }
 
 /** No replay can move a node to another host, so the count of the votes and replicas that remain must prove that defect. */
@@ -211,6 +219,7 @@ export function findDefects(
   const replayed = canReplay ? replayedDefectsOf(run, harm, suspects, proven) : null;
   if (replayed !== null) return replayed;
   if (proven === undefined) return mayHaveDefect(harm, run) ? withoutReplay(run, harm, suspects) : NO_DEFECTS;
-  const isRefuted = mayHaveDefect(harm, run) && proven.finding && suspects.ofFinding(proven.finding) !== null;
-  return { defects: [proven.defect], evidence: isRefuted ? 'insufficient' : 'proven' };
+  const refuted = mayHaveDefect(harm, run) && proven.finding && suspects.ofFinding(proven.finding);
+  if (!refuted) return { defects: [proven.defect], evidence: 'proven' };
+  return { defects: [{ ...proven.defect, edit: refuted.defect.edit }], evidence: 'insufficient' };
 }

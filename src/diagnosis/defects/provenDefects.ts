@@ -144,7 +144,7 @@ function resyncLoopDefects({ document, prepared }: ReplayedRun, suspects: FileSu
     .find(Boolean);
   const own = { cause: `${last!.replica} is in a resync loop`, ...(at && { at }) };
   const defect = load ? defectOfFinding(load) : own;
-  return [{ defect: { ...defect, fix, isFixTried: true } }];
+  return [{ defect: { ...defect, fix, edit: fix } }];
 }
 
 /** The first error with which a node does not start, or the lack of any Sentinel. */

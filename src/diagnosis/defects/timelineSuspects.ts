@@ -54,7 +54,7 @@ function avoidableActionOf(entry: TimelineEntry): { name: string; fix?: string }
   if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
     return {
       name: verb.words[0]!,
-      fix: 'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL (not simulated)',
+      fix: 'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL',
     };
   const command = settingCommandOf(entry);
   if (command === 'logins')
@@ -93,14 +93,14 @@ function* actionSuspectsOf({ prepared }: ReplayedRun): Generator<TimelineSuspect
     const { name, fix } = avoidableActionOf(entries[0]!)!;
     const atMs = toMs(entries[0]!.atUs);
     const times = formatList([...new Set(entries.map(({ atUs }) => formatRoughTime(toMs(atUs))))]);
+    const edit = `Leave out ${name} at ${times}`;
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
     const clients = scenario.clients.map((client) => withDeployedLogin(client, scenario));
     yield {
       defect: {
         cause: `it begins at ${formatRoughTime(atMs)}, with ${name}`,
         atMs,
-        fix: fix ?? `Leave out ${name} at ${times}, or undo it`,
-        condition: fix === undefined ? undefined : `without ${name}`,
+        ...(fix === undefined ? { fix: edit, edit } : { fix, condition: `without ${name}` }),
       },
       prepared: {
         ...prepared,

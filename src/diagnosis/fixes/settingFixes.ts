@@ -1,7 +1,7 @@
 /** The changes of settings and clients that are worth a replay, given what a run has shown. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { libraryLabel } from '../../domain/clients/libraryChoice.ts';
+import { shownClientArgument } from '../../domain/clients/shownClient.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
@@ -224,8 +224,10 @@ export function* clientFixes({ prepared: { scenario }, document, breakdown }: Re
     const gaps = [...client.gaps, ...(client.received?.gaps ?? [])];
     const isSlow = longestOutageMs.wholeGap(gaps) > MIN_CLIENT_DELAY_MS;
     for (const fix of isSlow ? clientFixesOf(plan) : []) {
-      const basis = library === undefined ? '' : ` (${libraryLabel(library)}, ${fix.evidence})`;
-      yield { text: `let ${name} use ${fix.text}${basis}`, group, client: fix.client };
+      const use = fix.client.library
+        ? `${shownClientArgument(fix.client.library)} (${fix.evidence})`
+        : fix.text;
+      yield { text: `let ${name} use ${use}`, group, client: fix.client };
     }
     const hasPart = (condition: string): boolean =>
       isSlow && largePartsOf(breakdown(name)).some((each) => each.condition === condition);

@@ -4,6 +4,7 @@ import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { denialAdvice } from '../../domain/causes/denialAdvice.ts';
 import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
+import { shownClientArgument } from '../../domain/clients/shownClient.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
 import {
   lineOfSetting,
@@ -269,7 +270,7 @@ export function clientPartsOf({ clients }: Scenario): Remedy[][] {
         return partOf('client', { ...part, text, condition: 'with the generic client', rules: [] });
       }
       const fix = clientFixesOf(own[0]!)[change];
-      return fix ? { ...part, text: `Give ${label} the options ${fix.text}`, repairs: [] } : [];
+      return fix ? { ...part, text: `Use ${shownClientArgument(fix.client.library!)}`, repairs: [] } : [];
     }),
   );
   return sets.filter(({ length }) => length > 0);

@@ -38,6 +38,14 @@ export function shownClientText(text: string): string {
     .replace(/\s#.*/g, '');
 }
 
+/** A library with its options, as `--client` accepts it. */
+export function shownClientArgument(library: LibraryPlan): string {
+  const options = JSON.stringify(shownLibrary(library).options, null, 1)
+    .replace(/^ +"([\w.-]+)":/gm, '$1:')
+    .replace(/\n */g, ' ');
+  return `${library.framework ?? library.like} ${options}`;
+}
+
 export function shownLibrary(library: LibraryPlan): LibraryPlan {
   const shown = (name: string, value: unknown): unknown =>
     typeof value === 'string' && isHiddenOption(name, value) ? HIDDEN : value;

@@ -53,7 +53,7 @@ const OPERATOR_ACTIONS: readonly ActionName[] = [
 const MAX_OTHER_SEEDS = 20;
 
 /** A command such as SHUTDOWN is an outage. */
-function isOperatorAction({ verb }: TimelineEntry): boolean {
+export function isOperatorAction({ verb }: TimelineEntry): boolean {
   return 'words' in verb ? !ENDS_PROCESS.test(verb.words.join(' ')) : OPERATOR_ACTIONS.includes(verb.do);
 }
 
@@ -133,6 +133,21 @@ export function judgeAfterRun(run: EndedRun, next: NextCrash, hasActions: boolea
   const row = rowsOf(run).find(({ name }) => name === told.name)!;
   const followUp = { ...told, trial: explainedTrialOf(run, told, row) };
   return { nextCrash, followUp, followUps: found.map((each) => (each === told ? followUp : each)) };
+}
+
+/** True if this one follow-up has its harm after the run, and not without the run's actions. */
+export function isFollowUpWorse(
+  prepared: PreparedRun,
+  seed: number,
+  { name, masterName, harm }: FollowUp,
+): boolean {
+  const simulate = simulatorFor(seed);
+  const changed = copyOfRun(prepared, simulate);
+  const kept = referenceTimelineOf(changed, nextCrashOfRun(prepared, seed)!);
+  const ended = changed.prepared;
+  const rows = rowsOf({ simulation: () => changed, simulate }).filter((row) => row.name === name);
+  const reference = () => referenceRunOf(ended, kept, simulate);
+  return worseFollowUpsOf({ changed, reference, masterName }, rows).next().value?.harm === harm;
 }
 
 const knownResultsOf = memoize((_: PreparedRun) => new Map<number, AfterRun>());

@@ -40,7 +40,6 @@ export const minReplicasTooHigh: SimulatedRule = {
                 remark: 'Or set min-replicas-to-write 0 on every server.',
               }
             : { remark: `Or add ${pluralize(required - length + 1, 'replica')}.` }),
-          hasAlternative: true,
           message: required > length ? `${cause}.` : `${cause}, so it has none to spare.`,
           detail:
             required > length

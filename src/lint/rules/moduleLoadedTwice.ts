@@ -28,7 +28,6 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   const common = {
     at: directivePosition(first, 'loadmodule'),
     ...(isBundled && {
-      hasAlternative: true,
       remark: `Or bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
     }),
   };

@@ -26,7 +26,6 @@ function findMasterListedTwice(context: LintContext, group: ReplicationGroup): H
     message: `After a failover, Sentinel lists ${name} twice, by hostname and by IP.`,
     detail: `The next failover can make it a replica of itself, and min-replicas-to-write then blocks writes.`,
     consequence: 'stops-writes',
-    hasAlternative: true,
     remark: `Better: ${CONTAINER_ADDRESS_ADVICE}`,
     repairs: ['announce-names'],
   };

@@ -25,7 +25,7 @@ export function operationFields(report: OperationReport): object {
     ...(failure && {
       operationAdvice: {
         repairs,
-        isTried: failure.defects.length > 0 && failure.defects.every(({ isFixTried = true }) => isFixTried),
+        isTried: failure.defects.length > 0 && failure.defects.every(({ edit }) => edit !== undefined),
         replay: failure.replay,
       },
     }),

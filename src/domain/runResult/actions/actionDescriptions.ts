@@ -331,7 +331,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
 };
 
-function conditionsText({
+export function conditionsText({
   latencyUs,
   jitterUs,
   lossPerMillion,

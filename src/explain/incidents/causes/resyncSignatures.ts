@@ -5,7 +5,7 @@ import {
 } from '../../../domain/causes/replicationCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { STARTING } from '../history/history.ts';
+import { LOADED, STARTING } from '../history/history.ts';
 import { BUFFER_FULL } from '../history/resyncs.ts';
 import { countOf, lastTimeOf, linesMatching, masterBefore, type NodeLog } from './nodeLogs.ts';
 import { anyLine, replicaLine, type Signature, type SignatureMatch } from './signature.ts';
@@ -23,7 +23,7 @@ function isLoop(lines: readonly ImportedLine[], minRepeats: number): boolean {
 /** Full resyncs with one replication ID, so that the master stayed the same, and with no restart in between. */
 function findResyncLoop(log: NodeLog): SignatureMatch[] {
   const lastStart = log.lines.findLastIndex(
-    ({ text }) => STARTING.test(text) || /^(?:REPLICAOF|SLAVE OF) /.test(text),
+    ({ text }) => STARTING.test(text) || LOADED.test(text) || /^(?:REPLICAOF|SLAVE OF) /.test(text),
   );
   const since = { lines: log.lines.slice(lastStart + 1) };
   const received = groupBy(

@@ -1,0 +1,114 @@
+/** Which faults mattered, and that a Fix with figures is the edit that was replayed. */
+
+import { expect, test } from 'vitest';
+import { causeText } from '../../src/diagnosis/causeText.ts';
+import { defectsFixText } from '../../src/diagnosis/defects/defect.ts';
+import { replay } from '../../src/diagnosis/replay.ts';
+import { keepsEffects } from '../../src/diagnosis/runEnd.ts';
+import { stepsOf } from '../../src/diagnosis/steps.ts';
+import { figuresOf } from '../../src/explain/figures.ts';
+import { FORMS } from '../mutations/forms.ts';
+import { soundLayout, targetsOf } from '../mutations/layout.ts';
+import { DEFECTS } from '../mutations/mutations.ts';
+import { diagnose, diagnosisOf, preparedRunOf } from '../support/diagnosis.ts';
+import { argsOf } from './smallIncidents.ts';
+
+const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
+const namesIn = ({ omissions }) => omissions.map(({ steps }) => steps.map(({ name }) => name));
+
+test('a command to several nodes is one step, and a fault goes with its end', () => {
+  const faults = [
+    'command redis-1 CONFIG SET hz 20',
+    'command redis-2 CONFIG SET hz 20 at 1s',
+    'crash redis-3 at 2s',
+    'start redis-3 at 4s',
+    'command redis-1 CONFIG SET hz 20 at 6s',
+  ];
+  expect(stepsOf(diagnose(faults).original()).map(({ name, entries }) => [name, entries.length])).toEqual([
+    ['CONFIG SET hz at 0.0 s', 2],
+    ['the crash of redis-3 at 2.0 s', 2],
+    ['CONFIG SET hz on redis-1 at 6.0 s', 1],
+  ]);
+});
+
+test('a DNS outage that prolongs a failover is named with its figures, and a bystander is not', () => {
+  const outage = '{ at: 0s, names: { unresolvable: [redis-0, redis-1, redis-2] }, for: 1m }';
+  const faults = [outage, 'pause redis-2 at 2s for 100ms', 'down @master at 20s for 90s'];
+  const cause = diagnosisOf(argsOf({ config: 'pods', faults })).cause();
+  expect(namesIn(cause.trigger)).toEqual([
+    ['the DNS outage at 0.0 s'],
+    ['the power loss of redis-0 at 20.0 s'],
+  ]);
+  expect(causeText(cause)).toMatch(/Without the DNS outage at 0.0 s: write downtime .* → \d\.\d s/);
+});
+
+test('faults of which each suffices are left out together', () => {
+  const faults = [
+    'partition redis-2,redis-3 for 30s',
+    'pause redis-2,redis-3 for 30s',
+    'pause sentinel-1 for 1s',
+  ];
+  expect(namesIn(diagnose(faults).cause().trigger)).toEqual([
+    ['the partition of redis-2 and redis-3 at 0.0 s', 'the pause of redis-2 and redis-3 at 0.0 s'],
+  ]);
+});
+
+test('a slow link is named as what a loss needs', () => {
+  const faults = ['{ at: 0s, network: { bandwidth: 500kb/s }, for: 25s }', 'crash r1 at 20s'];
+  const text = causeText(diagnosisOf(argsOf({ config: 'load-fenced', faults })).cause());
+  expect(text).toMatch(
+    /Without .*the network change \(bandwidth 500kb\/s\) at 0.0 s.*: lost writes \d+ → \d\b/,
+  );
+});
+
+test('of several commands, the Cause names the one that makes a follow-up fault worse', () => {
+  const faults = ['command redis-2 CONFIG SET hz 20', 'command redis-1 CONFIG SET appendonly no at 2s'];
+  const { followUp } = diagnose(faults).cause();
+  expect(namesIn(followUp.trigger)).toEqual([['CONFIG SET appendonly on redis-1 at 2.0 s']]);
+});
+
+const NEW_PASSWORD = 'command redis-1,redis-2,redis-3 CONFIG SET requirepass juniper';
+const NEW_LOGIN = 'command @sentinels SENTINEL SET mymaster auth-pass juniper at 1s';
+const FAILOVER = 'failover at 10s';
+
+test('no figure comes from a replay in which the planned failover is rejected', () => {
+  const diagnosis = diagnose([NEW_PASSWORD, NEW_LOGIN, FAILOVER]);
+  expect(keepsEffects(diagnosis.original(), diagnose([NEW_LOGIN, FAILOVER]).original())).toBe(false);
+  const cause = diagnosis.cause();
+  const [rotation] = cause.trigger.omissions;
+  expect(rotation.steps).toHaveLength(2);
+  expect(rotation.effect.after).toEqual(figuresOf(diagnose([FAILOVER]).original()).downtimeMs);
+  expect(defectsFixText(cause)).not.toContain('→');
+});
+
+test('the figures of an ideal part are in the Cause, and not in its Fix', () => {
+  const cause = diagnosisOf(['examples/causes/replica-rights.yaml']).cause();
+  expect(causeText(cause)).toMatch(/Replayed without passwords and ACLs: write downtime/);
+  expect(defectsFixText(cause)).toMatch(/^Add these ACL rules[^→]*\(not simulated\)$/);
+});
+
+test('an edit that can be replayed displaces advice that cannot', () => {
+  const layout = soundLayout();
+  DEFECTS['maxclients below the connections of Sentinels and replicas'].plant(targetsOf(layout, 0));
+  expect(defectsFixText(diagnosisOf([FORMS.topology(layout)]).cause())).toMatch(
+    /^Remove maxclients from [^.]*\. Replayed: /,
+  );
+});
+
+test.each(['ioredis', 'redis-py@5.2'])(
+  '--client accepts the options of a Fix for %s, and gives its figures',
+  (library) => {
+    const args = ['example:basic', ...faultsOf('down host-1 for 2m')];
+    const { text, effects } = diagnosisOf([...args, '--client', library])
+      .advice()
+      .bestFix('lasting');
+    const [, client] = /^let app use (.*\})/.exec(text);
+    const { downtimeMs } = figuresOf(replay(preparedRunOf([...args, '--client', client]), 1));
+    expect(effects.find(({ figure }) => figure === 'downtimeMs').after).toEqual(downtimeMs);
+  },
+);
+
+test('the Cost of a lower timer is that of a pause that just outlasts it', () => {
+  const fix = diagnose(['crash @master'], '', '--require', 'downtime within 5s').advice().bestFix('lasting');
+  expect(fix.limit).toMatch(/^a pause of redis-1 for 5 s would then cause a false failover/);
+});
