@@ -8,22 +8,26 @@ import { defectsText, evidenceText, isAboutSetting } from './defects/defect.ts';
 import type { Reason } from './harmReasons.ts';
 import type { Omission } from './trigger.ts';
 
-function stepsText({ steps }: Omission): string {
-  const names = formatList(steps.map(({ name }) => name));
-  if (steps.length === 1) return names;
-  return `${steps.length === 2 ? 'both' : 'all of'} ${names}`;
-}
-
 /** For omissions that each have the same effect. */
 function withoutText(omissions: readonly Omission[]): string {
-  return `without ${omissions.length > 1 ? 'either ' : ''}${omissions.map(stepsText).join(' or ')}`;
+  const names = omissions.map(({ steps }) => {
+    const list = formatList(steps.map(({ name }) => name));
+    if (steps.length === 1) return list;
+    return `${steps.length === 2 ? 'both' : 'all of'} ${list}`;
+  });
+  if (names.length > 2) return `without any one of ${formatList(names)}`;
+  return `without ${names.length === 2 ? 'either ' : ''}${names.join(' or ')}`;
 }
 
 function omissionTexts({ trigger, followUp }: RunCause): string[] {
-  const texts = [...groupBy(trigger?.omissions ?? [], ({ effect }) => valuesText(effect))].map(
-    ([values, alike], index) =>
-      `${withoutText(alike)}: ${index === 0 ? effectsText([alike[0]!.effect]) : values}`,
+  const groups = groupBy(
+    trigger?.omissions ?? [],
+    ({ steps, effect }) => `${steps.length} ${valuesText(effect)}`,
   );
+  const texts = [...groups.values()].map((alike, index) => {
+    const { effect } = alike[0]!;
+    return `${withoutText(alike)}: ${index === 0 ? effectsText([effect]) : valuesText(effect)}`;
+  });
   if (followUp === undefined) return texts;
   return [
     ...texts,

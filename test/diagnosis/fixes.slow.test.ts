@@ -126,7 +126,7 @@ test('an unnecessary failover: the quorum is its cause and its fix', async () =>
 test('a changed password is the cause, and a replica that escapes the change is no fix', async () => {
   const rotation = [1, 2, 3].map((n) => `command: [redis-${n}, CONFIG, SET, requirepass, walnut]`);
   const screen = await screenOf('run', ...basic([], ...rotation, 'crash redis-1 at 5s'));
-  expect(screen).toMatch(/Cause .* without the command that changes a password/);
+  expect(screen).toMatch(/Cause .* Without (either )?CONFIG SET requirepass at 0.0 s/);
   expect(screen).not.toMatch(/replicas=|walnut/);
 });
 
@@ -279,7 +279,7 @@ test('a replica that never rejoins gets the cause, and not the time of the failo
       'crash redis-1 at 15s for 20s',
     ).concat('--change', 'min-replicas-to-write=0'),
   );
-  expect(screen).toMatch(/Cause [^.]*0.0 s, with the command that changes a password.*do not recover 1 → 0/);
+  expect(screen).toMatch(/Cause At 0.0 s, redis-2 receives CONFIG SET masterauth.*do not recover 1 → 0/);
   expect(screen).not.toContain('Lower down-after');
 });
 

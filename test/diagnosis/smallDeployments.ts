@@ -63,3 +63,24 @@ export const withoutClaims = (text) =>
   text
     .replace(/^ {2}volumeClaimTemplates:\n(?: {3,}.*\n)+/m, '')
     .replace(/^( +)volumes:\n/m, '$&$1  - { name: data, emptyDir: {} }\n');
+
+/** One master and one replica, which the Sentinels know by hostname, and which announce none. */
+export function namedPair() {
+  const conf = ['resolve-hostnames yes', 'announce-hostnames yes', 'monitor m store-a 6379 2']
+    .map((line) => `sentinel ${line}\\n`)
+    .join('');
+  const script = `printf '${conf}${SHORT_TIMERS.replaceAll('\n', '\\n')}' > /tmp/s.conf && exec redis-sentinel /tmp/s.conf`;
+  const serverOf = (...options) => ({
+    image: 'redis:7.2',
+    command: ['redis-server', '--appendonly', 'yes', ...options],
+  });
+  const sentinel = { image: 'redis:7.2', command: ['sh', '-c', script], depends_on: ['store-a'] };
+  const services = {
+    'store-a': serverOf(),
+    'store-b': serverOf('--replicaof', 'store-a', '6379', '--replica-announce-ip', 'store-b'),
+    'watch-1': sentinel,
+    'watch-2': sentinel,
+    'watch-3': sentinel,
+  };
+  return JSON.stringify({ services });
+}

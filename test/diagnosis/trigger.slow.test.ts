@@ -1,16 +1,17 @@
 /** Which faults mattered, and that a Fix with figures is the edit that was replayed. */
 
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { causeText } from '../../src/diagnosis/causeText.ts';
 import { defectsFixText } from '../../src/diagnosis/defects/defect.ts';
+import { suspectsIn } from '../../src/diagnosis/defects/fileSuspects.ts';
+import { revisionOfRun } from '../../src/diagnosis/remedies/revisionOfRun.ts';
 import { replay } from '../../src/diagnosis/replay.ts';
 import { keepsEffects } from '../../src/diagnosis/runEnd.ts';
 import { stepsOf } from '../../src/diagnosis/steps.ts';
 import { figuresOf } from '../../src/explain/figures.ts';
-import { FORMS } from '../mutations/forms.ts';
-import { soundLayout, targetsOf } from '../mutations/layout.ts';
-import { DEFECTS } from '../mutations/mutations.ts';
 import { diagnose, diagnosisOf, preparedRunOf } from '../support/diagnosis.ts';
+import { configFiles, namedPair, SHORT_TIMERS } from './smallDeployments.ts';
 import { argsOf } from './smallIncidents.ts';
 
 const faultsOf = (...faults) => faults.flatMap((each) => ['--fault', each]);
@@ -67,17 +68,24 @@ test('of several commands, the Cause names the one that makes a follow-up fault 
   expect(namesIn(followUp.trigger)).toEqual([['CONFIG SET appendonly on redis-1 at 2.0 s']]);
 });
 
-const NEW_PASSWORD = 'command redis-1,redis-2,redis-3 CONFIG SET requirepass juniper';
-const NEW_LOGIN = 'command @sentinels SENTINEL SET mymaster auth-pass juniper at 1s';
+const NEW_PASSWORD = 'command r1,r2,r3 CONFIG SET requirepass juniper';
+const NEW_LOGIN = 'command @sentinels SENTINEL SET m auth-pass juniper at 1s';
 const FAILOVER = 'failover at 10s';
 
 test('no figure comes from a replay in which the planned failover is rejected', () => {
+  const { files } = configFiles({
+    server: 'requirepass hazel\nmasterauth hazel\nmin-replicas-to-write 1\n',
+    sentinel: `${SHORT_TIMERS}sentinel auth-pass m hazel\n`,
+  });
+  const path = join(writeFiles(files), 'd');
+  const diagnose = (faults) => diagnosisOf([path, ...faultsOf(...faults)]);
   const diagnosis = diagnose([NEW_PASSWORD, NEW_LOGIN, FAILOVER]);
   expect(keepsEffects(diagnosis.original(), diagnose([NEW_LOGIN, FAILOVER]).original())).toBe(false);
   const cause = diagnosis.cause();
   const [rotation] = cause.trigger.omissions;
   expect(rotation.steps).toHaveLength(2);
   expect(rotation.effect.after).toEqual(figuresOf(diagnose([FAILOVER]).original()).downtimeMs);
+  expect(cause.evidence.effects[0].after).toEqual(rotation.effect.after);
   expect(defectsFixText(cause)).not.toContain('→');
 });
 
@@ -87,12 +95,21 @@ test('the figures of an ideal part are in the Cause, and not in its Fix', () => 
   expect(defectsFixText(cause)).toMatch(/^Add these ACL rules[^→]*\(not simulated\)$/);
 });
 
-test('an edit that can be replayed displaces advice that cannot', () => {
-  const layout = soundLayout();
-  DEFECTS['maxclients below the connections of Sentinels and replicas'].plant(targetsOf(layout, 0));
-  expect(defectsFixText(diagnosisOf([FORMS.topology(layout)]).cause())).toMatch(
-    /^Remove maxclients from [^.]*\. Replayed: /,
-  );
+test('an ideal part has the repairs of check as suspects of their own', () => {
+  const suspects = suspectsIn(revisionOfRun(preparedRunOf(['example:redis-ha'])));
+  const { defect } = suspects
+    .idealParts()
+    .flat()
+    .find((each) => each.defect.ideal?.id === 'dns');
+  const edits = suspects.ownEditsOf(defect).flat();
+  expect(edits.map((each) => each.defect.edit)).toContainEqual(expect.stringContaining('fixed IP addresses'));
+  expect(edits.filter((each) => each.defect.ideal)).toEqual([]);
+});
+
+test('of two edits, the defect is that whose edit ends the harm, and not one that only lessens it', () => {
+  const faults = faultsOf('crash store-a for 30s', 'crash @master at 80s for 50s');
+  const cause = diagnosisOf([writeFiles({ 'compose.yaml': namedPair() }), ...faults]).cause();
+  expect(defectsFixText(cause)).toMatch(/^Set replica-announce-ip store-a on the master\. Replayed: /);
 });
 
 test.each(['ioredis', 'redis-py@5.2'])(

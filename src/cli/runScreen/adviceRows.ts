@@ -2,7 +2,7 @@
 
 import { type DefectFix, type RunAdvice, unlessHarmful } from '../../diagnosis/adviseOnRun.ts';
 import { causeText } from '../../diagnosis/causeText.ts';
-import { defectOfFinding, defectText } from '../../diagnosis/defects/defect.ts';
+import { defectOfFinding, defectText, instructionsOf } from '../../diagnosis/defects/defect.ts';
 import type { LossPart } from '../../diagnosis/lossParts.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { costText } from '../../domain/runResult/followUpText.ts';
@@ -72,6 +72,12 @@ function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): F
   return best === undefined || best.endsFault ? [] : [instructionOf(best)];
 }
 
+/** What `check` advises, where a replay has made another edit. */
+function otherAdviceOf({ defects }: RunAdvice): FixInstruction[] {
+  const others = defects.filter(({ edit, fix }) => edit !== undefined && edit !== fix);
+  return others.map(({ edit: _, ...defect }) => ({ text: instructionsOf([defect]) }));
+}
+
 /** Unless verbose, at most one Fix and one Now. */
 export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAndFix {
   const cause = causeText(advice);
@@ -85,7 +91,7 @@ export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAn
   return {
     cause,
     untried: untriedText(advice),
-    fixes: [...defectInstructionsOf(advice.defectFix()), ...lasting],
+    fixes: [...defectInstructionsOf(advice.defectFix()), ...lasting, ...otherAdviceOf(advice)],
     now: all.filter(({ isImmediate }) => isImmediate).map(instructionOf),
   };
 }

@@ -5,7 +5,7 @@
 import { briefTradeOff, unmeasuredTradeOff } from '../../domain/deployment/changes/tradeOffs.ts';
 import { effectsText } from '../../explain/figures.ts';
 import { LAST_RESORT, notSimulated } from '../../explain/fixText.ts';
-import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
+import type { RepairCandidate } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { defectOf, losesData, remarkOutsideCheck } from '../../lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -80,17 +80,6 @@ export function defectOfFinding(finding: LintFinding): Defect {
 export const isAboutSetting = ({ setting, move, ideal }: Defect, name: string): boolean =>
   name === setting || name === move?.setting || ideal?.settings?.test(name) === true;
 
-/** True if the repair is one of the defect's own, or changes its setting. */
-export function concernsDefect(
-  { key }: RepairCandidate,
-  plan: Repair | null | undefined,
-  { repairs = [], setting, ideal }: Defect,
-): boolean {
-  if (repairs.some((each) => each.key === key)) return true;
-  const settings = plan?.operations.flatMap((each) => (each.do === 'set' ? each.settings : [])) ?? [];
-  return settings.some(({ name }) => setting === name || ideal?.settings?.test(name));
-}
-
 /** The defect's cause, followed by its file and line if known. Undefined if it has no `cause`. */
 export function defectText({ cause, at }: Pick<Defect, 'cause' | 'at'>): string | undefined {
   if (cause === undefined || at === undefined || at.file === '') return cause;
@@ -116,7 +105,7 @@ export function evidenceText(found: FoundDefects): string | undefined {
   const defects = found.defects.filter(({ atMs, cause }) => atMs === undefined || cause !== undefined);
   if (cure === undefined || isEditReplayed(found) || defects.length === 0) return undefined;
   const conditions = new Set(defects.map(({ condition = 'with the edit of the Fix' }) => condition));
-  return replayedText(`replayed ${formatList([...conditions])}`, cure);
+  return replayedText(`Replayed ${formatList([...conditions])}`, cure);
 }
 
 /** The edits that replays have made, and then the fixes that none has tried. */

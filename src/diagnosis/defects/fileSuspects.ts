@@ -6,7 +6,6 @@
 
 import { uniqBy } from 'es-toolkit';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
-import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { isTopologyWithTimeline } from '../../domain/scenario/preparedRun.ts';
@@ -15,7 +14,6 @@ import { repairClause } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { breaksLinks, losesData } from '../../lint/runRules.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
-import { isSameLine } from '../../util/parsing/diagnostic.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { isAboutApplication } from '../../verdict/check/reportOrder.ts';
 import {
@@ -38,7 +36,7 @@ import {
 import type { Revision } from '../remedies/revision.ts';
 import { RepairSelector } from '../remedies/selection.ts';
 import type { Defect } from './defect.ts';
-import { concernsDefect, defectOfFinding } from './defect.ts';
+import { defectOfFinding } from './defect.ts';
 
 export interface Suspect {
   readonly defect: Defect;
@@ -51,7 +49,6 @@ export interface Suspect {
 const HARMLESS_IN_RUNS: readonly string[] = ['harmless', 'needs-attacker'];
 /** The most choices of the user that are reverted, one at a time. Each costs a replay. */
 const MAX_REVERTS = 12;
-const MAX_OWN_EDITS = 4;
 
 const isReported = ({ severity, rule, causedBy }: LintFinding): boolean =>
   severity !== 'note' && causedBy === undefined && rule.id !== NOT_CHECKED_RULE;
@@ -124,20 +121,11 @@ export class FileSuspects {
     return { edits, defect: { ...defect, move, edit: joinSentences(applied.map(repairClause)) } };
   }
 
-  /** Each edit of `check --fix` that concerns a defect, for which only an ideal part or nothing was replayed. */
-  *editsFor({ ideal, condition: _, ...defect }: Defect): Generator<Suspect[]> {
-    const { table, reverts, planOf } = this.#selector();
-    const own = uniqBy([...(defect.repairs ?? []), ...table, ...reverts], ({ key }) => key).filter((each) => {
-      const plan = planOf(each);
-      if (plan === null || saferAlternativeTo(plan.move) !== undefined) return false;
-      const isAtLine =
-        each.reverts !== undefined && defect.at !== undefined && isSameLine(plan.at, defect.at);
-      return isAtLine || concernsDefect(each, plan, { ...defect, ...(ideal && { ideal }) });
-    });
-    for (const each of own.slice(0, MAX_OWN_EDITS)) {
-      const suspect = this.#withEdits(defect, [each]);
-      if (suspect !== null) yield [suspect];
-    }
+  /** The repairs that `check` has for a defect, in place of its ideal part or its general advice. */
+  ownEditsOf({ ideal: _, condition: __, ...defect }: Defect): Suspect[][] {
+    return oneSetEach(
+      uniqBy(defect.repairs ?? [], ({ key }) => key).flatMap((each) => this.#withEdits(defect, [each]) ?? []),
+    );
   }
 
   /** Null if the finding has no repair that can be replayed. */
@@ -203,22 +191,30 @@ export class FileSuspects {
     return sets.filter(({ length }) => length > 0).map((set) => [...new Set([...this.#errors(), ...set])]);
   }
 
+  readonly #plain = lazy((): Suspect[] => this.#ofRemedies(this.#plainRemedies()));
+
+  /** On pods, a remedy without repairs is tried separately, since it can also break the pods' first start. */
+  #isSeparate({ defect }: Suspect): boolean {
+    return podsOf(this.#deployment).size > 0 && defect.repairs!.length === 0;
+  }
+
+  /** The real edits that do no harm together. New addresses also remove other defects, so they come last. */
+  harmlessEdits(): Suspect[] {
+    const isBroad = ({ edits = [] }: Suspect): boolean =>
+      edits.some((each) => this.#takes('new-addresses', each));
+    return [
+      ...this.#ofFindings().filter((each) => !isTradeOff(each)),
+      ...this.#plain().filter((each) => !this.#isSeparate(each)),
+    ].sort((a, b) => Number(isBroad(a)) - Number(isBroad(b)));
+  }
+
   /** Sets of suspects that real edits remove, the likeliest first. Each set is in that order too. */
   *realEdits(): Generator<Suspect[]> {
     const { revision } = this;
     const { context } = revision;
     const deployment = this.#deployment;
-    const plain = this.#ofRemedies(this.#plainRemedies());
-    // On pods, a remedy without repairs is tried separately, since it can also break the pods' first start.
-    const hasPods = podsOf(deployment).size > 0;
-    const isSeparate = ({ defect }: Suspect): boolean => hasPods && defect.repairs!.length === 0;
-    // New addresses also remove other defects, so they come last.
-    const isBroad = ({ edits = [] }: Suspect): boolean =>
-      edits.some((each) => this.#takes('new-addresses', each));
-    const harmless = [
-      ...this.#ofFindings().filter((each) => !isTradeOff(each)),
-      ...plain.filter((each) => !isSeparate(each)),
-    ].sort((a, b) => Number(isBroad(a)) - Number(isBroad(b)));
+    const harmless = this.harmlessEdits();
+    const separate = this.#plain().filter((each) => this.#isSeparate(each));
     const tradeOffs = this.#ofFindings().filter((each) => isTradeOff(each) && !this.#errors().includes(each));
     yield* this.#withErrors([this.#errors(), harmless, ...oneSetEach(tradeOffs)]);
     if (tradeOffs.length > 0) yield* this.#withErrors([[...harmless, ...tradeOffs]]);
@@ -228,8 +224,8 @@ export class FileSuspects {
       ...(context.draft.chart === undefined ? [] : unreadyNamesOf(context)),
       ...revision.read(() => outlierRemediesOf(context)),
     ];
-    yield* this.#withErrors(oneSetEach([...plain.filter(isSeparate), ...this.#ofRemedies(others)]));
-    if (plain.some(isSeparate)) yield* this.#withErrors([[...harmless, ...plain.filter(isSeparate)]]);
+    yield* this.#withErrors(oneSetEach([...separate, ...this.#ofRemedies(others)]));
+    if (separate.length > 0) yield* this.#withErrors([[...harmless, ...separate]]);
   }
 
   /** Sets of ideal parts. The more specific a part is, the earlier it comes. */

@@ -22,7 +22,7 @@ import type { Revision } from '../remedies/revision.ts';
 import { revisionOfRun } from '../remedies/revisionOfRun.ts';
 import type { ReplayedRun } from '../replay.ts';
 import type { Defect, FoundDefects } from './defect.ts';
-import { defectOfFinding, NO_DEFECTS } from './defect.ts';
+import { cureOf, defectOfFinding, NO_DEFECTS } from './defect.ts';
 import type { Suspect } from './fileSuspects.ts';
 import { type FileSuspects, suspectsIn } from './fileSuspects.ts';
 import { layoutFindingOf } from './missingVotes.ts';
@@ -132,6 +132,7 @@ function firstCureOf(
   trials: CureTrials,
   suspects: FileSuspects,
   sets: Iterable<Suspect[]>,
+  mayLeaveHarm = true,
 ): FoundDefects | null {
   const known = new Map<string, PreparedRun | null>();
   let count = 0;
@@ -147,7 +148,8 @@ function firstCureOf(
   const confirm = memoize((prepared: PreparedRun) => trials.confirm({ prepared }));
   const curing = new Set<Suspect>();
   const cures = (set: readonly Suspect[]): boolean | null => {
-    const isCured = preparedOf(set) && trials.cures({ prepared: preparedOf(set)! });
+    const prepared = preparedOf(set);
+    const isCured = prepared && trials.cures({ prepared }) && (mayLeaveHarm || !trials.leavesHarm(prepared));
     if (isCured) for (const suspect of set) curing.add(suspect);
     return isCured;
   };
@@ -173,12 +175,8 @@ function firstCureOf(
     const rest = needed.filter((each) => each !== suspect);
     if (rest.length > 0 && isCure(rest)) needed = rest;
   }
-  // Several changes, or one that leaves a serious harm, can hide a defect that one of those which were dropped removes.
-  const leavesHarm = (set: readonly Suspect[]): boolean => trials.leavesHarm(preparedOf(set)!);
-  const isBetter = (each: Suspect): boolean =>
-    (needed.length > 1 || (cures([each]) === true && !leavesHarm([each]))) && isCure([each]);
-  const mayHide = needed.length > 1 || leavesHarm(needed);
-  const single = mayHide && [...curing].find((each) => !needed.includes(each) && isBetter(each));
+  // Several changes can hide a defect that one of those which were dropped removes.
+  const single = needed.length > 1 && [...curing].find((each) => !needed.includes(each) && isCure([each]));
   if (single) needed = [single];
   return { defects: needed.map(({ defect }) => defect), evidence: confirm(preparedOf(needed)!)! };
 }
@@ -196,9 +194,13 @@ function replayedDefectsOf(
   }
   const found = firstCureOf(run, trials, suspects, suspectSetsOf(run, harm, suspects, proven));
   const [defect, other] = found?.defects ?? [proven?.defect];
-  if (defect === undefined || defect.edit !== undefined || other !== undefined || !mayHaveDefect(harm, run))
-    return found;
-  return firstCureOf(run, trials, suspects, suspects.editsFor(defect)) ?? found;
+  if (defect === undefined || other !== undefined || !mayHaveDefect(harm, run)) return found;
+  if (defect.edit === undefined)
+    return firstCureOf(run, trials, suspects, suspects.ownEditsOf(defect)) ?? found;
+  if (found === null || !trials.leavesHarm(cureOf(found)!.prepared)) return found;
+  // An edit that only lessens the harm can hide the one that ends it.
+  const singles = suspects.harmlessEdits().map((each) => [each]);
+  return firstCureOf(run, trials, suspects, singles, false) ?? found;
 }
 
 /** No replay can move a node to another host, so the count of the votes and replicas that remain must prove that defect. */

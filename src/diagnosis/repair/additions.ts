@@ -1,8 +1,8 @@
 /** The sets of repairs to try against failing runs, the likeliest first. */
 
 import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
-import type { RepairCandidate } from '../../lint/repairs/repair.ts';
-import { concernsDefect, type Defect } from '../defects/defect.ts';
+import type { Repair, RepairCandidate } from '../../lint/repairs/repair.ts';
+import type { Defect } from '../defects/defect.ts';
 import type { Revision } from '../remedies/revision.ts';
 import type { RepairSelector, SelectedRepairs } from '../remedies/selection.ts';
 
@@ -13,6 +13,17 @@ interface RepairConstraints {
   readonly triesTradeOffs: boolean;
   /** Otherwise a safety setting is weakened only where the cause or a finding points at it. */
   readonly mayWeakenSafety: boolean;
+}
+
+/** True if the repair is one of the defect's own, or changes its setting. */
+export function concernsDefect(
+  { key }: RepairCandidate,
+  plan: Repair | null | undefined,
+  { repairs = [], setting, ideal }: Defect,
+): boolean {
+  if (repairs.some((each) => each.key === key)) return true;
+  const settings = plan?.operations.flatMap((each) => (each.do === 'set' ? each.settings : [])) ?? [];
+  return settings.some(({ name }) => setting === name || ideal?.settings?.test(name));
 }
 
 /** The repairs without a trade-off come together, because a failure may need several. Then each trade-off by itself. */

@@ -27,6 +27,17 @@ test.each([
   expect(findingsOf(text)[0]!.causes).toEqual([cause]);
 });
 
+test('a full resync after a restart from the AOF is no loop, even without the first line of the start', () => {
+  const resync = [
+    'Partial resynchronization not possible (no cached master)',
+    `Full resync from master: ${OWN}:0`,
+  ];
+  const lines = [...resync, 'DB loaded from append only file: 0.001 seconds', ...resync];
+  const text = JSON.stringify(findingsOf(logOf('S', ...lines.map((line, index) => `${index} ${line}`))));
+  expect(text).toContain('AOF');
+  expect(text).not.toContain('repl-backlog-size');
+});
+
 test('a comment that quotes an error does not make a configuration a log', () => {
   expect(looksLikeLog("# Failed to resolve hostname 'cache-2'\nsentinel resolve-hostnames yes")).toBe(false);
 });
