@@ -162,9 +162,9 @@ export class CureTrials {
     return sizeOf(figureOf(run)) >= (harm!.value + sizeOf(rest)) / 2;
   }
 
-  /** True if more is left of the harm than an ordinary failover costs. */
-  leavesHarm(prepared: PreparedRun): boolean {
-    return isSerious(this.#aim, this.replayOf(prepared));
+  /** True if the harm is clearly less in `after`. */
+  improves(before: PreparedRun, after: PreparedRun): boolean {
+    return clearlyImproves(this.#aim, figuresOf(this.replayOf(before)), figuresOf(this.replayOf(after)));
   }
 
   /** True if the change cures the run with its own seed. */

@@ -13,7 +13,7 @@ import { commandName } from '../domain/runResult/actions/unsimulatedCommands.ts'
 import type { RunAction } from '../domain/runResult/runDocument.ts';
 import type { ActionName } from '../domain/scenario/actionTable.ts';
 import { ALL_NODES } from '../domain/scenario/operations.ts';
-import type { TimelineEntry } from '../domain/scenario/scenario.ts';
+import { actionDurationUs, type TimelineEntry } from '../domain/scenario/scenario.ts';
 import { isRedisWord } from '../domain/shown/commandSyntax.ts';
 import { shownCommand } from '../domain/shown/shownCommand.ts';
 import { escapeLine } from '../util/text/escapes.ts';
@@ -158,8 +158,16 @@ function wordsOf(entries: readonly TimelineEntry[], run: ReplayedRun): StepWords
   return { text: actionText(action, nodes), name: nameOf(entry, nodes) };
 }
 
+/** A fault that has ended before time zero, such as the earlier failover of `test`, is part of the start-up. */
+function isOfStartUp(entries: readonly TimelineEntry[]): boolean {
+  const { atUs, verb } = entries.at(-1)!;
+  const forUs = isRepair(toRecordedAction(verb)) ? 0 : actionDurationUs(verb);
+  return forUs !== null && atUs + forUs < 0;
+}
+
 export function stepsOf(run: ReplayedRun): TimelineStep[] {
-  return groupsOf(run.withActualDuration.scenario.timeline).map((entries) => {
+  const groups = groupsOf(run.withActualDuration.scenario.timeline).filter((each) => !isOfStartUp(each));
+  return groups.map((entries) => {
     const atMs = toMs(entries[0]!.atUs);
     const { text, name } = wordsOf(entries, run);
     const time = `at ${formatRoughTime(atMs)}`;

@@ -52,7 +52,7 @@ test('the likely cause of lost data names the server that restarted', async () =
     (each) => ['--fault', each],
   );
   const screen = await screenOf('run', 'example:basic', '--change', 'appendonly=no', ...faults);
-  expect(screen).toMatch(/Cause At 60.0 s, redis-3 crashes\. With appendonly no/);
+  expect(screen).toMatch(/Cause .*With appendonly no .* redis-3 restarted .*the crash of redis-3 at 60.0 s/);
 });
 
 test('run says where the time goes if a limit on the downtime is missed', async () => {

@@ -11,6 +11,7 @@ import { keepsEffects } from '../../src/diagnosis/runEnd.ts';
 import { stepsOf } from '../../src/diagnosis/steps.ts';
 import { figuresOf } from '../../src/explain/figures.ts';
 import { diagnose, diagnosisOf, preparedRunOf } from '../support/diagnosis.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 import { configFiles, namedPair, SHORT_TIMERS } from './smallDeployments.ts';
 import { argsOf } from './smallIncidents.ts';
 
@@ -106,7 +107,7 @@ test('an ideal part has the repairs of check as suspects of their own', () => {
   expect(edits.filter((each) => each.defect.ideal)).toEqual([]);
 });
 
-test('of two edits, the defect is that whose edit ends the harm, and not one that only lessens it', () => {
+test('a finding is no defect if only another edit that its repair needs ends the harm', () => {
   const faults = faultsOf('crash store-a for 30s', 'crash @master at 80s for 50s');
   const cause = diagnosisOf([writeFiles({ 'compose.yaml': namedPair() }), ...faults]).cause();
   expect(defectsFixText(cause)).toMatch(/^Set replica-announce-ip store-a on the master\. Replayed: /);

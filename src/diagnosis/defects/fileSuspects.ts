@@ -121,6 +121,10 @@ export class FileSuspects {
     return { edits, defect: { ...defect, move, edit: joinSentences(applied.map(repairClause)) } };
   }
 
+  needsOtherEdits({ repairs = [] }: Defect): boolean {
+    return repairs.some(({ needs }) => needs.some((each) => this.#selector().planOf(each) !== null));
+  }
+
   /** The repairs that `check` has for a defect, in place of its ideal part or its general advice. */
   ownEditsOf({ ideal: _, condition: __, ...defect }: Defect): Suspect[][] {
     return oneSetEach(

@@ -132,7 +132,7 @@ function firstCureOf(
   trials: CureTrials,
   suspects: FileSuspects,
   sets: Iterable<Suspect[]>,
-  mayLeaveHarm = true,
+  isWanted = (_: PreparedRun): boolean => true,
 ): FoundDefects | null {
   const known = new Map<string, PreparedRun | null>();
   let count = 0;
@@ -149,7 +149,7 @@ function firstCureOf(
   const curing = new Set<Suspect>();
   const cures = (set: readonly Suspect[]): boolean | null => {
     const prepared = preparedOf(set);
-    const isCured = prepared && trials.cures({ prepared }) && (mayLeaveHarm || !trials.leavesHarm(prepared));
+    const isCured = prepared && trials.cures({ prepared }) && isWanted(prepared);
     if (isCured) for (const suspect of set) curing.add(suspect);
     return isCured;
   };
@@ -197,10 +197,15 @@ function replayedDefectsOf(
   if (defect === undefined || other !== undefined || !mayHaveDefect(harm, run)) return found;
   if (defect.edit === undefined)
     return firstCureOf(run, trials, suspects, suspects.ownEditsOf(defect)) ?? found;
-  if (found === null || !trials.leavesHarm(cureOf(found)!.prepared)) return found;
-  // An edit that only lessens the harm can hide the one that ends it.
+  if (found === null) return null;
+  // An edit can hide a better one: if it only lessens the harm, or cures it through another that it needs.
+  const { prepared } = cureOf(found)!;
+  const isBundle = suspects.needsOtherEdits(defect);
+  if (!isBundle && !isSerious(aimOf(harm), trials.replayOf(prepared))) return found;
+  const isBetter = (single: PreparedRun): boolean =>
+    isBundle ? !trials.improves(single, prepared) : trials.improves(prepared, single);
   const singles = suspects.harmlessEdits().map((each) => [each]);
-  return firstCureOf(run, trials, suspects, singles, false) ?? found;
+  return firstCureOf(run, trials, suspects, singles, isBetter) ?? found;
 }
 
 /** No replay can move a node to another host, so the count of the votes and replicas that remain must prove that defect. */

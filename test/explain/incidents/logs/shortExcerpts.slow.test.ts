@@ -29,10 +29,17 @@ test.each([
 
 test('a full resync after a restart from the AOF is no loop, even without the first line of the start', () => {
   const resync = [
+    'Connecting to MASTER 10.1.0.1:6379',
     'Partial resynchronization not possible (no cached master)',
     `Full resync from master: ${OWN}:0`,
+    'MASTER <-> REPLICA sync: Finished with success',
   ];
-  const lines = [...resync, 'DB loaded from append only file: 0.001 seconds', ...resync];
+  const lines = [
+    ...resync,
+    'User requested shutdown...',
+    'DB loaded from append only file: 0.001 seconds',
+    ...resync,
+  ];
   const text = JSON.stringify(findingsOf(logOf('S', ...lines.map((line, index) => `${index} ${line}`))));
   expect(text).toContain('AOF');
   expect(text).not.toContain('repl-backlog-size');
