@@ -101,18 +101,20 @@ function commandWordsOf(actions: readonly RunAction[]): StepWords {
   return { text: `${receivers[0]} receives ${name}`, name: `${name} on ${receivers[0]}` };
 }
 
-/** The action of the run result, which has nodes in place of roles. An operation has none. */
-function actionOf(
-  entry: TimelineEntry,
-  { document, withActualDuration }: ReplayedRun,
-): RunAction | undefined {
-  const { atUs, verb } = entry;
-  const twins = withActualDuration.scenario.timeline.filter(
+/** The faults of the same kind and time, with this one. */
+function twinsOf({ atUs, verb }: TimelineEntry, { withActualDuration }: ReplayedRun): TimelineEntry[] {
+  return withActualDuration.scenario.timeline.filter(
     (each) => each.atUs === atUs && each.verb.do === verb.do && !isRepair(toRecordedAction(each.verb)),
   );
-  return document.actions
-    .filter((each) => each.t === toMs(atUs) && each.do === verb.do)
-    .filter((each) => !isRepair(each) && each.remainingMs !== 0)[twins.indexOf(entry)];
+}
+
+/** The action of the run result, which has nodes in place of roles. An operation has none. */
+function actionOf(entry: TimelineEntry, run: ReplayedRun): RunAction | undefined {
+  const alike = run.document.actions.filter(
+    (each) =>
+      each.t === toMs(entry.atUs) && each.do === entry.verb.do && !isRepair(each) && each.remainingMs !== 0,
+  );
+  return alike[twinsOf(entry, run).indexOf(entry)];
 }
 
 function nodesOf({ pods, args }: RunAction, { document, prepared }: ReplayedRun): readonly string[] {
@@ -136,7 +138,7 @@ function nameOf(entry: TimelineEntry, nodes: readonly string[]): string {
   const { verb } = entry;
   if (verb.do === 'network') return `the network change (${conditionsText(verb.conditions)})`;
   const noun = `the ${NOUNS[verb.do] ?? verb.do.replace('-', ' ')}`;
-  if (nodes.length === 0 || verb.do === 'names') return noun;
+  if (nodes.length === 0) return noun;
   return `${noun} of ${nodes.includes(ALL_NODES) ? 'all nodes' : namesText(nodes)}`;
 }
 
@@ -155,7 +157,12 @@ function wordsOf(entries: readonly TimelineEntry[], run: ReplayedRun): StepWords
   const action = entry.verb.do === 'command' ? undefined : actionOf(entry, run);
   if (action === undefined) return { text: plainFaultText(entry), name: nameOf(entry, targetOf(entry)) };
   const nodes = nodesOf(action, run);
-  return { text: actionText(action, nodes), name: nameOf(entry, nodes) };
+  const text = actionText(action, nodes);
+  if (action.do !== 'names' && !('groups' in entry.verb)) return { text, name: nameOf(entry, nodes) };
+  // These faults have long lists of nodes, which only tell apart two at the same time.
+  if (twinsOf(entry, run).length === 1) return { text, name: nameOf(entry, []) };
+  const sides = action.args.flatMap((arg) => (Array.isArray(arg) ? namesText(arg) : []));
+  return { text, name: nameOf(entry, sides.length === 0 ? nodes : [sides.join(' from ')]) };
 }
 
 /** A fault that has ended before time zero, such as the earlier failover of `test`, is part of the start-up. */

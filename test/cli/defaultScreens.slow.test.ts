@@ -92,7 +92,7 @@ test.each([
   [['down-after-milliseconds=40000'], /^PASS .* for 4\d\.\d s of it, .*down-after-milliseconds 40000/],
   [
     ['wait=2'],
-    /Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. At 0\.0 s, redis-1 crashes\. Fix Add 1 replica/,
+    /Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. At 0\.0 s, redis-1 crashes\. Replayed without WAIT: .* Fix Add 1 replica/,
   ],
   [
     ['load=20mb/s', 'bandwidth=10mb/s'],

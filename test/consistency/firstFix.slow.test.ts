@@ -29,7 +29,7 @@ const EDITS = [
     },
   ],
   [
-    /^Give ioredis \S+ the options (.*?)\. /,
+    /^Use ioredis\S* \{ (.*?) \}\. /,
     (compose, options) => {
       const app = Object.keys(compose.services).find((name) => name.startsWith('web'));
       compose['x-sentinelsim'] = {
@@ -74,7 +74,8 @@ law(
       laws,
       knownFailures: [first],
     } = JSON.parse(json);
-    const fix = /^Fix +(.*(?:\n {9}.*)*)/m.exec(screen)?.[1].replace(/\s+/g, ' ');
+    const rows = [...screen.matchAll(/^Fix +(.*(?:\n {9}.*)*)/gm)].map(([, row]) => row);
+    const fix = rows.join(' ').replace(/\s+/g, ' ');
     if (advice && !advice.fixFlags) return void expect(fix, screen).toMatch(/not simulated|None was found/);
     if (advice) await cli(['check', folder, ...advice.fixFlags, '--yes']);
     else applyWords(fix, folder);

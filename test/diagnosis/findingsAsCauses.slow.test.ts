@@ -19,7 +19,7 @@ test.each([
   ['no masterauth on the first master', "Set masterauth to the servers' password on redis-0", []],
   ['failover-timeout given in seconds', 'Set sentinel failover-timeout main 20000 on every Sentinel', []],
   ['another master name on one Sentinel', 'Use one name in every sentinel monitor line', []],
-  ['replicas without replicaof', 'add a replicaof line to redis-1', []],
+  ['replicas without replicaof', 'add a replicaof line to redis-1', ['--verbose']],
   ['no persistence on one server', 'Set appendonly yes on redis-0', ['--fault', 'crash @master for 1s']],
 ])('check, run and explain give one fix for: %s', async (defect, fix, flags) => {
   const path = withDefects(defect);

@@ -33,6 +33,14 @@ test('a command to several nodes is one step, and a fault goes with its end', ()
   ]);
 });
 
+test('two partitions at one time are named by their sides', () => {
+  const run = diagnose(['partition redis-1 from redis-2', 'partition redis-1 from redis-3']).original();
+  expect(stepsOf(run).map(({ name }) => name)).toEqual([
+    'the partition of redis-1 from redis-2 at 0.0 s',
+    'the partition of redis-1 from redis-3 at 0.0 s',
+  ]);
+});
+
 test('a DNS outage that prolongs a failover is named with its figures, and a bystander is not', () => {
   const outage = '{ at: 0s, names: { unresolvable: [redis-0, redis-1, redis-2] }, for: 1m }';
   const faults = [outage, 'pause redis-2 at 2s for 100ms', 'down @master at 20s for 90s'];

@@ -63,9 +63,9 @@ test.for(shareOf(defects.filter(isSimulated), 120))(
       // Where `check` has only general advice, an edit of that line which has passed the whole test is as good.
       const isTried = text.includes('tried:nocheckfails');
       const same = fatal.filter(
-        ({ place, alternatives, hasRepair }) =>
+        ({ place, alternatives, edits }) =>
           places.includes(place) &&
-          (alternatives.some((fix) => text.includes(fix)) || (isTried && !hasRepair)),
+          ([...alternatives, ...edits].some((fix) => text.includes(fix)) || (isTried && edits.length === 0)),
       );
       expect(same, `${command}: ${text} / ${JSON.stringify(fatal)}`).not.toEqual([]);
     }

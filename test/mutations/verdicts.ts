@@ -68,7 +68,10 @@ function settingPlacesIn(text: string): string[] {
   });
 }
 
-const hasEdit = ({ plan, needs }, context) => !!plan(context) || needs.some((each) => hasEdit(each, context));
+const editsOf = ({ plan, needs }, context) => [
+  ...needs.flatMap((each) => editsOf(each, context)),
+  ...(plan(context) ? [squeezed(plan(context).text)] : []),
+];
 
 /** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
 export async function adviceOf(path: string) {
@@ -98,7 +101,7 @@ export async function adviceOf(path: string) {
         place: placeOf(each.at.file, each.at.line),
         // A broken link is only a warning if writes go on, but it fails the test.
         isFatal: isError(each) || each.consequence?.breaks !== undefined,
-        hasRepair: each.repairs.some((repair) => hasEdit(repair, context)),
+        edits: each.repairs.flatMap((repair) => editsOf(repair, context)),
         alternatives: each.fix
           .replace(/ If this Redis is a cache.*/, '')
           .split(/ (?:Or|Better:) /)

@@ -2,14 +2,14 @@
 
 import { type DefectFix, type RunAdvice, unlessHarmful } from '../../diagnosis/adviseOnRun.ts';
 import { causeText } from '../../diagnosis/causeText.ts';
-import { defectOfFinding, defectText, instructionsOf } from '../../diagnosis/defects/defect.ts';
+import { defectOfFinding, defectText } from '../../diagnosis/defects/defect.ts';
 import type { LossPart } from '../../diagnosis/lossParts.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { costText } from '../../domain/runResult/followUpText.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { type Step, stepSentence, type TriedFix } from '../../explain/explanation.ts';
 import { LOSS_FIGURES } from '../../explain/figures.ts';
-import { fixWithoutCostText } from '../../explain/fixText.ts';
+import { fixWithoutCostText, notSimulated } from '../../explain/fixText.ts';
 import {
   type DowntimeBreakdown,
   type DowntimePart,
@@ -18,7 +18,13 @@ import {
   partText,
   partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
-import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import {
+  formatDowntime,
+  formatNumber,
+  formatRoughTime,
+  joinSentences,
+  pluralize,
+} from '../../util/text/format.ts';
 import { afterLines } from '../afterRow.ts';
 import { type CauseAndFix, causeAndFixLines, type FixInstruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
@@ -72,10 +78,12 @@ function bestInstructionsOf(advice: RunAdvice, kind: 'lasting' | 'immediate'): F
   return best === undefined || best.endsFault ? [] : [instructionOf(best)];
 }
 
-/** What `check` advises, where a replay has made another edit. */
+/** What else `check` advises, where a replay has made an edit. */
 function otherAdviceOf({ defects }: RunAdvice): FixInstruction[] {
-  const others = defects.filter(({ edit, fix }) => edit !== undefined && edit !== fix);
-  return others.map(({ edit: _, ...defect }) => ({ text: instructionsOf([defect]) }));
+  return defects.flatMap(({ edit, fix, remark }) => {
+    const text = edit === undefined ? '' : joinSentences([fix === edit ? undefined : fix, remark]);
+    return text === '' ? [] : { text: notSimulated(text) };
+  });
 }
 
 /** Unless verbose, at most one Fix and one Now. */

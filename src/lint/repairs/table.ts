@@ -73,6 +73,12 @@ function addNodes(
   };
 }
 
+function addSentinels(scope: RepairScope): Repair | null {
+  const repair = addNodes(scope, scope.sentinels, MIN_SENTINELS, 'Sentinel');
+  const text = `Run ${spellCount(MIN_SENTINELS)} Sentinels instead of ${spellCount(scope.sentinels.length)}`;
+  return repair && { ...repair, text };
+}
+
 function addReplicas(scope: RepairScope): Repair | null {
   const { context, servers, group } = scope;
   if (servers.length !== 1) return addNodes(scope, servers.slice(1), MIN_REPLICAS, 'replica');
@@ -165,7 +171,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
   },
   'output-limit': { plan: raiseOutputLimit, isTradeOff: true },
   backlog: { plan: raiseBacklog, isTradeOff: true },
-  'add-sentinels': { plan: (scope) => addNodes(scope, scope.sentinels, MIN_SENTINELS, 'Sentinel') },
+  'add-sentinels': { plan: addSentinels },
   'majority-quorum': {
     needs: ['add-sentinels'],
     plan({ context, monitors, sentinels, group }) {

@@ -76,7 +76,7 @@ test('blames the library that keeps waiting, and tries its options', async () =>
     '--client',
     'ioredis',
   );
-  expect(untried.fix).toMatch(/^Give ioredis .*socketTimeout/);
+  expect(untried.fix).toMatch(/^Use ioredis.*socketTimeout/);
   expect(untried.curedRuns).toBe(untried.replayedRuns);
 });
 

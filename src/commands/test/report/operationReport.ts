@@ -14,9 +14,9 @@ export interface OperationReport extends OperationResults {
 export function operationFields(report: OperationReport): object {
   const { failure } = report;
   const defects = failure?.defects.length ? failure.defects : failure?.cause.defects;
-  const repairs = defects?.map(({ cause = null, fix, at = fileStart('') }) => ({
+  const repairs = defects?.map(({ cause = null, fix, edit = fix, at = fileStart('') }) => ({
     cause,
-    fix,
+    fix: edit,
     file: fileText(at.file),
     line: at.line,
   }));
