@@ -50,8 +50,8 @@ test('the double failures of survive', async () => {
       ...faults.flatMap((each) => ['--fault', `${each} at 0s`]),
     ]);
     expect(rowOf(out, 'Cause')).toContain(' needs ');
-    // The runs of survive have another length, and so other figures for an outage without an end.
-    expect(table).toContain(rowOf(out, 'Cause').replace(/: write downtime over .*/, ''));
+    // The runs of survive have another length and order of faults, which show in the replays without each.
+    expect(table).toContain(rowOf(out, 'Cause').replace(/ Without .*/, ''));
   }
 });
 
