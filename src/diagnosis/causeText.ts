@@ -6,10 +6,10 @@ import { formatList, joinSentences } from '../util/text/format.ts';
 import type { RunCause } from './cause.ts';
 import { defectsText, evidenceText, isAboutSetting } from './defects/defect.ts';
 import type { Reason } from './harmReasons.ts';
-import type { Omission } from './trigger.ts';
+import type { StepOmission } from './trigger.ts';
 
 /** For omissions that each have the same effect. */
-function withoutText(omissions: readonly Omission[]): string {
+function withoutText(omissions: readonly StepOmission[]): string {
   const names = omissions.map(({ steps }) => {
     const list = formatList(steps.map(({ name }) => name));
     if (steps.length === 1) return list;

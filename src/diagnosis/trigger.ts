@@ -18,7 +18,7 @@ import { endsWorse, keepsEffects } from './runEnd.ts';
 import { stepsOf, type TimelineStep } from './steps.ts';
 
 /** Steps without which the harm is clearly less. Several only if none of them matters alone. */
-export interface Omission {
+export interface StepOmission {
   readonly steps: readonly TimelineStep[];
   readonly effect: Effect;
 }
@@ -27,7 +27,7 @@ export interface Trigger {
   /** The step whose absence leaves the least harm. Undefined if no step matters alone. */
   readonly step: TimelineStep | undefined;
   /** In order of time. Empty if the run has only one step. */
-  readonly omissions: readonly Omission[];
+  readonly omissions: readonly StepOmission[];
 }
 
 interface HarmMeasure {
@@ -122,14 +122,14 @@ class Omissions {
   }
 
   /** Undefined unless the harm is clearly less without these steps, with other seeds too. */
-  of(steps: readonly TimelineStep[]): Omission | undefined {
+  of(steps: readonly TimelineStep[]): StepOmission | undefined {
     if (!this.lessens(steps) || !this.#holdsWithOtherSeeds(this.#without(steps))) return undefined;
     const { figure, valueIn } = this.#measure;
     return { steps, effect: { figure, before: valueIn(this.#run), after: valueIn(this.#without(steps)) } };
   }
 
   /** The fewest of `steps` that must be left out together, as when each of them suffices for the harm. */
-  together(steps: readonly TimelineStep[]): Omission | undefined {
+  together(steps: readonly TimelineStep[]): StepOmission | undefined {
     if (steps.length < 2 || !this.lessens(steps)) return undefined;
     let needed = steps;
     for (const step of steps) {
