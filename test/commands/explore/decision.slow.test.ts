@@ -4,7 +4,7 @@ import { AdaptiveSampler } from '../../../src/commands/explore/yearly/adaptiveSa
 import { buildStudyResult } from '../../../src/commands/explore/yearly/buildStudyResult.ts';
 import { studyText } from '../../../src/commands/explore/yearly/report/text.ts';
 import { measureSingleFaults } from '../../../src/commands/explore/yearly/singleFaultFigures.ts';
-import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
+import { PRESETS, type YearlyFault } from '../../../src/experiment/faults/yearlyRates.ts';
 import type { Outcome } from '../../../src/experiment/runner/outcome.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { exampleStudy } from './exampleStudy.ts';
@@ -21,6 +21,8 @@ const BASE: Outcome = {
   isEmptied: false,
 };
 
+const PAUSES = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
+
 let singleFaults: ReturnType<typeof measureSingleFaults>[];
 
 type Figures = (run: number) => Partial<Outcome>;
@@ -29,8 +31,11 @@ type Figures = (run: number) => Partial<Outcome>;
  * Compares down-after-milliseconds 1 s with the current 5 s under 20 pauses a year. The runs have given
  * outcomes, so that each test decides how the variant differs.
  */
-function answerFor(variant: Figures, require: readonly string[] = []): Answer {
-  const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
+function samplerFor(
+  variant: Figures,
+  require: readonly string[],
+  faults: readonly YearlyFault[] = PAUSES,
+): AdaptiveSampler {
   const study = exampleStudy(['down-after-milliseconds=1s'], { faults, require });
   const sampler = new AdaptiveSampler(study);
   for (let planned = sampler.next(); planned.length > 0; planned = sampler.next()) {
@@ -41,6 +46,12 @@ function answerFor(variant: Figures, require: readonly string[] = []): Answer {
     });
     sampler.addResults(planned, new Map(results));
   }
+  return sampler;
+}
+
+function answerFor(variant: Figures, require: readonly string[] = []): Answer {
+  const sampler = samplerFor(variant, require);
+  const { study } = sampler;
   singleFaults ??= study.variants.map(({ scenario }) => measureSingleFaults(scenario, study.seed));
   for (const [index, candidate] of sampler.candidates.entries()) candidate.singleFaults = singleFaults[index];
   return buildStudyResult(sampler, { end: sampler.isConclusive ? 'firm' : 'budget', worstRunOf: () => null });
@@ -117,4 +128,11 @@ describe('with a requirement', () => {
       'is met by 1 and undecided for 1 of the 2 variants',
     );
   });
+});
+
+test('a result that rests on assumed rates says nothing about single faults that were not measured', () => {
+  const sampler = samplerFor(() => ({ lost: 1 }), ['lostWrites atMost 150 a year'], PRESETS['cloud-vm']);
+  const { dependsOnRates, sentences } = buildStudyResult(sampler, { end: 'firm', worstRunOf: () => null });
+  expect(dependsOnRates).toBe(true);
+  expect(sentences[0]).toMatch(/^At the assumed fault rates/);
 });

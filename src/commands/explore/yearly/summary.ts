@@ -226,9 +226,7 @@ function rateFreeText(stats: StudyStatistics, best: SampledVariant): string[] {
   if (current === null) return [atRates];
   const sides = [differencesOf(stats, best, current, 'gain'), differencesOf(stats, best, current, 'cost')];
   const tradeOff = sides.filter(({ length }) => length > 0).map((each) => formatList(each));
-  if (tradeOff.length === 0)
-    return [`${name} differs little in a crash, a pause or a partition of the master.`, atRates];
-  return [`with ${name}, ${tradeOff.join(', but ')}.`, atRates];
+  return tradeOff.length === 0 ? [atRates] : [`with ${name}, ${tradeOff.join(', but ')}.`, atRates];
 }
 
 /** Answers a question that names no variant. Empty if the advice to keep it does. */
