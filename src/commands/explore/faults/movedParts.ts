@@ -1,6 +1,6 @@
 /** Says which part of the downtime differs between variants, and which varied setting has played no part. */
 
-import { union } from 'es-toolkit';
+import { sortBy, union } from 'es-toolkit';
 import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { lazy } from '../../../util/memoize.ts';
@@ -74,7 +74,7 @@ export function unusedSettingsIn(judged: readonly Judged[]): string[] {
     judged.map(({ trial: { configuration, results } }) => ({
       path: configuration.source.path,
       settings: configuration.settings,
-      series: [results[0]!.outcomes.toSorted((a, b) => a.index - b.index).map(resultOf)],
+      series: [results.flatMap(({ outcomes }) => sortBy(outcomes, ['index']).map(resultOf))],
     })),
   );
 }
