@@ -22,7 +22,7 @@ import {
 import type { Answer } from '../shared/studyResult.ts';
 import { comparedVariantsOf } from './comparedTargets.ts';
 import type { SampledVariant, StudyStatistics } from './statistics.ts';
-import type { VariantTest } from './testVariant.ts';
+import { failsFurtherCheck, type VariantTest } from './testVariant.ts';
 
 function statusOf(stats: StudyStatistics, end: Answer['end']): CheckStatus {
   const isMissed = (candidate: SampledVariant) =>
@@ -73,7 +73,8 @@ async function sharedFailureOf(
     const codes = codesInFilesOf({ ...current.variant, isDeployment: false });
     return codes.includes(failure.code) ? failure : undefined;
   }
-  if (current.test === undefined || (isOfTest && !test!.isShared)) return undefined;
+  if (current.test === undefined) return undefined;
+  if (isOfTest && (!test!.isShared || (await failsFurtherCheck(test!, current.test)))) return undefined;
   return (await failuresOfVariant(current.test)).find(({ code }) => code === failure.code);
 }
 

@@ -95,3 +95,9 @@ export async function isSharedFailure(test: VariantTest, ofCurrent: VariantTest)
   if (test.check === undefined) return test.failure.main === ofCurrent.failure.main;
   return test.check === ofCurrent.check || ((await ofCurrent.failedChecks?.()) ?? []).includes(test.check);
 }
+
+/** A shared first failure can hide one that only the variant has. */
+export async function failsFurtherCheck(test: VariantTest, ofCurrent: VariantTest): Promise<boolean> {
+  const shared = (await ofCurrent.failedChecks?.()) ?? [];
+  return ((await test.failedChecks?.()) ?? []).some((check) => !shared.includes(check));
+}
