@@ -24,6 +24,7 @@ test.each([
     expect(new Set(answer.variants.map((each) => each.verdict))).toEqual(new Set(['PASS', 'FAIL']));
     expect(answer).toMatchObject({ verdict, status });
     expect(answer.sentences[0]).toMatch(sentence);
+    expect(answer.question).toMatch(/^Does the current configuration meet/);
   },
 );
 

@@ -72,10 +72,11 @@ export function questionOf(study: FaultStudy): string {
   const { question, range, fault } = study;
   if (range === null && fault.length > 0 && study.require.length === 0)
     return question ?? `How do the variants compare under ${quoted(fault.map(shownFault))}?`;
-  const subject = range === null ? 'variants' : `values of ${range.name}`;
+  const compared = range === null ? 'variants' : `values of ${range.name}`;
+  const subject = study.isAboutCurrent ? 'Does the current configuration' : `Which ${compared}`;
   return (
     question ??
-    `Which ${subject} meet ${goalText(study)}${fault.length > 0 ? ` under ${quoted(fault.map(shownFault))}` : ''}?`
+    `${subject} meet ${goalText(study)}${fault.length > 0 ? ` under ${quoted(fault.map(shownFault))}` : ''}?`
   );
 }
 
