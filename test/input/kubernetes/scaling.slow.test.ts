@@ -48,6 +48,7 @@ test('a variant of a year has the pods of the edited manifests', () => {
   const { variants, caveats } = studyOf('replicas=2,4');
   expect(variants.map(({ isCurrent }) => isCurrent)).toEqual([true, false]);
   expect(caveats).toContainEqual(expect.stringContaining('both counts'));
+  expect(variants[1]!.scenario.deployment.notes.map(({ at }) => at.file)).toEqual(['--vary replicas']);
   writeFileSync(file, withReplicas(MIXED, [5]));
   expect(serializeCluster(variants[1]!.scenario)).toBe(
     serializeCluster(studyOf('replicas=4').variants[0]!.scenario),

@@ -6,7 +6,7 @@ import { isAsLoaded, type PreparedRun } from '../../../domain/scenario/preparedR
 import { withChanges } from '../../../library/defineCluster.ts';
 import { withFaultOptions } from '../../../load/faultOptions.ts';
 import { prepare } from '../../../load/prepare.ts';
-import { isInputError } from '../../../util/parsing/diagnostic.ts';
+import { type Diagnostic, isInputError } from '../../../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../../../util/parsing/problems.ts';
 import { CLIENT, type RequestedSetting } from './dimensions.ts';
 import type { FaultVariant } from './faultAnswer.ts';
@@ -57,6 +57,17 @@ function load(
   return withChanges(prepared, change);
 }
 
+/** The loader knows a varied setting only as a `--change`, which the user has not given. */
+export function placedAtSettings(
+  diagnostics: readonly Diagnostic[],
+  settings: readonly RequestedSetting[],
+): Diagnostic[] {
+  return diagnostics.map((each) => {
+    const setting = settings.find(({ name }) => each.at.file.startsWith(`--change ${name}=`));
+    return { ...each, at: setting?.valueAt ?? each.at };
+  });
+}
+
 /** Loads it as `run` and `test` do with `--change`, so that those repeat any of its runs. */
 export function prepareConfiguration(
   configuration: Pick<Configuration, 'source' | 'settings' | 'chosenFault'>,
@@ -68,11 +79,6 @@ export function prepareConfiguration(
     return withFaultOptions(load(source, settings), fault);
   } catch (error) {
     if (!isInputError(error)) throw error;
-    throw toInputError(
-      error.diagnostics.map((each) => {
-        const setting = settings.find(({ name }) => each.at.file.startsWith(`--change ${name}=`));
-        return { ...each, at: setting?.valueAt ?? each.at };
-      }),
-    );
+    throw toInputError(placedAtSettings(error.diagnostics, settings));
   }
 }

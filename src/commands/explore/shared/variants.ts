@@ -20,7 +20,7 @@ import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';
 import { capitalize } from '../../../util/text/format.ts';
-import { prepareConfiguration } from './configuration.ts';
+import { placedAtSettings, prepareConfiguration } from './configuration.ts';
 import { changeOf, type RequestedSetting, settingNames, settingOf, withSetting } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudySetting } from './studySetting.ts';
@@ -104,7 +104,7 @@ function withNodeCounts(
   const needsReader = hasScope || scalingChangesOf(base.deployment, settings).length > 0;
   if (settings.length === 0 || !needsReader || !isAsLoaded(prepared)) return base;
   const { deployment } = prepareConfiguration({ source: { path, reading }, settings }, []).scenario;
-  return { ...base, deployment };
+  return { ...base, deployment: { ...deployment, notes: placedAtSettings(deployment.notes, settings) } };
 }
 
 export function buildVariant(
