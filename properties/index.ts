@@ -8,7 +8,7 @@ export type { ClusterConstraints, RunConstraints } from '../src/experiment/arbit
 export { FAULT_KINDS, type FaultKind } from '../src/experiment/arbitraries/faultKinds.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
 export { coverBoth, endSetUp, recordEvents } from '../src/library/clusterRun.ts';
-export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
+export type { DeploymentProperty } from '../src/library/deploymentProperty.ts';
 export type { Arbitrary } from '../src/library/fastCheckTypes.ts';
 export { defineProperty, type PropertyDefinition, type PropertyScope } from './definition/defineProperty.ts';
 export type { Property } from './definition/property.ts';

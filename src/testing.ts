@@ -3,7 +3,7 @@ import { installPatches } from './addons/applications/testing/patches/installPat
 
 export type { ClusterOptions } from './addons/applications/testing/arguments.ts';
 export type { Endpoint, MasterSettings } from './addons/applications/testing/connectionSettings.ts';
-export { CounterexampleError } from './addons/applications/testing/faults/counterexample.ts';
+export { CounterexampleError } from './addons/applications/testing/faults/counterexampleError.ts';
 export { type FaultOptions, forAllFaults } from './addons/applications/testing/forAllFaults.ts';
 export { SimulationError } from './addons/applications/testing/runtime/simulationError.ts';
 export type { TestCluster } from './addons/applications/testing/testCluster.ts';

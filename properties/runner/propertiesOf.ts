@@ -1,5 +1,6 @@
 import type { ClusterDefinition } from '../../src/library/defineCluster.ts';
-import { type DeploymentProperty, deploymentPropertiesOf } from '../../src/library/deploymentProperties.ts';
+import { deploymentPropertiesOf } from '../../src/library/deploymentProperties.ts';
+import type { DeploymentProperty } from '../../src/library/deploymentProperty.ts';
 import { withAllowed } from '../../src/library/withAllowed.ts';
 import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import { aString, checkOptions, listOf } from '../../src/util/parsing/options.ts';

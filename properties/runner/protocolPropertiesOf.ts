@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
-import type { DeploymentProperty } from '../../src/library/deploymentProperties.ts';
+import type { DeploymentProperty } from '../../src/library/deploymentProperty.ts';
 import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
 import { lazy } from '../../src/util/memoize.ts';
 import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { defaultRedisConfig } from '../../models/redis/config/config.ts';
-import type { Change } from '../domain/deployment/changes/changes.ts';
 import { draftWithServer, SERVER } from '../domain/deployment/changes/serverChange.ts';
 import { parseLines } from '../domain/deployment/config/confFile.ts';
 import { applyRedisLines } from '../domain/deployment/config/redisConf.ts';
@@ -14,6 +13,7 @@ import {
   type RedisDraft,
   type SentinelDraft,
 } from '../domain/deployment/deploymentDraft.ts';
+import type { Change } from '../domain/deployment/loadOptions.ts';
 import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';

@@ -2,7 +2,6 @@
 
 import { lookUp } from '../../models/lookUp.ts';
 import { withoutScope } from '../domain/deployment/changeScope.ts';
-import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
   applyNodeChange,
   inOrderOfApplication,
@@ -11,6 +10,7 @@ import {
 } from '../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import type { Change } from '../domain/deployment/loadOptions.ts';
 import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
 import { applyChanges, withChangesInSource } from '../domain/scenario/applyChanges.ts';

@@ -24,23 +24,7 @@ import { adviceOn, howToExercise } from '../verdict/search/checkAdvice.ts';
 import { expectationsOf } from '../verdict/search/saveCounterexamples.ts';
 import { type Check, titleOf } from '../verdict/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../verdict/search/sharedRuns.ts';
-import type { SyncProperty } from './fastCheckTypes.ts';
-
-export interface DeploymentProperty {
-  readonly name: string;
-  readonly statement: string;
-  /** A plain title for the test, such as "A failed master is replaced". */
-  readonly title: string;
-  /**
-   * What makes `sentinelsim test` say WARN although the checks pass.
-   * Reading it may simulate the runs.
-   */
-  readonly knownFailures: readonly KnownFailure[];
-  /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
-  readonly notApplicable: string | null;
-  /** Pass this to `assertProperty`. It throws an error that describes the violation. */
-  readonly property: fc.IProperty<[ArbitraryRun]> & SyncProperty<[ArbitraryRun]>;
-}
+import type { DeploymentProperty } from './deploymentProperty.ts';
 
 const NO_KNOWN_FAILURE = 'no-known-failure';
 const MAX_SEED = 1_000_000;

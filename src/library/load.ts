@@ -1,7 +1,7 @@
 /** The loaders as the library exports them: they take options in the form of flags or of scenario files. */
-import type { Change } from '../domain/deployment/changes/changes.ts';
+
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import type { Hosts, LoadOptions, Setting } from '../domain/deployment/loadOptions.ts';
+import type { Change, Hosts, LoadOptions, Setting } from '../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { pathOf } from '../load/clusterTarget.ts';

@@ -1,5 +1,4 @@
-import type { Change } from '../domain/deployment/changes/changes.ts';
-import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
+import type { Change, LoadOptions } from '../domain/deployment/loadOptions.ts';
 
 /** Adds `--change` options, which take the place of earlier ones for the same setting. */
 export function withFurtherChanges<Options extends LoadOptions>(

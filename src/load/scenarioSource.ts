@@ -1,11 +1,10 @@
 /** Finds the deployment of a scenario file without loading the rest, for `check`. */
 
 import { dirname } from 'node:path';
-import type { Change } from '../domain/deployment/changes/changes.ts';
 import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
-import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
+import type { Change, LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { outlineSchema } from '../domain/scenario/schema.ts';
 import { WORKLOAD_SETTINGS } from '../domain/scenario/workloadSettings.ts';
 import { isManifestText } from '../input/kubernetes/manifestFiles.ts';

@@ -1,9 +1,10 @@
 /** Finds out whether a failed check depends on unknown directives, by simulating other values of them. */
 
 import { cartesianProduct } from 'es-toolkit';
-import { type Change, isSettingOfNode } from '../domain/deployment/changes/changes.ts';
+import { isSettingOfNode } from '../domain/deployment/changes/changes.ts';
 import { lineOf } from '../domain/deployment/config/settingOrigin.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../domain/deployment/deployment.ts';
+import type { Change } from '../domain/deployment/loadOptions.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { unknownDirectivesOf } from '../domain/verdict/notChecked.ts';

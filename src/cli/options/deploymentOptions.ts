@@ -2,8 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { HIDDEN, shownClientText } from '../../domain/clients/shownClient.ts';
-import type { Change } from '../../domain/deployment/changes/changes.ts';
-import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
+import type { Change, Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import {
   type ApplicationUnderTest,

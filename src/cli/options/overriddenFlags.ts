@@ -2,8 +2,8 @@
 
 import type { Command } from 'commander';
 import { withoutScope } from '../../domain/deployment/changeScope.ts';
-import type { Change } from '../../domain/deployment/changes/changes.ts';
 import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
+import type { Change } from '../../domain/deployment/loadOptions.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 
 /** With `flag`, the flags of `ignores` have no effect, or all but those of `keeps`. */

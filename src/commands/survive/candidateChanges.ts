@@ -1,8 +1,9 @@
 /** Single changes to a cluster that may let it survive more failures. */
 
-import { applyChange, type Change } from '../../domain/deployment/changes/changes.ts';
+import { applyChange } from '../../domain/deployment/changes/changes.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { Change } from '../../domain/deployment/loadOptions.ts';
 import { assignMachines, machineWith } from '../../experiment/faults/machines.ts';
 import type { RepairId } from '../../lint/repairs/repair.ts';
 import { contextOfDeployment, withRepair } from '../../lint/repairs/repair.ts';

@@ -1,7 +1,7 @@
 /** A fix of an incident as data: a change of settings, of the timeline or of a client. */
 
-import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
+import type { Change } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';

@@ -10,19 +10,14 @@ import { OMITTED } from '../../util/text/shownWords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
-import {
-  applyChange,
-  type Change,
-  inOrderOfApplication,
-  isChangeableIn,
-} from '../deployment/changes/changes.ts';
+import { applyChange, inOrderOfApplication, isChangeableIn } from '../deployment/changes/changes.ts';
 import { nodeCountsText } from '../deployment/changes/nodeCounts.ts';
 import { hasMixedPods, MIXED_PODS_TEXT } from '../deployment/changes/podChanges.ts';
 import { placeOfChange } from '../deployment/changes/shownChange.ts';
 import { isShownSettingName, reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import type { LoadOptions } from '../deployment/loadOptions.ts';
+import type { Change, LoadOptions } from '../deployment/loadOptions.ts';
 import { keywordsOfSetting } from '../shown/shownSetting.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';

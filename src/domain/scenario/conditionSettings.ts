@@ -8,9 +8,10 @@ import { readYaml, toPlain, type YamlEntry } from '../../util/parsing/yamlTree.t
 import { parseDuration } from '../../util/text/durations.ts';
 import type { NameOrigin } from '../clients/libraryChoice.ts';
 import type { ChangeRefusal } from '../deployment/changes/changeResult.ts';
-import type { Change, ChangeableName } from '../deployment/changes/changes.ts';
+import type { ChangeableName } from '../deployment/changes/changes.ts';
 import type { SettingName } from '../deployment/changes/settingTable.ts';
 import type { RunConditions } from '../deployment/deployment.ts';
+import type { Change } from '../deployment/loadOptions.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { lossPerMillion } from './networkConditions.ts';
 import type { LibraryPlan } from './scenario.ts';

@@ -3,7 +3,7 @@ import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { parseMemory } from '../../../models/redis/config/directiveValues.ts';
 import { withoutScope } from '../deployment/changeScope.ts';
-import type { Change } from '../deployment/changes/changes.ts';
+import type { Change } from '../deployment/loadOptions.ts';
 import { parseSize, sizeText } from './byteRates.ts';
 
 /** Converts a size that redis.conf would refuse, such as `2Gi` or `1.5gb`, for a directive that takes sizes. */

@@ -3,7 +3,7 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning, CHOICE_RULE, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { Change } from '../deployment/changes/changes.ts';
+import type { Change } from '../deployment/loadOptions.ts';
 import { WORKLOAD_SETTINGS, workloadSettingNamed } from './workloadSettings.ts';
 
 export function warnIfMeantAsBits(text: string, at: Position, problems: Problems): void {

@@ -1,9 +1,9 @@
 /** What is stored of the options with which a deployment was loaded. A replay asks for each value that is left out. */
 
 import { OMITTED } from '../../util/text/shownWords.ts';
-import { type Change, isChangeableIn } from '../deployment/changes/changes.ts';
+import { isChangeableIn } from '../deployment/changes/changes.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import type { LoadOptions, Setting } from '../deployment/loadOptions.ts';
+import type { Change, LoadOptions, Setting } from '../deployment/loadOptions.ts';
 import { shownChangeValue, shownSetValue } from '../scenario/shownOptions.ts';
 
 const storedSetting = ({ key, value }: Setting): Setting => ({ key, value: shownSetValue(key, value) });

@@ -1,11 +1,10 @@
 /** Applies `--change` to a lint context, so that `check` lints the deployment as if its files had those values. */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { settingOnNode } from '../../domain/deployment/changeScope.ts';
-import type { Change } from '../../domain/deployment/changes/changes.ts';
 import { placeOfChange } from '../../domain/deployment/changes/shownChange.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { Change, LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { createLintContext, deploymentOf, type LintContext } from '../../lint/lintContext.ts';

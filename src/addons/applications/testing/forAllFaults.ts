@@ -31,7 +31,8 @@ import {
   applicationFaults,
   drawableKinds,
 } from './faults/applicationFaults.ts';
-import { counterexampleError, coveredRunOf, type FailedRun, type Replay } from './faults/counterexample.ts';
+import { counterexampleError, coveredRunOf, type FailedRun } from './faults/counterexample.ts';
+import type { Replay } from './faults/counterexampleError.ts';
 import { shrinkFailedRun } from './faults/shrinkFailedRun.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
 import { type Body, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';

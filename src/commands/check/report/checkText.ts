@@ -5,9 +5,9 @@ import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/foote
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { effectsOf } from '../../../domain/deployment/changes/tradeOffs.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import { shownChange } from '../../../domain/scenario/shownOptions.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';

@@ -7,7 +7,7 @@ import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { MAX_REPAIR_RUNS } from '../../../diagnosis/repair/trials.ts';
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { shownChange } from '../../../domain/scenario/shownOptions.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';

@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { uniqBy } from 'es-toolkit';
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';

@@ -8,7 +8,7 @@ import { deploymentSource, Revision } from '../../../diagnosis/remedies/revision
 import { findPlan } from '../../../diagnosis/repair/findRepairs.ts';
 import { newFindingsOf } from '../../../diagnosis/repair/repairCosts.ts';
 import { failedChecksOf, Trials } from '../../../diagnosis/repair/trials.ts';
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';

@@ -3,7 +3,7 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { LibraryOptionValues } from '../../../domain/clients/libraryProfile.ts';
 import { adviceFor, recommendedFirst } from '../../../domain/clients/optionFixes.ts';
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { isRecord } from '../../../util/parsing/options.ts';
 import { valuesOf } from '../shared/settingValues.ts';

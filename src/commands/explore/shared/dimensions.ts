@@ -5,14 +5,10 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { directiveNames } from '../../../../models/redis/config/directives.ts';
 import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import type { ChangeRefusal } from '../../../domain/deployment/changes/changeResult.ts';
-import {
-  applyChange,
-  CHANGEABLE_NAMES,
-  type Change,
-  isChangeableIn,
-} from '../../../domain/deployment/changes/changes.ts';
+import { applyChange, CHANGEABLE_NAMES, isChangeableIn } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { isShownSettingName } from '../../../domain/deployment/changes/unknownSetting.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import { readCondition } from '../../../domain/scenario/conditionSettings.ts';
 import { inConfigUnits } from '../../../domain/scenario/configUnits.ts';
 import { withConditions } from '../../../domain/scenario/runConditions.ts';

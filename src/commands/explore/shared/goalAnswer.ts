@@ -1,6 +1,6 @@
 /** The result of a search for settings that meet the thresholds. Every report is built from this JSON alone. */
 
-import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';

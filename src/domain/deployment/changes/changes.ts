@@ -39,8 +39,6 @@ import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
 import { SETTINGS } from './settingTable.ts';
 import { placeOfChange } from './shownChange.ts';
 
-export type { Change };
-
 /** The unit of a bare number. Undefined if the setting is no duration. */
 function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {
   const directive = canonicalDirective(name);

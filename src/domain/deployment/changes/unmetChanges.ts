@@ -2,8 +2,8 @@
 import { pluralize } from '../../../util/text/format.ts';
 import { nodesInScope, settingOnNode, withoutScope } from '../changeScope.ts';
 import type { Deployment } from '../deployment.ts';
+import type { Change } from '../loadOptions.ts';
 import { placementOf } from '../placement.ts';
-import type { Change } from './changes.ts';
 
 interface UnmetChange {
   readonly change: Change;

@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import type { InjectedEntry } from '../../../../domain/scenario/injectedEntry.ts';
 import { type OtherSeeds, otherSeedsText } from '../../../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../../../input/scenarioWriter/runFolder.ts';
 import type { CoveredRun } from '../../../../library/coverage.ts';
@@ -15,31 +14,13 @@ import { lazy } from '../../../../util/memoize.ts';
 import { readText } from '../../../../util/parsing/readFiles.ts';
 import { formatMs, pluralize } from '../../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../../util/text/shellCommand.ts';
-import type { ClusterOptions } from '../arguments.ts';
 import type { RunningTest } from '../runtime/context.ts';
 import { type TestResult, testResultOf } from '../testResult.ts';
 import { testSummaryOf } from '../testSummary.ts';
+import { CounterexampleError, type Replay } from './counterexampleError.ts';
 import { literal } from './literal.ts';
 import { explainCluster, runAccountLines } from './runAccount.ts';
 import { shownTimeline } from './shownTimeline.ts';
-
-/** The options with which `withCluster` repeats a run. */
-export type Replay = ClusterOptions & { readonly seed: number; readonly timeline: readonly InjectedEntry[] };
-
-/** The failure of `forAllFaults`. Its `cause` is what the body threw. */
-export class CounterexampleError extends Error {
-  override readonly name = 'CounterexampleError';
-  /** Pass it to `withCluster` as its options to repeat the run. */
-  declare readonly replay: Replay;
-  /** The saved run result. Null if it could not be written. */
-  declare readonly file: string | null;
-
-  constructor(message: string, cause: unknown, replay: Replay, file: string | null) {
-    super(message, { cause });
-    // Not enumerable, because test runners would print them a second time.
-    Object.defineProperties(this, { replay: { value: replay }, file: { value: file } });
-  }
-}
 
 export interface FailedRun {
   readonly run: RunningTest;
