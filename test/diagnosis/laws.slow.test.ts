@@ -26,9 +26,15 @@ test.each(incidents.map((each) => [each.name, each]))('%s', async (_, incident) 
   expect(Object.values(results).flatMap((each) => each ?? [])).toEqual([]);
 });
 
-test.runIf(share.length === SMALL_INCIDENTS.length)('a tenth of the incidents exercise each law', () => {
+test.runIf(share.length === SMALL_INCIDENTS.length)('a fifth of the incidents exercise each law', () => {
   process.stdout.write(`Of ${incidents.length} incidents: ${JSON.stringify(exercised)}\n`);
-  expect(Object.entries(exercised).filter(([, count]) => count < incidents.length / 10)).toEqual([]);
+  // Two laws can apply only to some incidents: those with a Fix or a Now, and those with several faults.
+  const eligible = {
+    namesItsEdit: exercised.meetsTheStandard,
+    omissionsAreTrue: incidents.filter(({ faults }) => faults.length > 1).length,
+  };
+  const isRare = ([name, count]): boolean => count < (eligible[name] ?? incidents.length) / 5;
+  expect(Object.entries(exercised).filter(isRare)).toEqual([]);
 });
 
 // To simulate a down-after-milliseconds of a day takes too long.
