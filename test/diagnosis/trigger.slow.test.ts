@@ -104,6 +104,12 @@ test('the figures of an ideal part are in the Cause, and not in its Fix', () => 
   expect(defectsFixText(cause)).toMatch(/^Add these ACL rules[^→]*\(not simulated\)$/);
 });
 
+test('the Fix of protected mode is a password, and does not open the servers', () => {
+  const cause = diagnosisOf(['examples/causes/protected-mode.yaml']).cause();
+  expect(causeText(cause)).toMatch(/Replayed without protected mode: write downtime/);
+  expect(defectsFixText(cause)).toMatch(/^Set a password [^.→]*\(not simulated\)$/);
+});
+
 test('an ideal part has the repairs of check as suspects of their own', () => {
   const suspects = suspectsIn(revisionOfRun(preparedRunOf(['example:redis-ha'])));
   const { defect } = suspects

@@ -6,6 +6,7 @@
 
 import { uniqBy } from 'es-toolkit';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { isTopologyWithTimeline } from '../../domain/scenario/preparedRun.ts';
@@ -14,7 +15,7 @@ import { repairClause } from '../../lint/repairs/repair.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
 import { breaksLinks, losesData } from '../../lint/runRules.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
-import { joinSentences } from '../../util/text/format.ts';
+import { capitalize, joinSentences } from '../../util/text/format.ts';
 import { isAboutApplication } from '../../verdict/check/reportOrder.ts';
 import {
   limitPartsOf,
@@ -62,6 +63,14 @@ const countsInTopologyWithTimeline = (finding: LintFinding): boolean =>
   (finding.severity === 'error' || breaksLinks(finding)) && !losesData(finding);
 
 const oneSetEach = (suspects: readonly Suspect[]): Suspect[][] => suspects.map((each) => [each]);
+
+/** An edit that opens the nodes to everyone only shows where the defect is. The Fix is the safe alternative. */
+function withSafeFix(defect: Defect): Defect {
+  const safer = defect.move?.setting === 'protected-mode' ? saferAlternativeTo(defect.move) : undefined;
+  if (safer === undefined) return defect;
+  const { edit: _, move: __, remark: ___, ...rest } = defect;
+  return { ...rest, fix: capitalize(safer), condition: 'without protected mode' };
+}
 
 export class FileSuspects {
   readonly revision: Revision;
@@ -127,9 +136,9 @@ export class FileSuspects {
 
   /** The repairs that `check` has for a defect, in place of its ideal part or its general advice. */
   ownEditsOf({ ideal: _, condition: __, ...defect }: Defect): Suspect[][] {
-    return oneSetEach(
-      uniqBy(defect.repairs ?? [], ({ key }) => key).flatMap((each) => this.#withEdits(defect, [each]) ?? []),
-    );
+    const repairs = uniqBy(defect.repairs ?? [], ({ key }) => key);
+    const suspects = repairs.flatMap((each) => this.#withEdits(defect, [each]) ?? []);
+    return oneSetEach(suspects.filter((each) => withSafeFix(each.defect).edit !== undefined));
   }
 
   /** Null if the finding has no repair that can be replayed. */
@@ -151,7 +160,7 @@ export class FileSuspects {
       !edit.needs.some((each) => this.#takes('new-nodes', each));
     if (remedies.length === 1 && edits.every(isCovered))
       return { defect: { ...defect, edit: repairClause(remedies[0]!) }, remedy: remedies[0]! };
-    return edited && { edits, defect: { ...defect, edit: edited.defect.edit } };
+    return edited && { edits, defect: withSafeFix({ ...defect, edit: edited.defect.edit }) };
   });
 
   /**
@@ -173,7 +182,7 @@ export class FileSuspects {
       ...(ideal ? { condition: ideal.condition } : { edit: own.fix }),
       repairs: [...repairs, ...findings.flatMap((each) => each.repairs)],
     };
-    return { defect, remedy };
+    return { defect: withSafeFix(defect), remedy };
   }
 
   readonly #ofFindings = lazy((): Suspect[] => this.findings().flatMap((each) => this.ofFinding(each) ?? []));

@@ -111,7 +111,9 @@ function* suspectSetsOf(
   const grace = partsOfFindings(suspects.revision.findings()).find(({ ideal }) => ideal!.id === 'grace');
   if (grace && mayHaveDefect(harm, run)) yield [suspects.ofRemedy(grace)];
   const own = proven?.finding && suspects.ofFinding(proven.finding);
-  const named = own && { ...own, defect: { ...own.defect, ...proven!.defect } };
+  // A suspect with a condition has the safe part of the finding's advice.
+  const safeFix = own?.defect.condition === undefined ? {} : { fix: own.defect.fix };
+  const named = own && { ...own, defect: { ...own.defect, ...proven!.defect, ...safeFix } };
   if (named) yield [named];
   if (harm.figure === 'downtimeMs' && harm.needsFix) {
     const isOfClient = conditionNamed(mainConditionOf(run)).isOfClient;
