@@ -56,6 +56,8 @@ export interface ReplayedRun extends MeasuredRun {
   hasCutOffMaster(): boolean;
   /** Set if its figures leave out a set-up: simulates another run, and measures it in the same way. */
   readonly repeat?: (prepared: PreparedRun, seed: number) => ReplayedRun;
+  /** The end of a property's set-up. A fault that is over by then is no trigger. */
+  readonly setUpMs?: number | undefined;
   /** A server's setting at the end. */
   finalSetting(server: string, name: string): SourcedSetting;
 }

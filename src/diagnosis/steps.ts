@@ -165,15 +165,15 @@ function wordsOf(entries: readonly TimelineEntry[], run: ReplayedRun): StepWords
   return { text, name: nameOf(entry, sides.length === 0 ? nodes : [sides.join(' from ')]) };
 }
 
-/** A fault that has ended before time zero, such as the earlier failover of `test`, is part of the start-up. */
-function isOfStartUp(entries: readonly TimelineEntry[]): boolean {
+/** A fault that has ended before time zero or in a set-up, such as an earlier failover, is part of the start-up. */
+function isOfStartUp(entries: readonly TimelineEntry[], { setUpMs = 0 }: ReplayedRun): boolean {
   const { atUs, verb } = entries.at(-1)!;
   const forUs = isRepair(toRecordedAction(verb)) ? 0 : actionDurationUs(verb);
-  return forUs !== null && atUs + forUs < 0;
+  return forUs !== null && atUs + forUs < 1000 * setUpMs;
 }
 
 export function stepsOf(run: ReplayedRun): TimelineStep[] {
-  const groups = groupsOf(run.withActualDuration.scenario.timeline).filter((each) => !isOfStartUp(each));
+  const groups = groupsOf(run.withActualDuration.scenario.timeline).filter((each) => !isOfStartUp(each, run));
   return groups.map((entries) => {
     const atMs = toMs(entries[0]!.atUs);
     const { text, name } = wordsOf(entries, run);

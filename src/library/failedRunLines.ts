@@ -72,10 +72,11 @@ function describeRun(
   { setUp = null, isOfMoment }: FailureScope,
 ): string[] {
   const simulation = new Simulation(prepared, seed);
-  const run = replayAfter(setUp, simulation, prepared);
+  const setUpMs = setUp?.endMs;
+  const run = { ...replayAfter(setUp, simulation, prepared), setUpMs };
   const { deployment } = prepared.scenario;
   const lastStep = isOfMoment ? lastStepOf(run, setUp) : undefined;
-  const ofLastStep = lastStep && diagnoseCause(lastStep);
+  const ofLastStep = lastStep && diagnoseCause({ ...lastStep, setUpMs });
   const cause = ofLastStep?.harm ? ofLastStep : diagnoseCause(run);
   const isEarlier = ofLastStep !== undefined && cause !== ofLastStep;
   const [harm] = harmsOf(run);

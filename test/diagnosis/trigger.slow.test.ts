@@ -33,6 +33,12 @@ test('a command to several nodes is one step, and a fault goes with its end', ()
   ]);
 });
 
+test('a fault that is over within the set-up of a property is no step', () => {
+  const faults = ['crash redis-2 for 2s', 'crash redis-3 at 1s', 'pause redis-1 at 6s for 1s'];
+  const run = { ...diagnose(faults).original(), setUpMs: 5000 };
+  expect(stepsOf(run).map(({ atMs }) => atMs)).toEqual([1000, 6000]);
+});
+
 test('two partitions at one time are named by their sides', () => {
   const run = diagnose(['partition redis-1 from redis-2', 'partition redis-1 from redis-3']).original();
   expect(stepsOf(run).map(({ name }) => name)).toEqual([
