@@ -63,8 +63,9 @@ export function verdictSection(
   const uncautioned = knownFailures.filter(
     ({ text }, index) => index === 0 || !cautions.some((each) => each.text === text),
   );
+  const result = sentences.filter((text) => text !== named[0]?.text);
   const { lines, rest } = headlineOf(
-    { verdict, result: sentences, knownFailures: uncautioned, notes, omitsFurtherFailures },
+    { verdict, result, knownFailures: uncautioned, notes, omitsFurtherFailures },
     paint,
   );
   const rankOf = (paragraph: string, index: number) => {

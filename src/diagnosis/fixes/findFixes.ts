@@ -1,10 +1,13 @@
 /** Replays an incident with each fix that may suit it, and orders those that cure it. */
 
+import { isNodeCount, nodeCountsText } from '../../domain/deployment/changes/nodeCounts.ts';
+import { hasMixedPods } from '../../domain/deployment/changes/podChanges.ts';
 import {
   saferAlternativeTo,
   unmeasuredTradeOff,
   withPrecaution,
 } from '../../domain/deployment/changes/tradeOffs.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { costText } from '../../domain/runResult/followUpText.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
@@ -94,6 +97,12 @@ function bestFirst(trials: readonly FixTrial[], setting: string | undefined): Fi
   return trials.toSorted((a, b) => Number(keyOf(a)) - Number(keyOf(b)) || compareFigures(a, b));
 }
 
+/** Empty unless the edit of one number of nodes also changes the other. */
+function scalingText({ change = [] }: Fix, scaled: Deployment): string {
+  if (!change.some(({ name }) => isNodeCount(name)) || !hasMixedPods(scaled)) return '';
+  return ` (scaling the pods gives ${nodeCountsText(scaled)})`;
+}
+
 /** Searches for the fixes of one incident. `original` is its run without a fix. */
 export class FixSearch {
   readonly #original: ReplayedRun;
@@ -153,7 +162,7 @@ export class FixSearch {
     const cost = fix.change || client ? costOf(this.#original, change.prepared) : undefined;
     const tradeOff = fix.tradeOff ? `Trade-off: ${fix.tradeOff}` : unmeasuredTradeOff(fix.moves ?? []);
     return {
-      text: withPrecaution(text, fix.change ?? []),
+      text: withPrecaution(text + scalingText(fix, change.prepared.scenario.deployment), fix.change ?? []),
       options: optionsOf(fix),
       ...(entry && { entry }),
       ...(omittedEntries && { omittedEntries }),

@@ -125,8 +125,15 @@ export function lossReason(t: number, by: string, context: LossContext): LossRea
     (event) =>
       event.t >= t && ((event.event === 'ready' && event.node === by) || promotedNodeOf(event) !== null),
   );
-  if (next === undefined) return reason ?? 'unexplained';
+  if (next === undefined) return reason ?? (isFlushedSince(t, by, context) ? 'deleted' : 'unexplained');
   return next.event === 'ready' ? 'restarted-with-older-data' : 'not-replicated';
+}
+
+function isFlushedSince(t: number, node: string, { actions }: LossContext): boolean {
+  return actions.some(
+    ({ t: at, args: [target, command], reply }) =>
+      at >= t && target === node && /^flush(all|db)$/i.test(String(command)) && reply === 'OK',
+  );
 }
 
 function isDemoted(by: string, t: number, events: readonly RunEvent[]): boolean {

@@ -119,3 +119,33 @@ test.each([false, true])('found/ gets no .gitignore if it exists already: %s', a
   await runCli(['test', 'example:basic', '--fault', 'crash @master for 9s', '--runs', '1'], { cwd });
   expect(existsSync(join(cwd, 'found', '.gitignore'))).toBe(!exists);
 });
+
+test('writes that a flush has deleted are lost for that reason', async () => {
+  const { out } = await runCli([
+    'run',
+    'example:basic',
+    '--fault',
+    'command @master FLUSHALL at 10s',
+    '--json',
+  ]);
+  const [{ lost }] = JSON.parse(out).clients;
+  expect(lost.reasons).toEqual({ deleted: lost.count });
+});
+
+test('a headline says once that the cluster can no longer fail over', async () => {
+  const faults = ['command @replicas CONFIG SET masterauth wrong', 'crash @master at 30s'];
+  const { out } = await runCli([
+    'run',
+    'example:recommended',
+    '--change',
+    'min-replicas-to-write=0',
+    ...faultArgs(faults),
+  ]);
+  expect(out.replace(/\s+/g, ' ').match(/can no longer fail over/g)).toHaveLength(1);
+});
+
+test('a Fix that adds Sentinels to pods says that it adds servers too', async () => {
+  const faults = ['drain redis-2 for 100s', 'down redis-0 at 30s for 60s'];
+  const { out } = await runCli(['run', 'example:kubernetes', ...faultArgs(faults)]);
+  expect(out.replace(/\s+/g, ' ')).toMatch(/Fix [^:]*4 replicas and 5 Sentinels/);
+});
