@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { timelineValueOf } from '../../../src/library/timelineValue.ts';
 import { withOnlyFaults } from '../../../src/load/faultOptions.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { injectEntry } from '../../../src/simulation/run/injectEntry.ts';
@@ -38,7 +39,7 @@ test('a rolling restart takes the master last, also after a rewind in its middle
 test('down and up follow depends_on, and inject takes the bare word', () => {
   const simulation = simulationOf('examples/ci', 'crash redis-1 at 60s');
   const [servers, sentinels] = ['redis-1,redis-2,redis-3', 'sentinel-1,sentinel-2,sentinel-3'];
-  injectEntry(simulation, 'recreate', 'inject');
+  injectEntry(simulation, timelineValueOf(simulation, 'recreate', 'inject'), 'inject');
   expect(stepsOf(simulation)).toEqual([
     `stop ${sentinels}`,
     `stop ${servers}`,
