@@ -3,8 +3,8 @@
 import type { Range } from '../../models/random.ts';
 import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { TimingDependence } from '../domain/deployment/changes/timingCorners.ts';
+import { isGuessed } from '../domain/deployment/guesses.ts';
 import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/versions/serverVersion.ts';
-import { seriesOf } from '../domain/deployment/versions/versions.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
@@ -15,16 +15,17 @@ import { withoutTypedOptions } from './typedOptions.ts';
 /** The column at which the text of a labelled row begins. */
 export const LABEL_WIDTH = 9;
 
-function serverText({ servers, guessesVersion }: Assumptions): string {
-  const names = servers.map((server) =>
-    server.version.length === 0
-      ? `${formatVersion(seriesOf(server))} (guessed for latest)`
-      : `${formatVersion(server)}${server.isGuess ? ' (guessed)' : ''}`,
-  );
-  const standard = formatVersion(SIMULATED_VERSION);
-  if (!guessesVersion) return names.length === 0 ? standard : formatList([...new Set(names)]);
-  const guess = `${standard} (${names.includes(standard) ? 'partly guessed' : 'guessed'})`;
-  return formatList([...new Set(names.filter((name) => name !== standard)), guess]);
+function serverText({ servers, guesses }: Assumptions): string {
+  const stated = servers.filter((server) => !isGuessed(server)).map(formatVersion);
+  const versions = guesses.filter(({ subject }) => subject === 'version' || subject === 'latest');
+  const names = [
+    ...stated.filter((name) => versions.every(({ chosen }) => chosen !== name)),
+    ...versions.map(({ subject, chosen }) => {
+      if (subject === 'latest') return `${chosen} (guessed for latest)`;
+      return `${chosen} (${stated.includes(chosen) ? 'partly guessed' : 'guessed'})`;
+    }),
+  ];
+  return names.length === 0 ? formatVersion(SIMULATED_VERSION) : formatList([...new Set(names)]);
 }
 
 function rateText(writesPerSecond: number): string {
@@ -177,6 +178,9 @@ function setupItems(assumptions: Assumptions, isBrief = false, hasHint = !isBrie
           pluralize(hosts.count, hostNoun(assumptions)) +
             (hosts.isAssumed ? (isBrief ? '' : ' (assumed)') : ' (as given)'),
         ]),
+    ...assumptions.guesses.flatMap(({ subject, chosen }) =>
+      subject === 'release' ? `${chosen} (guessed)` : [],
+    ),
     ...zoneItems(assumptions),
     ...dnsItems(assumptions),
     ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),

@@ -4,6 +4,7 @@ import { uniqBy } from 'es-toolkit';
 import { notCheckedId } from '../domain/deployment/allowedRules.ts';
 import { LOGIN_ITEM } from '../domain/liveState/snapshot.ts';
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
+import { isOpenGuess } from '../domain/verdict/notChecked.ts';
 import {
   isApplicationFailure,
   isStartFailure,
@@ -100,6 +101,8 @@ function orderOf({
   omitsFurtherFailures,
 }: HeadlineParts): HeadlineOrder {
   const own = typeof result === 'string' ? [result] : result;
+  const guess = knownFailures.find(isOpenGuess);
+  if (guess !== undefined && verdict !== 'FAIL') return { lead: [guess.text], paragraphs: [] };
   const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
     const files = knownFailures.flatMap((each) => (each.isUnreadFile && each !== unread ? each.text : []));

@@ -4,6 +4,8 @@ import { uniqBy } from 'es-toolkit';
 import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import { type Deployment, isTopology } from '../domain/deployment/deployment.ts';
+import { guessesOf } from '../domain/deployment/guesses.ts';
+import type { Guess } from '../domain/deployment/loadOptions.ts';
 import { placementOf } from '../domain/deployment/placement.ts';
 import type { KubernetesTiming } from '../domain/deployment/platforms/kubernetes.ts';
 import type { ServerVersion } from '../domain/deployment/versions/serverVersion.ts';
@@ -33,6 +35,8 @@ export interface Assumptions {
   readonly servers: readonly ServerVersion[];
   /** Set if the files of a node name no version, so that the default stands in. */
   readonly guessesVersion?: true;
+  /** What was chosen because the files do not say it. */
+  readonly guesses: readonly Pick<Guess, 'subject' | 'chosen'>[];
   /** The distinct kinds of client. */
   readonly clients: readonly AssumedClient[];
   /** Null if the timeline of a scenario names the nodes of each fault, so that placement plays no part. */
@@ -112,6 +116,7 @@ export function assumptionsOf(
   return {
     servers: distinct(nodes.flatMap(({ server }) => server ?? [])),
     ...(!isFromTopology && nodes.some(({ server }) => server === undefined) && { guessesVersion: true }),
+    guesses: isFromTopology ? [] : guessesOf(deployment).map(({ subject, chosen }) => ({ subject, chosen })),
     clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),

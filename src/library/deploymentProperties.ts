@@ -25,6 +25,7 @@ import { expectationsOf } from '../verdict/search/saveCounterexamples.ts';
 import { type Check, titleOf } from '../verdict/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../verdict/search/sharedRuns.ts';
 import type { DeploymentProperty } from './deploymentProperty.ts';
+import { rejectOpenGuess } from './warnOfKnownFailures.ts';
 
 const NO_KNOWN_FAILURE = 'no-known-failure';
 const MAX_SEED = 1_000_000;
@@ -162,7 +163,8 @@ export function deploymentPropertiesOf(
   required: readonly string[],
   protocol: ProtocolChecks,
 ): DeploymentProperty[] {
-  const { timeline } = target.scenario;
+  const { timeline, deployment } = target.scenario;
+  rejectOpenGuess(refutingInputOf(deployment));
   const thresholds = required.filter((text) => !isRestartRequirement(text));
   const restarts = [...required, ...projectThresholdsOf(target)].find(isRestartRequirement);
   const singleFaults = new SharedRuns(target, 'single', thresholds, protocol);

@@ -287,6 +287,7 @@ export function deploymentOf({ draft, boxes, compose }: LintContext): Deployment
     boxes,
     ...siteFieldsOf(draft),
     ...(draft.conditions && { conditions: draft.conditions }),
+    ...(draft.guesses && { guesses: draft.guesses }),
     aliases: draft.aliases,
     addresses: draft.addresses,
     containers: compose !== null || draft.kubernetes !== undefined,

@@ -1,6 +1,6 @@
 /** No rule reports what an unread file, an unknown image or an unknown value may refute. */
 
-import { ADDRESS_ITEM, PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
+import { ADDRESS_ITEM, GUESS_ITEM, PLACEHOLDER_ITEM } from '../domain/deployment/coverage.ts';
 import { type Diagnostic, isSameLine } from '../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../util/parsing/problems.ts';
 
@@ -24,6 +24,7 @@ export const RULES_OF_LINES =
   /^(?:bad-directive|hostname-not-resolved|replica-unusable|invalid-manifest|does-not-start)$/;
 
 function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {
+  if (notChecked === GUESS_ITEM) return false;
   if (notChecked === PLACEHOLDER_ITEM && RULES_OF_LINES.test(rule)) return true;
   if (notChecked === ADDRESS_ITEM)
     return /^(?:master-not-found|replica-unusable|no-replica|failover-test-fails)$/.test(rule);

@@ -6,7 +6,7 @@ import { addNotChecked } from '../domain/deployment/coverage.ts';
 import type { Wiring } from '../domain/deployment/deployment.ts';
 import { type DeploymentDraft, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
 import { withoutInvented } from '../domain/deployment/inventedValues.ts';
-import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
+import type { Guess, LoadOptions, StatedChoice } from '../domain/deployment/loadOptions.ts';
 import { areBitnamiValues, RUNS_SENTINEL } from '../input/helm/chartDetection.ts';
 import { OTHER_RELEASE, reportAssumptions } from '../input/helm/charts/chartAssumptions.ts';
 import { refuseChart } from '../input/helm/charts/helmTemplate.ts';
@@ -248,6 +248,16 @@ function noteOtherDeployments(
       });
 }
 
+function releaseGuess(name: string): Guess {
+  const stating = (value: string): StatedChoice => ({ set: [{ key: 'release', value }] });
+  return {
+    subject: 'release',
+    chosen: `the release ${name}`,
+    stated: stating(name),
+    others: [stating(OTHER_RELEASE)],
+  };
+}
+
 /** `path` is the target that stands for the chart. */
 export function readChart(chart: string, path: string, options: LoadOptions): SourcedDeployment | null {
   const isValuesFile = pathKind(path) === 'file' && basename(path) !== 'Chart.yaml';
@@ -290,6 +300,7 @@ export function readChart(chart: string, path: string, options: LoadOptions): So
     wiring: withReleaseMarked(draft, release),
     renderedBy: 'Helm' as const,
     release,
+    ...(isNameFree && { guesses: [releaseGuess(name)] }),
     problems: [...problems, ...draft.problems],
   };
   return {

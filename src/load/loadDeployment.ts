@@ -1,10 +1,13 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
+import { guessesOf, withChoice } from '../domain/deployment/guesses.ts';
 import { omittedArgs, storedOptions } from '../domain/secrets/storedOptions.ts';
 import type { WorkloadSizes } from '../input/kubernetes/scaling.ts';
 import { applicationLoginsOf } from '../lint/applicationWirings.ts';
 import { isShippedFile } from '../util/examplesFolder.ts';
-import { type InputError, isInputError, readOrError } from '../util/parsing/diagnostic.ts';
+import { type InputError, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
+import { createReadCache } from '../util/readCache.ts';
+import { findOpenGuess, type OpenGuess } from './otherGuesses.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
@@ -15,9 +18,10 @@ import {
   type DeploymentDraft,
   directivePositionsOf,
   filesOfNodes,
+  type NodeDraft,
 } from '../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../domain/deployment/hostGroups.ts';
-import { type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
+import { type Guess, type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
 import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
 import { withNodesDown } from '../domain/deployment/validation/blockedStarts.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
@@ -52,6 +56,7 @@ import {
   fileStart,
   hasErrors,
   throwIfErrors,
+  UNSUPPORTED_RULE,
   uniqueDiagnostics,
 } from '../util/parsing/problems.ts';
 import { child } from '../util/parsing/yamlTree.ts';
@@ -165,8 +170,7 @@ function withShippedScripts(deployment: Deployment): Deployment {
   return isShipped ? { ...deployment, containerSetup: { ...containerSetup, isShipped } } : deployment;
 }
 
-/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
-export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
+function locateAsGuessed(path: string, options: LoadOptions): LocatedDeployment {
   const { draft, deployment, ...chosen } = readUnchanged(path, options);
   if (isInputError(deployment)) throw deployment;
   // A program may modify what it gets.
@@ -184,6 +188,44 @@ export function locateDeployment(path: string, options: LoadOptions): LocatedDep
     deployment: withShippedScripts(withAllowComments(changed)),
     path: found.path,
     options: { ...options, ...found.options },
+  };
+}
+
+function withLines<Draft extends NodeDraft>({ node, places }: Draft): Draft['node'] {
+  return { ...node, lines: directivePositionsOf(places) };
+}
+
+/** Files that do not load may still show their guesses. */
+function guessesIn(path: string, options: LoadOptions, loaded: LocatedDeployment | InputError): Guess[] {
+  if (!isInputError(loaded)) return guessesOf(loaded.deployment);
+  if (loaded.diagnostics.some(({ rule }) => rule === UNSUPPORTED_RULE)) return [];
+  const draft = unlessInputError(() => readDeploymentSource(path, options, true).draft);
+  if (draft === null) return [];
+  return guessesOf({
+    ...draft,
+    redis: draft.redis.map(withLines),
+    sentinels: draft.sentinels.map(withLines),
+  });
+}
+
+const openGuesses = createReadCache<OpenGuess | null>();
+
+/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
+export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  const guessed = readOrError(() => locateAsGuessed(path, options));
+  const guesses = guessesIn(path, options, guessed);
+  const open = openGuesses([path, { ...onlyLoadOptions(options), fault: [] }], () =>
+    findOpenGuess(path, options, guesses, (each) => locateAsGuessed(path, each).deployment),
+  );
+  if (open === null) {
+    if (isInputError(guessed)) throw guessed;
+    return guessed;
+  }
+  const located = isInputError(guessed) ? locateAsGuessed(path, withChoice(options, open.choice)) : guessed;
+  const { deployment } = located;
+  return {
+    ...located,
+    deployment: { ...deployment, workingChoice: open.choice, notes: [open.note, ...deployment.notes] },
   };
 }
 
@@ -260,16 +302,17 @@ function deploymentFrom(source: SourcedDeployment, options: LoadOptions): Deploy
   const require = unchecked.require ?? readProjectThresholds(compose?.project.extension);
   const deployment: Deployment = {
     name,
-    redis: redis.map(({ node, places }) => ({ ...node, lines: directivePositionsOf(places) })),
-    sentinels: sentinels.map(({ node, places }) => {
+    redis: redis.map(withLines),
+    sentinels: sentinels.map(withLines).map((node) => {
       const config = { ...node.config, myId: ids.get(node.name) ?? node.config.myId };
-      return { ...node, config, lines: directivePositionsOf(places) };
+      return { ...node, config };
     }),
     boxes: hostGroups,
     ...(draft.conditions && { conditions: draft.conditions }),
     ...workload,
     ...siteFields,
     ...(draft.snapshot && { isSnapshot: true }),
+    ...(draft.guesses && { guesses: draft.guesses }),
     ...(draft.hasChartTls && { hasChartTls: true }),
     aliases,
     addresses,

@@ -1,4 +1,5 @@
 /** The argument specification of `sentinelsim check`. */
+
 import { type Command, Option } from 'commander';
 import {
   addDeploymentOptions,
@@ -8,6 +9,7 @@ import {
 } from '../../cli/options/deploymentOptions.ts';
 import { AliasOption } from '../../cli/options/helpOverview.ts';
 import { UsageError } from '../../cli/usageError.ts';
+import { hasChangedSettings } from '../../domain/deployment/changes/serverChange.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
 export const FORMATS = ['text', 'json', 'sarif', 'github', 'junit'] as const;
@@ -79,8 +81,8 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
       const format = json ? 'json' : options.format;
       if (options.fix && format !== 'text')
         throw new UsageError('error: --fix cannot be combined with --format or --json');
-      if (options.fix && options.change !== undefined)
-        throw new UsageError('error: --fix cannot be combined with --change');
+      if (options.fix && hasChangedSettings(options))
+        throw new UsageError('error: --fix cannot be combined with --change, except for the server');
       if (options.yes && !options.fix) throw new UsageError('error: --yes requires --fix');
       if (options.errorsOnly && !options.fix) throw new UsageError('error: --errors-only requires --fix');
       if (options.watch && options.fix) throw new UsageError('error: --fix cannot be combined with --watch');

@@ -17,6 +17,9 @@ import {
 import { targetArgs } from '../../cli/suggestedCommand.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
 import { isAllowed, notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { hasChangedSettings } from '../../domain/deployment/changes/serverChange.ts';
+import { withChoice } from '../../domain/deployment/guesses.ts';
+import type { StatedChoice } from '../../domain/deployment/loadOptions.ts';
 import { type Verdict, verdictOfFindings } from '../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../input/conf/singleConfFile.ts';
 import { fixFlagFor } from '../../lint/edit/writeOperation.ts';
@@ -32,7 +35,7 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { checkAssumptions } from '../../verdict/check/checkAssumptions.ts';
 import { checkDeployment } from '../../verdict/check/findings.ts';
-import { loadLintContext } from '../../verdict/check/loadLintContext.ts';
+import { loadWorkingContext } from '../../verdict/check/loadLintContext.ts';
 import { timingDependenceOfFindings } from '../../verdict/check/simulateCost.ts';
 import { checkSingleFile, type SingleFileScope } from '../../verdict/check/singleFile.ts';
 import { notJudgedIn } from '../../verdict/check/snapshotRules.ts';
@@ -49,6 +52,8 @@ interface LintedProject {
   readonly unsupported: readonly Diagnostic[];
   /** Only set if the target is a single config file. */
   readonly scope?: SingleFileScope;
+  /** Set if the files do not work with one of our guesses. The findings are then those of this choice. */
+  readonly workingChoice?: StatedChoice;
 }
 
 const isDefaultScreen = ({ format, notes, verbose }: CheckRequest) => format === 'text' && !notes && !verbose;
@@ -70,7 +75,9 @@ function choicesOf({ problems, draft }: LintContext): readonly Diagnostic[] {
 function lint(request: CheckRequest, output: Output): LintedProject {
   const kind = confKindOf(request.target);
   const single = kind === null ? null : checkSingleFile(request.target, kind, request);
-  const context = single?.context ?? loadLintContext(request.target, request);
+  const { context, workingChoice } = single
+    ? { context: single.context }
+    : loadWorkingContext(request.target, request);
   announceManyNodes(output, context.draft.redis.length + context.draft.sentinels.length);
   const unknown = context.problems.filter(isUnsupported);
   if (unknown.length > 0 && context.groups.length === 0 && single === null) throw new InputError(unknown);
@@ -82,6 +89,7 @@ function lint(request: CheckRequest, output: Output): LintedProject {
   return {
     context,
     ...(single && { scope: single.scope }),
+    ...(workingChoice && { workingChoice }),
     found: single?.found ?? withApplicationFindings(checkDeployment(context, isReported), context, request),
     unsupported: isDefaultScreen(request) ? unknown : [],
   };
@@ -108,8 +116,10 @@ function hasUnreadInput({ problems, draft }: LintContext): boolean {
   return problems.some(isUnsupported) && !isAllowed({ allow }, UNREAD_INPUT_ID);
 }
 
-const verdictOf = ({ context, found }: LintedProject): Verdict =>
-  verdictOfFindings(found.findings, hasUnreadInput(context));
+function verdictOf({ context, found, workingChoice }: LintedProject): Verdict {
+  const verdict = verdictOfFindings(found.findings, hasUnreadInput(context));
+  return workingChoice && verdict !== 'FAIL' ? 'INCONCLUSIVE' : verdict;
+}
 
 function allowIdsOf({ context, found }: LintedProject): string[] {
   const warnings = found.findings.filter(({ severity }) => severity === 'warning');
@@ -118,8 +128,9 @@ function allowIdsOf({ context, found }: LintedProject): string[] {
   return [...ids];
 }
 
-function print(project: LintedProject, request: CheckRequest, output: Output): void {
-  const { context, found, unsupported, scope } = project;
+function print(project: LintedProject, typed: CheckRequest, output: Output): void {
+  const { context, found, unsupported, scope, workingChoice } = project;
+  const request = withChoice(typed, workingChoice ?? {});
   const { findings } = found;
   const { target, format, change = [] } = request;
   const targetArgs = targetArgsOf(project, request);
@@ -156,13 +167,13 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
       ...(scope && { scope }),
       ...(snapshot && { snapshotAssumptions: snapshot.assumptions }),
       verdict,
-      allowIds: verdict === 'FAIL' ? [] : allowIdsOf(project),
+      allowIds: verdict === 'FAIL' || workingChoice ? [] : allowIdsOf(project),
       detail: request.verbose ? 'verbose' : request.notes ? 'notes' : 'default',
       fixFlags: new Map(
-        (change.length > 0 || isPackageFile(context.draft.file) ? [] : findings).map((each) => [
-          each,
-          fixFlagFor(context, each.repairs),
-        ]),
+        (workingChoice || hasChangedSettings(request) || isPackageFile(context.draft.file)
+          ? []
+          : findings
+        ).map((each) => [each, fixFlagFor(context, each.repairs)]),
       ),
       isFixing: request.fix === true,
       unsupported,
@@ -181,7 +192,7 @@ function statusOf(project: LintedProject, { failOn }: CheckRequest): number {
   if (failOn === 'note' && project.found.findings.length > 0) return EXIT_FAILED;
   const verdict = verdictOf(project);
   // Input that cannot be read counts as a warning.
-  return exitStatusOf(verdict === 'INCONCLUSIVE' ? 'WARN' : verdict, {
+  return exitStatusOf(verdict === 'INCONCLUSIVE' && !project.workingChoice ? 'WARN' : verdict, {
     failOn: failOn === 'note' ? 'warning' : failOn,
   });
 }
@@ -207,6 +218,7 @@ export async function checkCommand(
     }
     const isFixed =
       request.fix === true &&
+      result.workingChoice === undefined &&
       (await (
         await import('./report/offerFixes.ts')
       ).offerFixes(result.context, result.found.findings, request, worker, output, interrupted));

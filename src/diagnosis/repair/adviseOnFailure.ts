@@ -1,6 +1,7 @@
 /** The Fix of a failed `test`: the repairs with which the whole test has run again. */
 
 import { uniqBy } from 'es-toolkit';
+import { hasChangedSettings } from '../../domain/deployment/changes/serverChange.ts';
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
@@ -145,7 +146,8 @@ export async function adviseOnFailure(
   setup: TestSetup,
   isDefaultTest: boolean,
 ): Promise<FailureAdvice> {
-  const isForFiles = isDefaultTest && filesOf(prepared) !== null && !prepared.reading?.change?.length;
+  const isForFiles =
+    isDefaultTest && filesOf(prepared) !== null && !hasChangedSettings(prepared.reading ?? {});
   const base = revisionOfTest(prepared, isForFiles ? 'files' : 'memory');
   const hasFailedStart = startFailuresOf(prepared.scenario.deployment).length > 0;
   const trials = new Trials(setup, base, hasFailedStart ? undefined : before);

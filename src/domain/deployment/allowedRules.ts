@@ -1,5 +1,7 @@
 /** The rules of `check` that the user allows for a whole deployment. */
+
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { GUESS_ITEM } from './coverage.ts';
 import { type Deployment, isTopology, type SentinelNode } from './deployment.ts';
 
 /** A rule id listed under `allow`, with its position. */
@@ -61,7 +63,7 @@ export const NOT_CHECKED_RULE = 'not-checked';
 export const notCheckedId = (item: string): string => `${NOT_CHECKED_RULE}/${item}`;
 
 export function allowsNotChecked(deployment: Pick<Deployment, 'allow'>, item: string): boolean {
-  return isAllowed(deployment, notCheckedId(item));
+  return item !== GUESS_ITEM && isAllowed(deployment, notCheckedId(item));
 }
 
 /** Captures the rules, with the commas between them. Ids have a hyphen, which tells them from a reason after a comma. */

@@ -49,6 +49,8 @@ export function addNotChecked(problems: Problems, at: Position, item: string, me
 export const SCRIPT_ITEM = 'script';
 export const PLACEHOLDER_ITEM = 'placeholder';
 export const ADDRESS_ITEM = 'address';
+/** The item of a guess with which the files do not work, although they do with another choice. */
+export const GUESS_ITEM = 'guess';
 export const INCLUDE_ITEM = 'include';
 /** The item of a file that may be part of the deployment, and was not read. */
 export const SETUP_FILE_ITEM = 'setup-file';

@@ -7,7 +7,7 @@ import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import type { LoadOptions } from './loadOptions.ts';
+import type { Guess, LoadOptions, StatedChoice } from './loadOptions.ts';
 import type { ContainerSetup } from './platforms/containerSetup.ts';
 import type { Kubernetes } from './platforms/kubernetes.ts';
 import type { ProxyFrontend } from './platforms/proxy.ts';
@@ -305,6 +305,10 @@ export interface Deployment {
   readonly source?: DeploymentReference;
   /** Set in a stored deployment, in place of `containerSetup` and `kubernetes`. */
   readonly omittedScripts?: OmittedScripts;
+  /** Those of its reader. `guessesOf` adds the versions. */
+  readonly guesses?: readonly Guess[];
+  /** Set if the files do not work with one of our guesses: the choice with which they do. */
+  readonly workingChoice?: StatedChoice;
   /** Warnings and notes from loading, such as unmodelled directives and skipped services. */
   readonly notes: readonly Diagnostic[];
 }

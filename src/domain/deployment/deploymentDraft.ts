@@ -50,7 +50,7 @@ export interface RenderedTask {
 }
 
 export interface DeploymentDraft
-  extends Pick<Deployment, 'containerSetup' | 'kubernetes' | 'sites' | 'siteLatencyUs'> {
+  extends Pick<Deployment, 'containerSetup' | 'guesses' | 'kubernetes' | 'sites' | 'siteLatencyUs'> {
   readonly file: string;
   readonly redis: readonly RedisDraft[];
   readonly sentinels: readonly SentinelDraft[];

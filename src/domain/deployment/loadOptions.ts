@@ -44,6 +44,19 @@ export interface LoadOptions {
   readonly keepsUnmonitored?: true;
 }
 
+/** The options that state a choice. */
+export type StatedChoice = Pick<LoadOptions, 'change' | 'set' | 'hosts'>;
+
+/** What a reader has chosen because the files do not say it. */
+export interface Guess {
+  readonly subject: 'version' | 'latest' | 'hosts' | 'release';
+  /** Such as `Redis 7.0.15`. */
+  readonly chosen: string;
+  readonly stated: StatedChoice;
+  /** The other plausible choices that the files do not contradict, the most likely first. */
+  readonly others: readonly StatedChoice[];
+}
+
 const OPTION_KEYS: Record<keyof LoadOptions, true> = {
   file: true,
   profile: true,

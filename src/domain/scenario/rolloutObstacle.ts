@@ -158,6 +158,8 @@ const RULES: Readonly<Record<keyof Deployment, readonly ObstacleRule[]>> = {
   source: NOT_DEPLOYED,
   omittedScripts: NOT_DEPLOYED,
   require: NOT_DEPLOYED,
+  guesses: NOT_DEPLOYED,
+  workingChoice: NOT_DEPLOYED,
   notes: NOT_DEPLOYED,
 };
 

@@ -4,11 +4,11 @@ import { uniqBy } from 'es-toolkit';
 import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
-import { withoutFullStop } from '../../util/text/format.ts';
+import { capitalizeWord, withoutFullStop } from '../../util/text/format.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
-import { PLACEHOLDER_ITEM, SCRIPT_ITEM, SETUP_FILE_ITEM } from '../deployment/coverage.ts';
+import { GUESS_ITEM, PLACEHOLDER_ITEM, SCRIPT_ITEM, SETUP_FILE_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { LOGIN_ITEM } from '../liveState/snapshot.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
@@ -89,10 +89,20 @@ function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure,
 /** To allow such a directive lets its default decide the verdict, so the advice is to give the value. */
 export const needsValue = (note: Diagnostic): boolean =>
   refutationBy(note).mayRefute === 'requested' ||
-  (note.code === 'unknown-roles' && ['replicaof', PLACEHOLDER_ITEM, LOGIN_ITEM].includes(note.notChecked!));
+  (note.code === 'unknown-roles' &&
+    ['replicaof', GUESS_ITEM, PLACEHOLDER_ITEM, LOGIN_ITEM].includes(note.notChecked!));
 
-function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
+function failuresOfNote(
+  note: Diagnostic,
+  { allow = [], kubernetes, workingChoice }: Deployment,
+): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
+  if (item === GUESS_ITEM) {
+    const text = `${capitalizeWord(message)}.`;
+    return [
+      { source: 'input', code: item, text, at, allow: item, mayRefute: 'any', required: 'unexercised' },
+    ];
+  }
   if (item !== undefined) {
     const details = {
       text: notCheckedText(note),
@@ -106,6 +116,7 @@ function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment
       : [{ source: 'input', code: notCheckedId(item), ...details }];
   }
   if (severity === 'note' || allow.includes(rule)) return [];
+  if (note.code === 'never-starts' && workingChoice !== undefined) return [];
   if (note.code === 'never-starts')
     return [{ source: 'check', code: rule, text: `${message}.`, at, allow: rule, outcome: 'cannot-start' }];
   if (!ASSUMED_AWAY_RULES.includes(rule)) return [];
@@ -155,6 +166,8 @@ export const unknownDirectivesOf = (deployment: Deployment): string[] =>
   loadNotesOf(deployment)
     .filter((note) => refutationBy(note).mayRefute === 'requested')
     .map(({ notChecked }) => notChecked!);
+
+export const isOpenGuess = ({ code }: KnownFailure): boolean => code === GUESS_ITEM;
 
 export const startFailuresOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(isStartFailure);

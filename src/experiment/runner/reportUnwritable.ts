@@ -13,6 +13,8 @@ export function reportUnwritable(
   at: Position,
   problems: Problems,
 ): void {
+  // The verdict is INCONCLUSIVE, and says why.
+  if (scenario.deployment.workingChoice !== undefined) return;
   const simulation = new Simulation(prepareScenario(scenario), 1);
   simulation.runTo(0);
   const [client] = simulation.document().clients;

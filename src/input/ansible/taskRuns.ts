@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { posix, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RenderedTask } from '../../domain/deployment/deploymentDraft.ts';
+import { archivedServerIn, serverName } from '../../domain/deployment/versions/serverVersion.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import type { HostConfigFile } from './configFiles.ts';
@@ -117,7 +118,8 @@ function judgeMachine(walk: PlaybookWalk, machine: AnsibleMachine, own: readonly
   const all = walk.runs.filter((run) => run.machine === machine);
   const controls = all.filter(({ kind }) => CONTROL_KINDS.includes(kind));
   const runs = all.filter((run) => !CONTROL_KINDS.includes(run.kind) && reaches(run));
-  const pinned = pinnedVersionOf(runs);
+  const archived = runs.flatMap(({ target }) => archivedServerIn(target) ?? []).map(serverName);
+  const pinned = pinnedVersionOf(runs) ?? archived.at(-1);
   if (pinned !== undefined && !machine.version?.startsWith(pinned)) machine.version = pinned;
   walk.doubts.push(
     ...controls.flatMap((run) => doubtsOf({ ...run, owners: [] })),

@@ -175,7 +175,7 @@ export function draftFromNodes(
   const described = withOwnAddresses(unplaced.map(describeNode), hosts);
   warnOfAssumedNat(described, hosts, problems);
   const nodes = described.map((node) => withAddressFromPeers(node, described));
-  const { machines, aliases } = placeNodes(
+  const { machines, aliases, guesses } = placeNodes(
     nodes.map(({ place }) => place),
     hosts,
     root,
@@ -195,6 +195,7 @@ export function draftFromNodes(
     ]),
     addresses: new Map(placed.filter(([, host]) => isAddress(host))),
     wiring: { ...FLAT_NETWORK, shared: sharedMachines(machines) },
+    ...(guesses.length > 0 && { guesses }),
     problems,
   };
 }

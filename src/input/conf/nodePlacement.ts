@@ -4,9 +4,9 @@
  */
 
 import { isIP } from 'node:net';
-import { isLoopback } from '../../../models/network/address.ts';
+import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import { type Listener, listensOn } from '../../../models/tls.ts';
-import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import type { Guess, Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
@@ -16,6 +16,7 @@ import {
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { pluralize } from '../../util/text/format.ts';
 
 /** A reference to a host and port in a configuration line. */
 export interface HostReference {
@@ -51,6 +52,7 @@ export interface ConfPlacement {
   readonly machines: readonly ConfMachine[];
   /** Maps additional hostnames and addresses to node names. */
   readonly aliases: ReadonlyMap<string, string>;
+  readonly guesses: readonly Guess[];
 }
 
 interface PlacementState {
@@ -126,12 +128,12 @@ function reportUnresolvedMaster(
     addError(state.problems, at, message, {
       shown: line,
       expected,
-      hint: `add the files of the master to the folder, or name its host with --hosts NAME=${isLoopback(host) ? 'ADDRESS' : host}`,
+      hint: `add the files of the master to the folder, or name its host with --hosts NAME=${leadsBack(host) ? 'ADDRESS' : host}`,
       rule: UNSUPPORTED_RULE,
     });
     return;
   }
-  const address = isLoopback(host) ? 'ADDRESS' : host;
+  const address = leadsBack(host) ? 'ADDRESS' : host;
   addError(state.problems, at, `the master ${endpoint} could be any of ${formatNodes(candidates)}`, {
     shown: line,
     expected,
@@ -186,7 +188,7 @@ function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: 
 function gatherLocalMasters(state: PlacementState, node: ConfNode): void {
   const own = state.machines.find(({ nodes }) => nodes.includes(node))!;
   const isFree = ({ port }: ConfNode): boolean => own.nodes.every((each) => each.port !== port);
-  for (const reference of node.mentions.filter(({ host, isMaster }) => isMaster && isLoopback(host))) {
+  for (const reference of node.mentions.filter(({ host, isMaster }) => isMaster && leadsBack(host))) {
     const [only, further] = serversFor(state.machines, reference);
     if (!further && only?.nodes.every(isFree)) mergeMachines(state, own, only);
   }
@@ -224,12 +226,32 @@ function checkPorts({ machines, problems }: PlacementState): void {
   }
 }
 
+/** The name of a developer's machine may resolve to a loopback address. An address or a shared port rules that out. */
+function guessOfHosts(machines: readonly ConfMachine[], hosts: Hosts): Guess {
+  const nodes = machines.flatMap((machine) => machine.nodes);
+  const named = new Set(machines.flatMap(({ host }) => host ?? []));
+  const fitsOneHost =
+    hosts.size === 0 &&
+    named.size === 1 &&
+    isIP([...named][0]!) === 0 &&
+    new Set(nodes.map(({ port }) => port)).size === nodes.length;
+  const stated = machines.flatMap(({ host, nodes }, index) =>
+    nodes.map(({ name }) => [name, host ?? `host-${index + 1}`] as const),
+  );
+  return {
+    subject: 'hosts',
+    chosen: pluralize(machines.length, 'host'),
+    stated: { hosts: new Map(stated) },
+    others: fitsOneHost ? [{ hosts: new Map(nodes.map(({ name }) => [name, LOOPBACK])) }] : [],
+  };
+}
+
 /** Adds a note that lists the inferred placement. */
-function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, folder: string): void {
+function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, folder: string): Guess[] {
   const nodes = machines.flatMap((machine) => machine.nodes);
   const guessed = nodes.filter((node) => !hosts.has(node.name) && !hosts.has(node.folder));
   const isStated = machines.length === nodes.length && nodes.every(({ address }) => address !== null);
-  if (guessed.length === 0 || isStated) return;
+  if (guessed.length === 0 || isStated) return [];
   const namesOn = (group: readonly ConfMachine[]) =>
     group.flatMap((machine) => machine.nodes.map(({ name }) => name)).join(', ');
   const isAlone = ({ host, nodes }: ConfMachine) => host === null && nodes.length === 1;
@@ -245,6 +267,7 @@ function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, fol
   addNote(problems, fileStart(folder), `the hosts are inferred from the files: ${descriptions.join('; ')}`, {
     hint: `override this with --hosts ${guessed[0]!.name}=ADDRESS,...`,
   });
+  return [guessOfHosts(machines, hosts)];
 }
 
 export function placeNodes(
@@ -268,17 +291,16 @@ export function placeNodes(
   const mentions = nodes.flatMap((node) => node.mentions);
   for (const isMaster of [true, false]) {
     const remote = mentions.filter(
-      (reference) => reference.isMaster === isMaster && !isLoopback(reference.host),
+      (reference) => reference.isMaster === isMaster && !leadsBack(reference.host),
     );
     for (const reference of remote) placeReferencedHost(state, reference);
   }
   mergeMatching(state, (one, other) => one.host !== null && one.host === other.host);
   for (const node of nodes) {
-    const localMaster = node.mentions.find(({ host, isMaster }) => isMaster && isLoopback(host));
+    const localMaster = node.mentions.find(({ host, isMaster }) => isMaster && leadsBack(host));
     if (localMaster !== undefined) placeWithLocalMaster(state, node, localMaster);
   }
   for (const node of nodes) gatherLocalMasters(state, node);
   checkPorts(state);
-  notePlacement(state, hosts, folder);
-  return state;
+  return { ...state, guesses: notePlacement(state, hosts, folder) };
 }

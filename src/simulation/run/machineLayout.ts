@@ -1,6 +1,6 @@
 /** The machines of a scenario, their addresses and the routes between them. */
 
-import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address.ts';
+import { isLoopback, isNumeric, LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import {
@@ -10,6 +10,7 @@ import {
   isOnSharedMachine,
   machineOf,
   networksOf,
+  nodesOnSameMachine,
 } from '../../domain/deployment/addressResolution.ts';
 import { type Deployment, FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
@@ -47,12 +48,15 @@ function freeAddress(name: string, taken: Set<string>): string {
  * the client must run on their machine.
  */
 export function colocatedNodeOf(
-  { at }: Pick<ClientPlan, 'at'>,
-  { sentinels, wiring }: Deployment,
+  { at, master }: Pick<ClientPlan, 'at' | 'master'>,
+  { sentinels, wiring, addresses }: Deployment,
 ): string | null {
-  const [sentinel] = sentinels;
-  if (at !== null || sentinel === undefined || !isOnSharedMachine(sentinel.name, wiring)) return at;
-  return isLoopback(sentinel.config.masters[0]?.host ?? '') ? sentinel.name : null;
+  const monitors = sentinels.flatMap(({ name, config }) => config.masters.map((to) => ({ name, to })));
+  const monitor = monitors.find(({ to }) => to.name === master) ?? monitors[0];
+  if (at !== null || monitor === undefined || !isOnSharedMachine(monitor.name, wiring)) return at;
+  const neighbours = nodesOnSameMachine(monitor.name, wiring);
+  const hosts = [monitor.to.host, ...neighbours.flatMap((node) => addresses.get(node) ?? [])];
+  return hosts.some(leadsBack) ? monitor.name : null;
 }
 
 const processesByClient = memoize((deployment: Deployment) =>

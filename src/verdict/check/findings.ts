@@ -29,7 +29,6 @@ import { describeInvalidDuration, parseDuration } from '../../util/text/duration
 import { DEFECT_RULES, LINT_RULES } from './checkRules.ts';
 import { withConsequencesUnderCauses } from './consequences.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
-import { withVersionMarks } from './guessedVersion.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
 import { inReportOrder, isAboutApplication } from './reportOrder.ts';
 import { costRankOf, withSeverities } from './severity.ts';
@@ -142,7 +141,7 @@ export function checkDeployment(
   );
   // What the replies of a snapshot show has happened, so it stays in front.
   return {
-    findings: context.draft.snapshot ? costed : inReportOrder(withVersionMarks(costed, context), context),
+    findings: context.draft.snapshot ? costed : inReportOrder(costed, context),
     allowed,
   };
 }

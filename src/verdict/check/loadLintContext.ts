@@ -2,10 +2,12 @@
 
 import { scalingChangesOf } from '../../domain/deployment/changes/podChanges.ts';
 import { placeOfChange } from '../../domain/deployment/changes/shownChange.ts';
+import { GUESS_ITEM } from '../../domain/deployment/coverage.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { withChoice } from '../../domain/deployment/guesses.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
-import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { LoadOptions, StatedChoice } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
 import { mixedPodWarningsOf } from '../../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -86,6 +88,19 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
       (each) => readWorkload(each, []).conditions?.bandwidthBytesPerSecond ?? [],
     ),
   };
+}
+
+/** If the files work only with another choice than our guess, the context is of that choice, and says so. */
+export function loadWorkingContext(
+  path: string,
+  options: LoadOptions,
+): { readonly context: LintContext; readonly workingChoice?: StatedChoice } {
+  const guessed = loadLintContext(path, options);
+  const { workingChoice, notes = [] } = guessed.prepareTarget?.()?.scenario.deployment ?? {};
+  if (workingChoice === undefined) return { context: guessed };
+  const context = loadLintContext(path, withChoice(options, workingChoice));
+  const guesses = notes.filter(({ notChecked }) => notChecked === GUESS_ITEM);
+  return { context: { ...context, problems: [...guesses, ...context.problems] }, workingChoice };
 }
 
 interface UnchangedFiles {

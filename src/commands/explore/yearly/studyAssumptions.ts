@@ -43,7 +43,7 @@ export function setupOf(
 ): StudySetup {
   const scenarios = variants.map(({ scenario }) => scenario);
   const first = scenarios[0]!;
-  const { servers, guessesVersion, clients } = assumptionsOf({
+  const { servers, guessesVersion, guesses, clients } = assumptionsOf({
     ...first,
     deployment: {
       ...first.deployment,
@@ -62,6 +62,7 @@ export function setupOf(
   return {
     servers,
     ...(guessesVersion && { guessesVersion }),
+    guesses,
     clients,
     hosts: hostCounts.length === 1 ? { count: hostCounts[0]!, isAssumed } : null,
     ...sharedPlacementOf(bases, variants),

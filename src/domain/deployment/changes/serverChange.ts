@@ -79,6 +79,10 @@ export function withServer(deployment: Deployment, text: string): ChangeResult {
 
 type Changes = readonly { readonly name: string; readonly value: string }[];
 
+/** Whether the deployment differs from its files. A version is in no config file, so an edit of those still applies. */
+export const hasChangedSettings = ({ change = [] }: { readonly change?: Changes }): boolean =>
+  change.some(({ name }) => name !== SERVER);
+
 export const changedServerOf = (changes: Changes = []): ServerVersion | null =>
   parseServerName(changes.findLast(({ name }) => name === SERVER)?.value ?? '');
 

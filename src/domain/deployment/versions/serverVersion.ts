@@ -29,6 +29,16 @@ export function parseServerName(text: string): ServerVersion | null {
   return { product: product as ServerVersion['product'], version: version?.split('.').map(Number) ?? [] };
 }
 
+/** Such as `releases/redis-6.2.6.tar.gz`, or `valkey/archive/refs/tags/8.1.0.zip`. */
+const RELEASE_ARCHIVE =
+  /\b(redis|valkey)(?:-?|\/archive\/(?:refs\/tags\/)?)(\d+(?:\.\d+)+)(?:-\w+-(?:x86_64|arm64))?\.(?:tar|tgz|zip)/;
+
+/** The server whose archive a text names, such as a command that downloads it. */
+export function archivedServerIn(text: string): ServerVersion | null {
+  const [, product, version] = RELEASE_ARCHIVE.exec(text) ?? [];
+  return parseServerName(`${product}:${version}`);
+}
+
 export function serverName({ product, version }: ServerVersion): string {
   return version.length === 0 ? product : `${product}:${version.join('.')}`;
 }

@@ -326,12 +326,15 @@ export function readBuild(build: BuildConfig, problems: Problems): Image | null 
   const state: BuildState = { build, problems, stages: [], globalArgs: new Map() };
   // Another frontend may add instructions.
   const hasOwnSyntax = /^#\s*syntax\s*=(?!.*docker\/dockerfile)/im.test(source.text);
+  const expanded: string[] = [];
   for (const instruction of parseDockerfile(source.text, start)) {
     if (!hasOwnSyntax && !INSTRUCTIONS.includes(instruction.name)) {
       reportUnknownInstruction(instruction, problems);
       return null;
     }
     const stage = state.stages.at(-1);
+    const text = [instruction.text, ...instruction.documents.values()].join('\n');
+    expanded.push(expandVariables(text, stage?.variables ?? state.globalArgs));
     if (instruction.name === 'FROM') startStage(instruction, state);
     else if (stage !== undefined) {
       const change = INSTRUCTION_HANDLERS.get(instruction.name)?.(instruction, stage, state);
@@ -342,7 +345,7 @@ export function readBuild(build: BuildConfig, problems: Problems): Image | null 
   const last = targetStage ?? state.stages.at(-1);
   if (last !== undefined) {
     const { image } = last;
-    return { ...image, server: image.server ?? installedServer(source.text, image.name) };
+    return { ...image, server: image.server ?? installedServer(expanded.join('\n'), image.name) };
   }
   addError(problems, start, 'the image cannot be built: the Dockerfile has no FROM', {
     expected: 'FROM redis:7.2',

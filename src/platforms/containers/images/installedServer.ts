@@ -1,9 +1,7 @@
 /**
  * Detects the server version that a Dockerfile installs, from a release archive or a distribution package.
  */
-import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
-
-const RELEASE_ARCHIVE = /\b(redis|valkey)-?(\d+(?:\.\d+)+)(?:\.tar|\.tgz|\.zip)/;
+import { archivedServerIn, type ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 
 /** The Redis version that each distribution ships, by image name and tag. */
 const DISTRIBUTION_VERSIONS: readonly (readonly [RegExp, readonly number[]])[] = [
@@ -39,10 +37,8 @@ export function installsPackage(commands: string, manager: string, name: string)
 
 /** The server that a Dockerfile installs on the image `base`. Null if it cannot be determined. */
 export function installedServer(dockerfile: string, base: string): ServerVersion | null {
-  const [, product, version] = RELEASE_ARCHIVE.exec(dockerfile) ?? [];
-  if (version !== undefined) {
-    return { product: product as ServerVersion['product'], version: version.split('.').map(Number) };
-  }
+  const archived = archivedServerIn(dockerfile);
+  if (archived !== null) return archived;
   const packaged = DISTRIBUTION_VERSIONS.find(([tag]) => tag.test(base));
   const isInstalled = installsPackage(dockerfile, '[\\w-]+', 'redis|redis-server|redis-sentinel');
   return packaged !== undefined && isInstalled && !OTHER_REPOSITORY.test(dockerfile)

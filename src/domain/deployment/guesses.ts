@@ -1,0 +1,72 @@
+/** Lists the guesses of a deployment, and turns another choice into options. */
+
+import { uniqBy } from 'es-toolkit';
+import type { Deployment } from './deployment.ts';
+import type { Guess, LoadOptions, StatedChoice } from './loadOptions.ts';
+import {
+  formatVersion,
+  type ServerVersion,
+  SIMULATED_VERSION,
+  serverName,
+} from './versions/serverVersion.ts';
+import { supportsName } from './versions/versionSupport.ts';
+import { seriesOf } from './versions/versions.ts';
+
+type Nodes = Pick<Deployment, 'redis' | 'sentinels'>;
+
+/** Those that Linux distributions ship beside 7.0. */
+const OTHER_VERSIONS = [
+  [6, 2],
+  [6, 0],
+  [8, 0],
+];
+
+const asChange = (value: string): StatedChoice => ({ change: [{ name: 'server', value }] });
+
+/** The option gives all nodes one version, so a node with a version of its own rules out every other. */
+function otherVersionsOf({ redis, sentinels }: Nodes): StatedChoice[] {
+  const nodes = [...redis, ...sentinels];
+  if (nodes.some(({ server }) => server !== undefined)) return [];
+  const names = nodes.flatMap(({ lines }) => [...(lines?.keys() ?? [])].flatMap((key) => key.split(' ')));
+  return OTHER_VERSIONS.map((version) => ({ product: 'redis' as const, version }))
+    .filter((server) => names.every((name) => supportsName(server, 'redis.conf', name) !== false))
+    .filter((server) => names.every((name) => supportsName(server, 'sentinel.conf', name) !== false))
+    .map((server) => asChange(serverName(server)));
+}
+
+export const isGuessed = ({ isGuess, version }: ServerVersion): boolean => isGuess ?? version.length === 0;
+
+/** They follow from the nodes, whose version a change can state. */
+function versionGuessesOf(nodes: Nodes): Guess[] {
+  const servers = uniqBy(
+    [...nodes.redis, ...nodes.sentinels].map(({ server }) => server),
+    (server) => JSON.stringify(server),
+  );
+  return servers.flatMap((server): Guess[] => {
+    if (server !== undefined && !isGuessed(server)) return [];
+    const isLatest = server?.version.length === 0;
+    const chosen = isLatest ? seriesOf(server) : (server ?? SIMULATED_VERSION);
+    return [
+      {
+        subject: isLatest ? 'latest' : 'version',
+        chosen: formatVersion(chosen),
+        stated: asChange(serverName(chosen)),
+        others: otherVersionsOf(nodes),
+      },
+    ];
+  });
+}
+
+export const guessesOf = (deployment: Nodes & Pick<Deployment, 'guesses'>): Guess[] => [
+  ...versionGuessesOf(deployment),
+  ...(deployment.guesses ?? []),
+];
+
+export function withChoice<Options extends LoadOptions>(options: Options, choice: StatedChoice): Options {
+  return {
+    ...options,
+    ...(choice.change && { change: [...choice.change, ...(options.change ?? [])] }),
+    ...(choice.set && { set: [...(options.set ?? []), ...choice.set] }),
+    ...(choice.hosts && { hosts: choice.hosts }),
+  };
+}

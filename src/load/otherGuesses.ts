@@ -1,0 +1,52 @@
+/** No deployment is called broken because of our guess: if it does not work, the other choices are tried. */
+
+import { GUESS_ITEM } from '../domain/deployment/coverage.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import { withChoice } from '../domain/deployment/guesses.ts';
+import type { Guess, LoadOptions, StatedChoice } from '../domain/deployment/loadOptions.ts';
+import { prepareScenario } from '../domain/scenario/preparedRun.ts';
+import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
+import { failoverTestScenario } from '../simulation/run/failoverTest.ts';
+import { Simulation } from '../simulation/run/simulation.ts';
+import { type Diagnostic, unlessInputError } from '../util/parsing/diagnostic.ts';
+import { addWarning, fileStart, type Problems } from '../util/parsing/problems.ts';
+
+const MAX_CHOICES = 4;
+
+/** A guess with which the files do not work, and the choice with which they do. */
+export interface OpenGuess {
+  readonly choice: StatedChoice;
+  readonly note: Diagnostic;
+}
+
+/** Null if all nodes start, and each master accepts a write before any fault. */
+function defectOf(deployment: Deployment | null): string | null {
+  if (deployment === null || deployment.notes.some(({ code }) => code === 'never-starts'))
+    return 'not all nodes start';
+  const simulation = new Simulation(prepareScenario(failoverTestScenario(deployment)), 1);
+  simulation.runTo(0);
+  return simulation.document().clients.every(({ acked }) => acked > 0) ? null : 'no write succeeds';
+}
+
+const optionText = (choice: StatedChoice): string => loadOptionsToArgs(choice).join(' ');
+
+export function findOpenGuess(
+  path: string,
+  options: LoadOptions,
+  guesses: readonly Guess[],
+  load: (options: LoadOptions) => Deployment,
+): OpenGuess | null {
+  const choices = guesses.flatMap((guess) => guess.others.map((choice) => ({ guess, choice })));
+  if (choices.length === 0) return null;
+  const defectWith = (choice: StatedChoice): string | null =>
+    defectOf(unlessInputError(() => load(withChoice(options, choice))));
+  const defect = defectWith({});
+  if (defect === null) return null;
+  const working = choices.slice(0, MAX_CHOICES).find(({ choice }) => defectWith(choice) === null);
+  if (working === undefined) return null;
+  const { guess, choice } = working;
+  const problems: Problems = [];
+  const message = `with ${guess.chosen}, which is our guess, ${defect}. With ${optionText(choice)}, writes succeed. Add that option, or ${optionText(guess.stated)} if the guess is right`;
+  addWarning(problems, fileStart(path), message, { notChecked: GUESS_ITEM, code: 'unknown-roles' });
+  return { choice, note: problems[0]! };
+}
