@@ -7,7 +7,6 @@ import { FILE_RULES } from '../../src/lint/allRules.ts';
 import { findAll } from '../../src/lint/runRules.ts';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { prepare } from '../../src/load/prepare.ts';
-import { withVersionMarks } from '../../src/verdict/check/guessedVersion.ts';
 import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { diagnosticsOf, namedProject, writeFiles } from '../support/inputFiles.ts';
 
@@ -204,15 +203,6 @@ describe('what the files state', () => {
     const [{ message }] = diagnosticsOf(() => loadDeployment(join(subchart(false), 'values.yaml')));
     expect(message).toContain('redis.wanted is false');
   });
-});
-
-test('a finding that depends on the guessed version says so', () => {
-  const files = hostFolders(['a', 'b'], '10.0.0.1', { redis: 'protected-mode yes\nbind 0.0.0.0\n' });
-  const context = loadLintContext(namedProject(files), {});
-  const messages = withVersionMarks(findAll(context, FILE_RULES), context).map(({ message }) => message);
-  expect(messages.join()).toContain(
-    'This assumes Redis 7.0.15, and does not hold with --change server=redis:6.2',
-  );
 });
 
 test('a down-after of a day is refused only if the timeline waits for it', () => {

@@ -18,7 +18,7 @@ import {
   type NameKind,
   supportsName,
 } from '../../domain/deployment/versions/versionSupport.ts';
-import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { matchesName } from '../../util/fileGlobs.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
@@ -266,12 +266,6 @@ function reportEmptyFile(file: ConfFile, problems: Problems): void {
     addWarning(problems, at, 'the file is empty, so it is read as a server with default settings', { hint });
 }
 
-/** Whether the files are read as the stated version, because it may accept directives or ACL rules that others refuse. */
-function decidesSyntax(stated: ServerVersion, files: readonly ConfFile[]): boolean {
-  const hasUsers = files.some((file) => tokensAt(file, 0).some((word) => /^(?:user|aclfile)$/i.test(word)));
-  return !hasKnownDirectives(stated) || (hasUsers && isVersionAtLeast(stated, '7.0'));
-}
-
 /** Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files. */
 export function readConfFolder(
   root: string,
@@ -284,7 +278,7 @@ export function readConfFolder(
   const snapshot = readSnapshot(root);
   const saved = new Map(snapshot?.files.map((file) => [file.name, file]));
   const savedHosts = new Map<string, string>();
-  let required = stated !== null && decidesSyntax(stated, files) ? stated : undefined;
+  let required = stated ?? undefined;
   if (snapshot === null) required ??= requiredServer(files, problems);
   const nodes = files.map((file) => {
     reportEmptyFile(file, problems);
