@@ -12,9 +12,11 @@ export interface AclContext {
   readonly channels: readonly string[];
   /** Whether the server knows a command or category. Null for Redis 7.0.15. */
   knows(word: string): boolean | null;
+  /** Whether the server is older than this series of Redis. */
+  predates(series: string): boolean;
 }
 
-const USUAL: AclContext = { channels: [], knows: () => null };
+const USUAL: AclContext = { channels: [], knows: () => null, predates: (series) => series > '7.0' };
 
 export const UNKNOWN_COMMAND = 'Unknown command or category name in ACL';
 const SYNTAX = 'Syntax error';
@@ -37,7 +39,7 @@ const SAME: Readonly<Record<string, string>> = {
   nocommands: '-@all',
 };
 
-/** The commands of 7.0.15 that have subcommands; each of them has `help` too. */
+/** The subcommands of 7.0.15, and of later commands. Each command here has `help` too. */
 const SUBCOMMANDS: Readonly<Record<string, string>> = {
   acl: 'cat deluser dryrun genpass getuser list load log save setuser users whoami',
   client: `caching getname getredir id info kill list no-evict pause reply setname tracking trackinginfo unblock
@@ -46,30 +48,39 @@ const SUBCOMMANDS: Readonly<Record<string, string>> = {
     flushslots forget getkeysinslot info keyslot links meet myid nodes replicas replicate reset saveconfig
     set-config-epoch setslot shards slaves slots`,
   command: 'count docs getkeys getkeysandflags info list',
+  commandlog: 'get len reset',
   config: 'get resetstat rewrite set',
   function: 'delete dump flush kill list load restore stats',
+  hotkeys: 'get reset start stop',
   latency: 'doctor graph histogram history latest reset',
   memory: 'doctor malloc-stats purge stats usage',
   module: 'list load loadex unload',
   object: 'encoding freq idletime refcount',
   pubsub: 'channels numpat numsub shardchannels shardnumsub',
   script: 'debug exists flush kill load',
+  sentinel: `ckquorum config debug failover flushconfig get-master-addr-by-name info-cache is-master-down-by-addr master
+    masters monitor myid pending-scripts remove replicas reset sentinels set simulate-failure slaves`,
   slowlog: 'get len reset',
   xgroup: 'create createconsumer delconsumer destroy setid',
   xinfo: 'consumers groups stream',
 };
 
-/** Whether Redis 7.0.15 has what a rule names; any first argument may follow a command without subcommands. */
-function isKnown(sign: string, target: string): boolean {
-  if (target.startsWith('@')) return isCategory(target.slice(1));
+/** Whether the server has what a rule names; any first argument may follow a command without subcommands. */
+function isKnown(sign: string, target: string, { knows, predates }: AclContext): boolean {
+  if (target.startsWith('@')) return knows(target) ?? isCategory(target.slice(1));
   const [name = '', sub, ...rest] = target.split('|');
-  if (rest.length > 0 || commandOf(new Map(), name) === null) return false;
+  if (!(knows(name) ?? commandOf(new Map(), name) !== null)) return false;
   if (sub === undefined) return true;
+  // Before 7.0 no command has subcommands.
+  if (predates('7.0')) return sign === '+';
+  if (rest.length > 0) return false;
   const known = lookUp(SUBCOMMANDS, name);
-  return known === undefined ? sign === '+' : sub === 'help' || known.split(/\s+/).includes(sub);
+  if (known === undefined || sub === '') return knows(target) ?? sign === '+';
+  return knows(target) ?? (sub === 'help' || known.split(/\s+/).includes(sub));
 }
 
-function setCommand(before: Permissions, rule: string): Permissions {
+function setCommand(before: Permissions, rule: string): RuleResult<Permissions> {
+  if (rule.indexOf('|') === rule.length - 1) return SYNTAX;
   const word = rule.toLowerCase();
   const isWhole = word.slice(1) === '@all';
   return { ...before, commands: isWhole ? [word] : [...before.commands, word] };
@@ -200,13 +211,20 @@ export function joinSelectors(
   return rules;
 }
 
-/** True if every command and category in the rule exists. */
-function isUnderstood(rule: string, { knows }: AclContext): boolean {
+/** The rules on channels and payloads, which came with Redis 6.2. */
+export const RULE_SINCE_6_2 = /^(?:&|(?:all|reset)channels$|(?:skip-)?sanitize-payload$)/i;
+/** Selectors, and keys that may only be read or written. */
+const RULE_SINCE_7_0 = /^(?:[(%]|clearselectors$)/i;
+
+/** Redis's error if the server lacks this kind of rule, or a command or category in it. */
+function refusalOf(rule: string, around: AclContext): string | null {
+  if (RULE_SINCE_6_2.test(rule) && around.predates('6.2')) return SYNTAX;
+  if (RULE_SINCE_7_0.test(rule) && around.predates('7.0')) return SYNTAX;
   const parts = rule.startsWith('(') ? rule.slice(1, -1).split(/\s+/) : [rule];
-  return parts
-    .map((part) => part.toLowerCase())
-    .filter((part) => /^[+-]/.test(part))
-    .every((part) => knows(part.slice(1)) ?? isKnown(part[0]!, part.slice(1)));
+  const commands = parts.filter((part) => /^[+-]/.test(part));
+  return commands.every((part) => isKnown(part[0]!, part.slice(1).toLowerCase(), around))
+    ? null
+    : UNKNOWN_COMMAND;
 }
 
 /** Builds a user from its rules, or applies them to `before`. Returns Redis's error and the index of the rule if one is invalid. */
@@ -218,8 +236,8 @@ export function readUser(
 ): User | { readonly error: string; readonly word: number } {
   const blank = blankUser(name, around.channels);
   let user = before ?? blank;
-  for (const { rule, word } of joinSelectors(rules)) {
-    const next = isUnderstood(rule, around) ? setRule(user, rule, blank) : UNKNOWN_COMMAND;
+  for (const { rule, word } of joinSelectors(rules, around.predates('7.2'))) {
+    const next = refusalOf(rule, around) ?? setRule(user, rule, blank);
     if (typeof next === 'string') return { error: next, word };
     user = next;
   }

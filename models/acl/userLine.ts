@@ -1,5 +1,6 @@
 /** Users as ACL LIST shows them, and as a node saves them. */
 import type { Accounts } from './access.ts';
+import { RULE_SINCE_6_2 } from './rules.ts';
 import { sha256 } from './sha256.ts';
 import { DEFAULT_USER, openUser, type Permissions, type User } from './user.ts';
 
@@ -34,8 +35,13 @@ function savedRulesOf({ isOn, isOpen, passwords, digests, permissions }: User): 
 /** For a user that a command has changed, so that the rules as written no longer describe it. */
 export const withSavedRules = (user: User): User => ({ ...user, rules: savedRulesOf(user) });
 
+/** Redis 6.0 gives every user all channels, and would not start with a rule on them. */
+export const writtenRules = (rules: readonly string[], hasChannelRules: boolean): readonly string[] =>
+  hasChannelRules ? rules : rules.filter((rule) => !RULE_SINCE_6_2.test(rule));
+
 /** Formats a user for ACL LIST or an ACL file. */
-export const userLine = (user: User): string => ['user', user.name, ...savedRulesOf(user)].join(' ');
+export const userLine = (user: User, hasChannelRules: boolean): string =>
+  ['user', user.name, ...writtenRules(savedRulesOf(user), hasChannelRules)].join(' ');
 
 /** CONFIG SET requirepass. */
 export function withDefaultPassword(users: readonly User[], password: string): readonly User[] {

@@ -1,6 +1,6 @@
 /** The ACL command of servers and Sentinels. A change applies to one node, and is not replicated (R-ACL-1). */
 import { limitsOf, mayUseChannels } from '../../acl/access.ts';
-import { type AclContext, isOpenSelector, joinSelectors, readUser } from '../../acl/rules.ts';
+import { isOpenSelector, joinSelectors, readUser } from '../../acl/rules.ts';
 import { DEFAULT_USER, type User, withUser } from '../../acl/user.ts';
 import { userLine, usersOf, withSavedRules } from '../../acl/userLine.ts';
 import { errorReply, OK, type Reply, type Request } from '../../commands.ts';
@@ -9,9 +9,7 @@ import { notSimulated } from '../../connection/notSimulated.ts';
 import type { Session } from '../../connection/session.ts';
 import { ANY, runSubcommand, type Subcommands, unsimulated } from '../../connection/subcommands.ts';
 import { bulk, integer, texts } from '../../replies.ts';
-import type { ServerTraits } from '../../serverTraits.ts';
-import { hasNewerCommand, isAtLeast } from '../syntax/newerCommands.ts';
-import { predatesCommand } from '../syntax/olderVersions.ts';
+import { isAtLeast } from '../syntax/newerCommands.ts';
 
 const NO_ACL_FILE = errorReply(
   'ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file set) in order to store users in the Redis configuration.',
@@ -21,17 +19,6 @@ const NOT_SAVED = errorReply(
 );
 /** Valkey's rules on databases and roles. */
 const VALKEY_RULE = /(?:^|[( ])(?:alldbs|resetdbs|resetroles|db=|role=)/i;
-
-/** The commands that a rule may name on a server of this version. */
-export function ruleContextOf(traits: ServerTraits, hasAllChannels: boolean): AclContext {
-  return {
-    channels: hasAllChannels ? ['*'] : [],
-    knows(word) {
-      if (hasNewerCommand(traits, word) || hasNewerCommand(traits, word.split('|')[0]!)) return true;
-      return predatesCommand(traits, word) ? false : null;
-    },
-  };
-}
 
 function keepsSubscriptions({ permissions }: User, { channels, shardChannels, patterns }: Session): boolean {
   const requests = [
@@ -114,7 +101,11 @@ const sortedUsersOf = ({ accounts }: AclEndpoint): User[] =>
 
 const SUBCOMMANDS: Subcommands<AclEndpoint> = {
   whoami: { least: 0, run: ({ caller }) => bulk(caller.user) },
-  list: { least: 0, run: (endpoint) => texts(sortedUsersOf(endpoint).map(userLine)) },
+  list: {
+    least: 0,
+    run: (endpoint) =>
+      texts(sortedUsersOf(endpoint).map((user) => userLine(user, isAtLeast(endpoint.traits, '6.2')))),
+  },
   users: { least: 0, run: (endpoint) => texts(sortedUsersOf(endpoint).map(({ name }) => name)) },
   setuser: { least: 1, most: ANY, run: setUser },
   deluser: { least: 1, most: ANY, run: deleteUsers },

@@ -39,7 +39,8 @@ export const NEWER_COMMANDS: readonly (FirstVersion & { readonly words: string }
     words: `@array arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
       arop arring arscan arseek arset increx xnack`,
   },
-  { redis: '', valkey: '8.0', words: 'client|capa script|show' },
+  { redis: '', valkey: '8.0', words: 'client|capa script|show sentinel|primaries sentinel|primary' },
+  { redis: '', valkey: '8.0', words: 'sentinel|get-primary-addr-by-name sentinel|is-primary-down-by-addr' },
   { redis: '', valkey: '8.1', words: 'client|import-source commandlog' },
   {
     redis: '',

@@ -65,9 +65,6 @@ const BY_NAME: ReadonlyMap<string, SentinelSubcommand> = new Map(
   ]),
 );
 
-export const hasSubcommand = (state: SentinelState, name: string): boolean =>
-  BY_NAME.has(oldName(state, name));
-
 function arityFits(subcommand: SentinelSubcommand, words: number): boolean {
   return words >= subcommand.least && words <= subcommand.most;
 }

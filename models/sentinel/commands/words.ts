@@ -1,13 +1,13 @@
 /** The commands of a Sentinel that the parser leaves as raw words (kind `UNKNOWN`): HELLO, CLIENT, ACL and COMMAND. */
 
-import type { AclContext } from '../../acl/rules.ts';
+import { ruleContextOf } from '../../acl/ruleContext.ts';
 import type { Reply } from '../../commands.ts';
 import type { ClientListEntry } from '../../connection/clientListLine.ts';
 import type { AclEndpoint } from '../../connection/endpoint.ts';
 import { isSubscriber } from '../../connection/session.ts';
 import { entriesOf, entryOf } from '../../connectionTable.ts';
 import type { ConnectionId, Host } from '../../process.ts';
-import { aclCommand, ruleContextOf } from '../../redis/commands/aclCommand.ts';
+import { aclCommand } from '../../redis/commands/aclCommand.ts';
 import { clientCommand } from '../../redis/commands/clientCommand.ts';
 import { commandCommand } from '../../redis/commands/commandCommand.ts';
 import { hello } from '../../redis/commands/helloCommand.ts';
@@ -19,7 +19,6 @@ import { SYNTAX, wrongArity } from '../../replies.ts';
 import { dropClient } from '../pubsub.ts';
 import type { SentinelClient, SentinelState } from '../state.ts';
 import { SENTINEL_COMMANDS } from './names.ts';
-import { hasSubcommand } from './sentinel.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -33,19 +32,6 @@ function listEntryOf({ port }: SentinelState, host: Host, client: SentinelClient
     flags: isSubscriber(client) ? 'P' : 'N',
     database: 0,
     queuedCount: -1,
-  };
-}
-
-/** Only a Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1). */
-function sentinelRuleContextOf(state: SentinelState): AclContext {
-  const { channels, knows } = ruleContextOf(state.traits, !isAtLeast(state.traits, '7.0'));
-  return {
-    channels,
-    knows(word) {
-      const [command = '', subcommand] = word.split('|');
-      if (command === 'sentinel') return subcommand === undefined || hasSubcommand(state, subcommand);
-      return word.startsWith('@') || SENTINEL_COMMANDS.includes(command.toUpperCase()) ? knows(word) : false;
-    },
   };
 }
 
@@ -99,7 +85,7 @@ export function wordsReply(
     caller,
     clients: () => entriesOf(state.clients).map((client) => listEntryOf(state, host, client)),
     close: (connection) => closing.push(connection),
-    ruleContext: sentinelRuleContextOf(state),
+    ruleContext: ruleContextOf(state.traits, !isAtLeast(state.traits, '7.0'), true),
     aclFile,
     isDiskWritable: host.diskWritable(),
     deployedUsers,

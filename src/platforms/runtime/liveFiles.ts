@@ -12,6 +12,7 @@ import { rewrittenConf } from '../../domain/deployment/config/rewrittenConf.ts';
 import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import { configVersionsOf } from '../../simulation/run/currentDeployment.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -160,7 +161,8 @@ export class LiveFiles {
     const location = locate(node.container, acl.path);
     if (!users || users === acl.users || !isWanted(location)) return;
     acl.users = users;
-    acl.text = users.map((user) => `${userLine(user)}\n`).join('');
+    const hasChannelRules = isVersionAtLeast(node.server?.server, '6.2');
+    acl.text = users.map((user) => `${userLine(user, hasChannelRules)}\n`).join('');
     this.#stores.write(location, { kind: 'file', text: acl.text, executable: false, origin: null });
   }
 

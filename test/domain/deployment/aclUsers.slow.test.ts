@@ -58,6 +58,20 @@ describe('user lines', () => {
   });
 });
 
+describe('on Redis 6.2', () => {
+  const load = (text: string) => loadConfig({ '/redis.conf': text }, 'redis:6.2.6');
+
+  test('a repeated user replaces the earlier one', () => {
+    const { config } = load('user x on >first +get\nuser x on >second');
+    expect(config.users).toMatchObject([{ passwords: ['second'], permissions: [{ commands: [] }] }]);
+  });
+
+  test('the hint on a refused rule names Redis 7.0 only if that accepts it', () => {
+    expect(load('user x on %R~a').problems[0]!.hint).toContain('7.0');
+    expect(load('user x on %X~a').problems[0]!.hint).not.toContain('7.0');
+  });
+});
+
 describe('an ACL file', () => {
   test('is resolved relative to dir, and requirepass is ignored', () => {
     const { names, messages, config } = loadConfig({

@@ -13,9 +13,9 @@ import { namedProject } from '../../support/inputFiles.ts';
 const USERS = 'user default on nopass ~* &* +@all\n';
 const SENTINEL = 'sentinel resolve-hostnames yes\nsentinel monitor m db 6379 1\n';
 
-function composeProject(command: string, volume: string, files = {}): string {
+function composeProject(command: string, volume: string, files = {}, image = 'redis:7.0.15'): string {
   const services = {
-    db: { image: 'redis:7.0.15', container_name: 'db', command, volumes: [volume] },
+    db: { image, container_name: 'db', command, volumes: [volume] },
     watch: { image: 'redis:7.0.15', command: 'redis-sentinel /s/sentinel.conf', volumes: ['./s:/s'] },
   };
   return namedProject({
@@ -59,6 +59,21 @@ describe('a user survives a restart only in a saved ACL file (R-ACL-3)', () => {
       expect(actions.at(-1)!.reply).toEqual(isKept ? ['app', 'default'] : ['default']);
     }
   });
+});
+
+test.each([
+  ['ACL SAVE', 'aclfile /conf/users.acl'],
+  ['CONFIG REWRITE', 'appendonly yes'],
+])('Redis 6.0, which has no rules on channels, restarts from what %s has written', (save, line) => {
+  const files = { 'conf/users.acl': '', 'conf/redis.conf': `${line}\n` };
+  const base = prepare(composeProject(SCRIPTED, './conf:/conf', files, 'redis:6.0.20'));
+  const scenario = withOnlyFaults(base.scenario, [
+    'command db ACL SETUSER app on nopass',
+    `command db ${save} at 1s`,
+    'crash db at 2s for 1s',
+    'command db ACL USERS at 8s',
+  ]);
+  expect(simulate({ ...base, scenario }, 1).document.actions.at(-1)!.reply).toEqual(['app', 'default']);
 });
 
 describe('the shell of runbooks (R-ACL-4)', () => {

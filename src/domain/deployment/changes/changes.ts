@@ -2,10 +2,10 @@
  * Applies overrides (`--change`, `--vary`) to a deployment: any directive, the server version, or a number of nodes.
  */
 
+import { ruleContextOf } from '../../../../models/acl/ruleContext.ts';
 import { readUser } from '../../../../models/acl/rules.ts';
 import { withUser } from '../../../../models/acl/user.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
-import { ruleContextOf } from '../../../../models/redis/commands/aclCommand.ts';
 import { cloneRedisConfig } from '../../../../models/redis/config/config.ts';
 import {
   canonicalDirective,

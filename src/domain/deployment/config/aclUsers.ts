@@ -1,11 +1,12 @@
 /** Parses `user` lines and ACL files into a server's users, with Redis's error messages. */
 
 import { posix } from 'node:path';
+import { trim } from 'es-toolkit';
+import { ruleContextOf, suitsMode } from '../../../../models/acl/ruleContext.ts';
 import { readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { commandSpecs } from '../../../../models/redis/syntax/commandSpecs.ts';
-import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { isShownValue, OMITTED } from '../../../util/text/shownWords.ts';
@@ -13,6 +14,7 @@ import { isRedisWord } from '../../shown/commandSyntax.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import { supportsName } from '../versions/versionSupport.ts';
+import { isVersionAtLeast, traitsOf } from '../versions/versions.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { type AclSyntax, isRoleLine, mayAccept, simulatedRulesOf } from './newerAclRules.ts';
@@ -49,8 +51,8 @@ function userOf(line: ConfLine, context: AclParseContext): ReturnType<typeof rea
   const { ruleContext, problems, version, isSentinel } = context;
   const [name, rules] = [line.words[1]!.text, simulatedRulesOf(line, context)];
   const knows = (word: string): boolean | null => {
-    const isNewer = supportsName(version, 'acl', word) === false && suitsMode(isSentinel, word);
-    return isNewer ? mayAccept('acl', word, line.at, context) : ruleContext.knows(word);
+    const isVersioned = supportsName(version, 'acl', word) !== null && suitsMode(isSentinel, word);
+    return isVersioned ? mayAccept('acl', word, line.at, context) : ruleContext.knows(word);
   };
   const user = readUser(name, rules, { ...ruleContext, knows });
   if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
@@ -65,17 +67,35 @@ function userOf(line: ConfLine, context: AclParseContext): ReturnType<typeof rea
   return lenient;
 }
 
+function hintOf(rule: string, error: string, { words }: ConfLine, { ruleContext }: AclParseContext): string {
+  if (rule.includes('\t')) return ONE_SPACE_HINT;
+  const isLater =
+    ruleContext.predates('7.0') &&
+    !(
+      'error' in
+      readUser(
+        '',
+        words.slice(2).map(({ text }) => text),
+      )
+    );
+  return isLater ? 'remove the rule, or upgrade: Redis 7.0 accepts it' : (HINTS[error] ?? '');
+}
+
 function addUser(
-  users: User[],
+  users: Map<string, User>,
   { line, formatError, duplicateError }: UserDeclaration,
   context: AclParseContext,
 ): void {
-  const { userLines, problems } = context;
+  const { userLines, problems, ruleContext } = context;
   const name = line.words[1]!.text;
+  if (/\s/.test(name)) {
+    addRefusal(problems, line.at, 'Redis refuses the line:', 'Spaces not allowed in ACL usernames', {});
+    return;
+  }
   const user = userOf(line, context);
-  const isDuplicate = users.some((known) => known.name === name);
-  if (!('error' in user) && !isDuplicate) {
-    users.push({ ...user, rules: user.rules.filter(Boolean) });
+  // Before 7.0 a repeated user replaces the earlier one.
+  if (!('error' in user) && (!users.has(name) || ruleContext.predates('7.0'))) {
+    users.set(name, { ...user, rules: user.rules.filter(Boolean) });
     userLines.set(`user ${name}`, line);
     return;
   }
@@ -89,10 +109,9 @@ function addUser(
     {
       found: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
-      hint: line.words[wordIndex]!.text.includes('\t')
-        ? ONE_SPACE_HINT
-        : 'error' in user
-          ? (HINTS[user.error] ?? '')
+      hint:
+        'error' in user
+          ? hintOf(line.words[wordIndex]!.text, user.error, line, context)
           : 'merge the rules into one line',
     },
   );
@@ -130,7 +149,11 @@ function splitAclLine(text: string): readonly ConfWord[] {
   let end = text.length;
   while (' \t\r'.includes(text[end - 1]!)) end--;
   const words = [...text.slice(start, end).matchAll(/[^ ]+/g)];
-  return words.map((match) => ({ text: match[0], column: start + match.index + 1 }));
+  // Redis trims each rule, but not the keyword or the name.
+  return words.map(({ 0: word, index }, at) => ({
+    text: at < 2 ? word : trim(word, ['\t', '\r']),
+    column: start + index + 1,
+  }));
 }
 
 /** Redis refuses a line whose name is not exactly one space after `user`, or has a tab in it. */
@@ -184,7 +207,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: AclParseContext
     });
     return [];
   }
-  const users: User[] = [];
+  const users = new Map<string, User>();
   const lines = aclFileLines(opened);
   const withRoles = { ...context, roles: [...context.roles, ...[...lines.values()].filter(isRoleLine)] };
   for (const [number, line] of lines) {
@@ -212,26 +235,13 @@ function readAclFile(aclfile: ConfLine, folder: string, context: AclParseContext
   }
   // If the ACL file does not declare the default user, that user has all permissions and no password,
   // regardless of `requirepass`.
-  return users.some(({ name }) => name === DEFAULT_USER) ? users : [...users, openUser(DEFAULT_USER)];
+  return [...users.values(), ...(users.has(DEFAULT_USER) ? [] : [openUser(DEFAULT_USER)])];
 }
 
 /** The version and mode of the server that reads the configuration. */
 export interface ServerKind {
   readonly version: ServerVersion | undefined;
   readonly isSentinel: boolean;
-}
-
-/** Only a Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1). */
-function suitsMode(isSentinel: boolean, word: string): boolean {
-  const command = word.split('|')[0]!.toUpperCase();
-  if (command === 'SENTINEL') return isSentinel;
-  return !isSentinel || word.startsWith('@') || SENTINEL_COMMANDS.includes(command);
-}
-
-/** Whether the command in an ACL rule exists on this server. Null if the version tables do not list it. */
-function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
-  if (!suitsMode(isSentinel, word)) return false;
-  return /^sentinel(?:\||$)/i.test(word) || supportsName(version, 'acl', word);
 }
 
 /**
@@ -246,9 +256,12 @@ export function applyUsers(
   serverKind: ServerKind,
   roles: readonly ConfLine[] = [],
 ): ReadonlyMap<string, ConfLine> {
+  const { version, isSentinel } = serverKind;
+  // An older Sentinel accepts the lines, but loads no users.
+  if (isSentinel && !isVersionAtLeast(version, '6.2')) return new Map();
   const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
   const context: AclParseContext = {
-    ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
+    ruleContext: ruleContextOf(traitsOf(version), allowsAllChannels, isSentinel),
     userLines: new Map(),
     problems,
     ...serverKind,
@@ -267,9 +280,9 @@ export function applyUsers(
       aclfile.files?.mountOf?.(posix.join(path.startsWith('/') ? '' : dir, path)) ?? 'writable';
     config.users = readAclFile(aclfile, config.unmodelled.dir ?? '', context);
   } else {
-    const users: User[] = [];
+    const users = new Map<string, User>();
     for (const line of lines) addUser(users, configDeclaration(line), context);
-    config.users = users;
+    config.users = [...users.values()];
   }
   return context.userLines;
 }

@@ -4,6 +4,7 @@
  */
 
 import type { User } from '../../../../models/acl/user.ts';
+import { writtenRules } from '../../../../models/acl/userLine.ts';
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import { allDirectives } from '../../../../models/redis/config/directives.ts';
 import {
@@ -14,7 +15,8 @@ import {
 import { plainPortOf } from '../../../../models/tls.ts';
 import { quoteRedisString } from '../../../util/text/redisCliQuoting.ts';
 import type { RedisNode, SentinelNode } from '../deployment.ts';
-import { applyVersionDefaults } from '../versions/versions.ts';
+import type { ServerVersion } from '../versions/serverVersion.ts';
+import { applyVersionDefaults, isVersionAtLeast } from '../versions/versions.ts';
 import { MASTER_FIELDS, MASTER_SETTINGS } from './masterSettings.ts';
 
 export const formatLine = (...words: readonly (string | number)[]) =>
@@ -46,7 +48,8 @@ const LEADING_DIRECTIVES = [
 const sortRankOf = (name: string) =>
   (LEADING_DIRECTIVES.indexOf(name) + LEADING_DIRECTIVES.length + 1) % (LEADING_DIRECTIVES.length + 1);
 
-const userLine = ({ name, rules }: User) => formatLine('user', name, ...rules);
+const userLine = ({ name, rules }: User, server: ServerVersion | undefined) =>
+  formatLine('user', name, ...writtenRules(rules, isVersionAtLeast(server, '6.2')));
 
 /** Lines for directives that are not in the directive table and were stored verbatim. */
 function verbatimLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>): string[] {
@@ -81,7 +84,7 @@ export function formatRedisConf({ config, server }: RedisNode): string[] {
     ),
     ...config.renamedCommands.map(([command, name]) => formatLine('rename-command', command, name)),
     ...verbatimLines(config, new Set(defaultValues.keys())),
-    ...config.users.map(userLine),
+    ...config.users.map((user) => userLine(user, server)),
   ];
 }
 
@@ -126,12 +129,12 @@ const SENTINEL_OPTIONS: readonly FormattedDirective[] = [
   ['sentinel current-epoch', ({ currentEpoch }) => [currentEpoch]],
 ];
 
-export function formatSentinelConf({ config }: SentinelNode): string[] {
+export function formatSentinelConf({ config, server }: SentinelNode): string[] {
   const defaults = defaultSentinelConfig();
   const options = SENTINEL_OPTIONS.filter(([, words]) => words(config).join() !== words(defaults).join());
   return [
     ...options.map(([directive, words]) => `${directive} ${formatLine(...words(config))}`),
-    ...config.users.map(userLine),
+    ...config.users.map((user) => userLine(user, server)),
     ...config.masters.flatMap(masterLines),
   ];
 }

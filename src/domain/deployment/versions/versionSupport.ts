@@ -66,8 +66,7 @@ export function supportsName(
   kind: keyof typeof TABLES,
   word: string,
 ): boolean | null {
-  // Subcommands of a new command were introduced together with it.
-  const row = TABLES[kind].get(word) ?? TABLES[kind].get(word.split('|')[0]!);
+  const row = TABLES[kind].get(word);
   if (row !== undefined)
     return (
       hasFeature(server ?? SIMULATED_VERSION, row) && !(row.until && isVersionAtLeast(server, row.until))
