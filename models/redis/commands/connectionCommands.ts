@@ -1,7 +1,6 @@
 /** A server's commands about the connection itself, and those of pub/sub that arrive as UNKNOWN requests. */
 
 import { defaultLimits, needsNoAuth } from '../../acl/access.ts';
-import { ruleContextOf } from '../../acl/ruleContext.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';
 import { OK, type Reply } from '../../commands.ts';
 import type { AclEndpoint, CommandEndpoint } from '../../connection/endpoint.ts';
@@ -21,6 +20,7 @@ import { closeClient } from '../clients.ts';
 import { publish, subscribe, unsubscribe, unsubscribeAll } from '../pubsub.ts';
 import { loseMaster } from '../replication/link.ts';
 import { type Client, isReplica, type RedisState } from '../state.ts';
+import { ruleContextOf } from '../syntax/ruleContext.ts';
 import { aclCommand } from './aclCommand.ts';
 import { clientCommand } from './clientCommand.ts';
 import { hello } from './helloCommand.ts';

@@ -1,6 +1,5 @@
 /** The commands of a Sentinel that the parser leaves as raw words (kind `UNKNOWN`): HELLO, CLIENT, ACL and COMMAND. */
 
-import { ruleContextOf } from '../../acl/ruleContext.ts';
 import type { Reply } from '../../commands.ts';
 import type { ClientListEntry } from '../../connection/clientListLine.ts';
 import type { AclEndpoint } from '../../connection/endpoint.ts';
@@ -15,10 +14,11 @@ import { refuseByVersion } from '../../redis/syntax/commandChecks.ts';
 import { type CommandSpec, commandSpecs } from '../../redis/syntax/commandSpecs.ts';
 import { isAtLeast } from '../../redis/syntax/newerCommands.ts';
 import { nameNewerOption } from '../../redis/syntax/newerOptions.ts';
+import { ruleContextOf } from '../../redis/syntax/ruleContext.ts';
 import { SYNTAX, wrongArity } from '../../replies.ts';
 import { dropClient } from '../pubsub.ts';
 import type { SentinelClient, SentinelState } from '../state.ts';
-import { SENTINEL_COMMANDS } from './names.ts';
+import { SENTINEL_COMMANDS, suitsSentinel } from './names.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -85,7 +85,7 @@ export function wordsReply(
     caller,
     clients: () => entriesOf(state.clients).map((client) => listEntryOf(state, host, client)),
     close: (connection) => closing.push(connection),
-    ruleContext: ruleContextOf(state.traits, !isAtLeast(state.traits, '7.0'), true),
+    ruleContext: ruleContextOf(state.traits, !isAtLeast(state.traits, '7.0'), suitsSentinel),
     aclFile,
     isDiskWritable: host.diskWritable(),
     deployedUsers,

@@ -2,7 +2,6 @@
  * Applies overrides (`--change`, `--vary`) to a deployment: any directive, the server version, or a number of nodes.
  */
 
-import { ruleContextOf } from '../../../../models/acl/ruleContext.ts';
 import { readUser } from '../../../../models/acl/rules.ts';
 import { withUser } from '../../../../models/acl/user.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
@@ -14,6 +13,7 @@ import {
   setDirective,
 } from '../../../../models/redis/config/directives.ts';
 import { MODELLED, type ModelledName } from '../../../../models/redis/config/directiveTable.ts';
+import { ruleContextOf } from '../../../../models/redis/syntax/ruleContext.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { narrowedTo, nodesInScope, scopeOf, withoutScope } from '../changeScope.ts';

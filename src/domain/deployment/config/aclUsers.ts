@@ -2,11 +2,12 @@
 
 import { posix } from 'node:path';
 import { trim } from 'es-toolkit';
-import { ruleContextOf, suitsMode } from '../../../../models/acl/ruleContext.ts';
 import { readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { commandSpecs } from '../../../../models/redis/syntax/commandSpecs.ts';
+import { ruleContextOf, suitsServer } from '../../../../models/redis/syntax/ruleContext.ts';
+import { suitsSentinel } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, addRefusal, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
 import { isShownValue, OMITTED } from '../../../util/text/shownWords.ts';
@@ -46,12 +47,14 @@ interface UserDeclaration {
   readonly duplicateError: string;
 }
 
+const modeTestOf = (isSentinel: boolean) => (isSentinel ? suitsSentinel : suitsServer);
+
 /** A version whose commands are not all known is taken to have those that the line names. */
 function userOf(line: ConfLine, context: AclParseContext): ReturnType<typeof readUser> {
   const { ruleContext, problems, version, isSentinel } = context;
   const [name, rules] = [line.words[1]!.text, simulatedRulesOf(line, context)];
   const knows = (word: string): boolean | null => {
-    const isVersioned = supportsName(version, 'acl', word) !== null && suitsMode(isSentinel, word);
+    const isVersioned = supportsName(version, 'acl', word) !== null && modeTestOf(isSentinel)(word);
     return isVersioned ? mayAccept('acl', word, line.at, context) : ruleContext.knows(word);
   };
   const user = readUser(name, rules, { ...ruleContext, knows });
@@ -261,7 +264,7 @@ export function applyUsers(
   if (isSentinel && !isVersionAtLeast(version, '6.2')) return new Map();
   const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
   const context: AclParseContext = {
-    ruleContext: ruleContextOf(traitsOf(version), allowsAllChannels, isSentinel),
+    ruleContext: ruleContextOf(traitsOf(version), allowsAllChannels, modeTestOf(isSentinel)),
     userLines: new Map(),
     problems,
     ...serverKind,
