@@ -3,7 +3,8 @@
  * input alone, so the same command on the same machine always prints the same.
  */
 import { availableParallelism } from 'node:os';
-import { maxMasterSetting } from '../domain/deployment/deployment.ts';
+import { countBy } from 'es-toolkit';
+import { type DeploymentNode, maxMasterSetting } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { assertTimersFit } from '../domain/scenario/scenarioLimits.ts';
 import { longFaultMs } from '../domain/scenario/timeSpans.ts';
@@ -35,10 +36,21 @@ const LONG_WAIT_MS = 300_000;
 
 /** With this many nodes, even a few short runs can take minutes. */
 const MANY_NODES = 400;
+/** Each replica may be the next master, so the time grows at least with the square of their number. */
+const MANY_REPLICAS = 100;
 
-export function announceManyNodes(output: Output, nodes: number, work = 'checking'): void {
-  if (nodes >= MANY_NODES)
-    printToStderr(output, `note: ${work} ${pluralize(nodes, 'node')} may take minutes.`);
+/** @param layouts the nodes of each deployment that will be simulated */
+export function announceManyNodes(
+  output: Output,
+  layouts: readonly (readonly DeploymentNode[])[],
+  work = 'checking',
+): void {
+  const large = layouts.find((nodes) => {
+    const followed = nodes.flatMap((node) => (node.kind === 'redis' && node.config.replicaof) || []);
+    const counts = Object.values(countBy(followed, ({ host, port }) => `${host}:${port}`));
+    return nodes.length >= MANY_NODES || counts.some((count) => count >= MANY_REPLICAS);
+  });
+  if (large) printToStderr(output, `note: ${work} ${pluralize(large.length, 'node')} may take minutes.`);
 }
 
 function roughDuration(ms: number): string {
@@ -89,10 +101,8 @@ export function announceDuration(
       'note: this is long work, because each run waits for down-after-milliseconds; it may take minutes.',
     );
   } else {
-    const nodes = maxOf(
-      scenarios.map(({ deployment }) => deployment.redis.length + deployment.sentinels.length),
-    );
-    announceManyNodes(output, nodes, 'simulating');
+    const layouts = scenarios.map(({ deployment }) => [...deployment.redis, ...deployment.sentinels]);
+    announceManyNodes(output, layouts, 'simulating');
   }
   const bytes = maxOf(scenarios.map((scenario) => workloadOf(scenario).heapBytes));
   if (fitsInHeap(bytes)) return;

@@ -71,7 +71,7 @@ function lint(request: CheckRequest, output: Output): LintedProject {
   const kind = confKindOf(request.target);
   const single = kind === null ? null : checkSingleFile(request.target, kind, request);
   const context = single?.context ?? loadLintContext(request.target, request);
-  announceManyNodes(output, context.draft.redis.length + context.draft.sentinels.length);
+  announceManyNodes(output, [[...context.draft.redis, ...context.draft.sentinels].map(({ node }) => node)]);
   const unknown = context.problems.filter(isUnsupported);
   if (unknown.length > 0 && context.groups.length === 0 && single === null) throw new InputError(unknown);
   // The default screen has a fixed height, so it summarizes these diagnostics itself.
