@@ -172,14 +172,15 @@ export function createInstances(
 /** The DNS view of a container: maps each hostname to the addresses of the containers on a shared network. */
 export function resolvableHosts(instance: ServiceInstance, instances: readonly ServiceInstance[]): HostTable {
   const tables = hostTablesOf(instances);
-  if (!tables.has(instance.service)) tables.set(instance.service, buildHostTable(instance, instances));
-  return tables.get(instance.service)!;
+  const key = JSON.stringify([[...instance.addresses.keys()], [...instance.service.links]]);
+  if (!tables.has(key)) tables.set(key, buildHostTable(instance, instances));
+  return tables.get(key)!;
 }
 
 type HostTable = ReadonlyMap<string, readonly string[]>;
 
-/** The containers of a service share one table, because it lists every container of the project. */
-const hostTablesOf = memoize((_: readonly ServiceInstance[]) => new Map<ComposeService, HostTable>());
+/** Containers with the same networks and links share one table, because it lists every container of the project. */
+const hostTablesOf = memoize((_: readonly ServiceInstance[]) => new Map<string, HostTable>());
 
 function buildHostTable(instance: ServiceInstance, instances: readonly ServiceInstance[]): HostTable {
   const hosts = new Map<string, string[]>();

@@ -16,6 +16,7 @@ export interface TextPlace {
 
 /** Lines that stay keep their own ending, since a file may mix them. */
 function withEndingsOf(original: string, text: string): string {
+  if (!original.includes('\r\n')) return text;
   const linesOf = (each: string) => each.split(/(?<=\n)/);
   const ending = /\r?\n/.exec(original)?.[0] ?? '\n';
   const comparator = (own: string, other: string) => own === other.replace('\r\n', '\n');

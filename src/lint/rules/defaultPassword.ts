@@ -51,12 +51,11 @@ export const defaultPassword: StaticRule = {
       const passwords = [requirepass, ...users.flatMap((user) => user.passwords)].filter(
         (password) => password !== '',
       );
-      const at = passwords
-        .map((password) =>
-          findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile')),
-        )
-        .find((position) => position !== null && !isInSecret(position));
-      if (at != null) return [{ at, message: 'The password appears in plain text in this file.' }];
+      for (const password of passwords) {
+        const at = findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile'));
+        if (at && !isInSecret(at))
+          return [{ at, message: 'The password appears in plain text in this file.' }];
+      }
     }
     return [];
   },

@@ -27,7 +27,7 @@ const linesOf = memoize((node: DeploymentNode): readonly string[] =>
 
 function settingNameOf(line: string): string {
   const words = line.split(' ');
-  const isPerMaster = splitWords(line)!.length > 3;
+  const isPerMaster = words[0] === 'sentinel' && splitWords(line)!.length > 3;
   const length = words[0] !== 'sentinel' ? 1 : isPerMaster ? 3 : 2;
   return words
     .slice(
@@ -80,7 +80,9 @@ export function withNodeSettings<Changed extends DeploymentNode>(
 ): Changed {
   const own = settings.filter((each) => each.node === node.name);
   if (own.length === 0) return node;
-  const before = linesOf(node);
+  // There may be thousands of users, which other settings leave as they are.
+  const affectsUsers = own.some(({ name }) => /^(?:user|acl)/.test(name));
+  const before = linesOf(node).filter((line) => affectsUsers || !line.startsWith('user '));
   const after = own.reduce((lines, { name, value }) => {
     const others = lines.filter((line) => settingNameOf(line) !== name);
     const index = lines.findIndex((line) => settingNameOf(line) === name);
