@@ -35,7 +35,7 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { checkAssumptions } from '../../verdict/check/checkAssumptions.ts';
 import { checkDeployment } from '../../verdict/check/findings.ts';
-import { loadWorkingContext } from '../../verdict/check/loadLintContext.ts';
+import { loadLintContext, workingContextOf } from '../../verdict/check/loadLintContext.ts';
 import { timingDependenceOfFindings } from '../../verdict/check/simulateCost.ts';
 import { checkSingleFile, type SingleFileScope } from '../../verdict/check/singleFile.ts';
 import { notJudgedIn } from '../../verdict/check/snapshotRules.ts';
@@ -75,10 +75,9 @@ function choicesOf({ problems, draft }: LintContext): readonly Diagnostic[] {
 function lint(request: CheckRequest, output: Output): LintedProject {
   const kind = confKindOf(request.target);
   const single = kind === null ? null : checkSingleFile(request.target, kind, request);
-  const { context, workingChoice } = single
-    ? { context: single.context }
-    : loadWorkingContext(request.target, request);
-  announceManyNodes(output, context.draft.redis.length + context.draft.sentinels.length);
+  const guessed = single?.context ?? loadLintContext(request.target, request);
+  announceManyNodes(output, [[...guessed.draft.redis, ...guessed.draft.sentinels].map(({ node }) => node)]);
+  const { context, workingChoice } = workingContextOf(guessed, request.target, request);
   const unknown = context.problems.filter(isUnsupported);
   if (unknown.length > 0 && context.groups.length === 0 && single === null) throw new InputError(unknown);
   // The default screen has a fixed height, so it summarizes these diagnostics itself.

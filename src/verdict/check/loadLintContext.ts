@@ -91,11 +91,11 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
 }
 
 /** If the files work only with another choice than our guess, the context is of that choice, and says so. */
-export function loadWorkingContext(
+export function workingContextOf(
+  guessed: LintContext,
   path: string,
   options: LoadOptions,
 ): { readonly context: LintContext; readonly workingChoice?: StatedChoice } {
-  const guessed = loadLintContext(path, options);
   const { workingChoice, notes = [] } = guessed.prepareTarget?.()?.scenario.deployment ?? {};
   if (workingChoice === undefined) return { context: guessed };
   const context = loadLintContext(path, withChoice(options, workingChoice));
