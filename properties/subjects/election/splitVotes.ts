@@ -41,10 +41,11 @@ function checkRandomTimers(scope: PropertyScope): void {
   const countIntervals = createRepeatCounter();
   /** The last PING on one connection. Its intervals show the tick lengths, which all Sentinels draw alike. */
   let ping: { readonly end: End; readonly atMs: number } | null = null;
-  onSentinelMessage(scope, 'sent', ['PING'], (_, { node }, end, atMs) => {
+  onSentinelMessage(scope, 'sent', ['PING'], (_, sentinel, end, atMs) => {
     if (ping?.end.open && ping.end !== end) return;
-    if (ping !== null && countIntervals(Math.round(atMs - ping.atMs)) >= EQUAL_INTERVALS)
-      scope.fail(`the timer ticks of ${node} all have the same length`);
+    const isMeasured = ping !== null && steadyNode.sinceMs(sentinel) < ping.atMs;
+    if (isMeasured && countIntervals(Math.round(atMs - ping!.atMs)) >= EQUAL_INTERVALS)
+      scope.fail(`the timer ticks of ${sentinel.node} all have the same length`);
     ping = { end, atMs };
   });
   const counters = { own: createRepeatCounter(), other: createRepeatCounter() };
