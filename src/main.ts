@@ -89,7 +89,7 @@ async function dispatch(args: readonly string[], host: ProcessHost): Promise<num
   } catch (error) {
     if (!isInputError(error)) throw error;
     const { target, targets = target === undefined ? [] : [target] } = request;
-    throw (await import('./load/sentinelMentions.ts')).withWayOut(error, targets);
+    throw (await import('./cli/triedCandidates.ts')).withTriedCandidates(error, targets, request);
   }
 }
 

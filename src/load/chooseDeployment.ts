@@ -20,7 +20,7 @@ import {
 import { listFolder, pathKind } from '../util/parsing/readFiles.ts';
 import { isWithin } from '../util/paths.ts';
 import { formatList, formatNumber } from '../util/text/format.ts';
-import { sentinelsimCommand, shellCommand } from '../util/text/shellCommand.ts';
+import { shellCommand } from '../util/text/shellCommand.ts';
 import type { SourcedDeployment } from './deploymentSource.ts';
 import { findDeployments, HELM_VALUES } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
@@ -41,12 +41,11 @@ export function severalError(folder: string, deployments: readonly FoundDeployme
   const unlisted = deployments.length > LISTED_MAX ? `. The first ${LISTED_MAX} follow` : '';
   const text = `the folder has ${formatNumber(deployments.length)} deployments with Sentinels${unlisted}`;
   addError(problems, fileStart(folder), text, {
-    hint: `pass one of them, such as ${argumentsOf(deployments[0]!)}`,
+    hint: 'pass one of them',
+    code: 'several-deployments',
   });
-  for (const each of deployments.slice(0, LISTED_MAX)) {
-    const hint = sentinelsimCommand('check', [each.path, ...loadOptionsToArgs({ file: each.overrides })]);
-    addNote(problems, fileStart(each.path), each.summary, { hint });
-  }
+  for (const { path, overrides, summary } of deployments.slice(0, LISTED_MAX))
+    addNote(problems, fileStart(path), [summary, ...overrides].join(', with '));
   return new InputError(problems);
 }
 
@@ -100,7 +99,7 @@ function readFound(
   const source = isSingleFile
     ? readFileWithBase(path, options, read)
     : read(path, { ...options, file: overrides });
-  return { found, ...withNote(source, path, text) };
+  return { ...withNote(source, path, text), found: (isSingleFile && source.found) || found };
 }
 
 /** Config files in the subfolders of a repository may be one of its several deployments. */

@@ -3,7 +3,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import { definesSentinels, monitorsAnyServer } from '../input/compose/completeness.ts';
 import { isOverlayOf, usualBasesOf, usualOverlaysOf } from '../input/compose/overlayFiles.ts';
-import { isVersion1Format } from '../input/compose/parser/composeSchema.ts';
+import { isVersion1Format, onlyResemblesCompose } from '../input/compose/parser/composeSchema.ts';
 import { DEFAULT_NAMES, findDefaultComposeFile } from '../input/compose/parser/findFiles.ts';
 import { findMachineFiles } from '../input/compose/perMachineProjects.ts';
 import { readForSearch, readMachineFolders } from '../input/compose/readCompose.ts';
@@ -35,6 +35,7 @@ function asComposeFile(file: YamlFile): ComposeFile[] {
   if (!hasServices && !isNamed) return [];
   const root = readYaml(text, path, []);
   if (root === null) return [{ ...file, services: undefined }];
+  if (onlyResemblesCompose(root)) return [];
   if (isVersion1Format(root)) return [{ ...file, services: root }];
   const services = child(root, 'services');
   // Travis CI and GitLab have a list under `services`.

@@ -8,14 +8,14 @@ import { typed } from '../input/helm/helmYaml.ts';
 import { findReleases } from '../input/helm/releases.ts';
 import { scalarsBelow } from '../input/kubernetes/fields.ts';
 import { unlessInputError } from '../util/parsing/diagnostic.ts';
-import { pathKind } from '../util/parsing/readFiles.ts';
+import { pathKind, requireText } from '../util/parsing/readFiles.ts';
 import { readYaml } from '../util/parsing/yamlTree.ts';
 import { isWithin } from '../util/paths.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { dockerfilesOf } from './imageFiles.ts';
-import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import { listRepository, type RepositoryFolder, type YamlFile } from './repositoryFiles.ts';
 
 export interface SearchResult {
   readonly deployments: readonly FoundDeployment[];
@@ -61,6 +61,39 @@ function helmValuesIn({ yamlFiles }: RepositoryFolder): readonly FoundDeployment
       parts: [resolve(path)],
       isPartial: false,
     }));
+}
+
+const keysIn = (text: string): string[] => text.match(/^[\w-]+(?=:)/gm) ?? [];
+
+/** The chart around the file, or else those that know most of its keys. Each knows all that are about Redis. */
+export function chartsOfValues({ path, text }: YamlFile, folders: readonly RepositoryFolder[]): string[] {
+  const charts = folders.filter((each) => each.names.includes('Chart.yaml') && !isSubchart(each.path));
+  const around = charts.findLast((chart) => isWithin(path, chart.path));
+  const isOwn = around !== undefined && /values/.test(basename(path));
+  const keys = keysIn(text);
+  const fits = (around === undefined ? charts : [around]).map(({ path: chart, yamlFiles }) => {
+    const textOf = (name: string) => yamlFiles.find((file) => basename(file.path) === name)?.text ?? '';
+    const dependencies = textOf('Chart.yaml').match(/(?<=^[ -]+(?:name|alias): *["']?)[\w-]+/gm) ?? [];
+    const known = new Set([...keysIn(textOf('values.yaml')), ...dependencies]);
+    const unknown = keys.filter((key) => !known.has(key));
+    const isFit =
+      (isOwn || unknown.length < keys.length / 2) &&
+      !unknown.some((key) => /redis|valkey|sentinel/i.test(key));
+    return { chart, unknownCount: isFit ? unknown.length : Number.POSITIVE_INFINITY };
+  });
+  const fewest = Math.min(keys.length, ...fits.map(({ unknownCount }) => unknownCount));
+  return fits.filter(({ unknownCount }) => unknownCount === fewest).map(({ chart }) => chart);
+}
+
+/** Helm lays the values of an environment over those of their chart. Their reader finds a chart beside them. */
+function overTheirChart(values: FoundDeployment, all: readonly RepositoryFolder[]): FoundDeployment[] {
+  const { path } = values;
+  if (values.summary !== HELM_VALUES || pathKind(join(dirname(path), 'Chart.yaml')) === 'file')
+    return [values];
+  const charts = chartsOfValues({ path, text: requireText(path) }, all);
+  return charts.length === 0
+    ? [values]
+    : charts.map((chart) => ({ ...values, path: chart, overrides: [path] }));
 }
 
 /** The edited values.yaml in a copy of a Bitnami chart, which needs no rendering. */
@@ -174,7 +207,9 @@ export function findDeployments(root: string): SearchResult {
   // Beside another chart with Sentinels, a copy is not the only deployment.
   if (found.length === 0 && running.every(isBitnamiCopy)) found.push(...all.flatMap(copiedChartValuesIn));
   const whole = found.filter(({ isPartial }) => !isPartial);
-  const deployments = (whole.length > 0 ? whole : found).sort((a, b) => (a.path < b.path ? -1 : 1));
+  const deployments = (whole.length > 0 ? whole : found)
+    .sort((a, b) => (a.path < b.path ? -1 : 1))
+    .flatMap((each) => overTheirChart(each, all));
   const withValues = found.filter(({ summary }) => summary === HELM_VALUES).map(({ path }) => dirname(path));
   const likely = [...running, ...withValues.filter((path) => pathKind(join(path, 'Chart.yaml')) === 'file')];
   const candidates = likely.length > 0 ? likely : [...charts, ...chartsWithRedis(all)];

@@ -1,6 +1,6 @@
 /** Decides which format a file or folder has, and calls its reader. */
 
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { changedServerOf } from '../domain/deployment/changes/serverChange.ts';
 import type { DeploymentDraft } from '../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
@@ -210,8 +210,12 @@ export function readTarget(
   collectsAllErrors: boolean,
   podCounts?: WorkloadSizes,
 ): SourcedDeployment {
-  const read = (target: string, reading: LoadOptions) =>
-    readAnyFormat(target, reading, collectsAllErrors, podCounts);
+  const read = (target: string, reading: LoadOptions) => {
+    // A chart that the search has paired with values may need rendering.
+    const isPaired =
+      reading !== options && reading.file?.length && pathKind(join(target, 'Chart.yaml')) === 'file';
+    return (isPaired ? readTarget : readAnyFormat)(target, reading, collectsAllErrors, podCounts);
+  };
   const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
   const plain = readOrError(() => {
     rejectWrongPath(path);

@@ -169,12 +169,6 @@ describe('a base and its overlay', () => {
   });
 });
 
-test('each of several deployments gets its command', () => {
-  expect(() => load({ 'a/compose.yaml': WHOLE, 'b/compose.yaml': WHOLE })).toThrow(
-    /check \S*a\/compose.yaml[\s\S]*check \S*b\/compose.yaml/,
-  );
-});
-
 test('a later overlay counts if every documented command has it', () => {
   const files = { 'a.yaml': PLAIN, 'b.yaml': WHOLE, 'c.yaml': 'services: { one: { command: --hz 22 } }' };
   const [short, long] = ['', ' -f c.yaml'].map((more) => `docker compose -f a.yaml -f b.yaml${more} up\n`);

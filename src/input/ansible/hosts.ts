@@ -118,6 +118,8 @@ export interface Omission {
   readonly wayOut?: string | undefined;
   /** Set if it can refute any finding. */
   readonly isDecisive?: boolean;
+  /** Set if it counts only as the reason why servers or Sentinels are missing. */
+  readonly isOnlyCause?: boolean;
   /** The hosts that it can affect, if they are known. */
   readonly hosts?: readonly string[] | undefined;
   /** Set if its play does not mention Redis. */

@@ -55,8 +55,13 @@ function runPlay(walk: PlaybookWalk, node: YamlNode, imports: readonly YamlNode[
     .join(',');
   const names = pattern === 'localhost' ? [pattern] : walk.inventory.select(pattern);
   if (names.length === 0) {
-    if (/master|slave|replica|redis|sentinel/i.test(pattern))
-      omitTask(walk, node.at, `no host of the inventory matches ${pattern}`, hostsHint(walk.project));
+    walk.omissions.push({
+      at: node.at,
+      item: 'ansible-task',
+      text: `no host of the inventory matches ${pattern}`,
+      wayOut: hostsHint(walk.project),
+      isOnlyCause: !/master|slave|replica|redis|sentinel/i.test(pattern),
+    });
     return;
   }
   selected.push(...names);

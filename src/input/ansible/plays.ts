@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { shellCommand } from '../../util/text/shellCommand.ts';
 import { kindOfModule } from './coverage.ts';
 import {
   type AnsibleHost,
@@ -72,6 +73,18 @@ function roleFile(
 const dependenciesOf = (walk: PlaybookWalk, role: string): readonly YamlNode[] =>
   itemsOf(child(roleFile(walk, role, 'meta'), 'dependencies')).filter(roleNameOf);
 
+function wayToInstall({ project: { files, root }, playbookFolder }: PlaybookWalk, role: string): string {
+  const [, collection] = /^(\w+\.\w+)\.\w+$/.exec(role) ?? [];
+  const kind = collection === undefined ? 'role' : 'collection';
+  const into = join(playbookFolder, `${kind}s`);
+  const list = [playbookFolder, into, root]
+    .flatMap((folder) => withYamlEndings(join(folder, 'requirements')))
+    .find((file) => files.textOf(file).includes(collection ?? role));
+  if (list === undefined && !/^\w[\w-]*\.[\w.-]+$/.test(role)) return `put the role into ${into}`;
+  const source = list === undefined ? [collection ?? role] : ['-r', list];
+  return `run ${shellCommand(['ansible-galaxy', kind, 'install', ...source, '-p', into])}`;
+}
+
 function locateRole(scope: TaskScope, written: string, at: Position): string | undefined {
   const { walk, roles } = scope;
   countSteps(100);
@@ -83,7 +96,7 @@ function locateRole(scope: TaskScope, written: string, at: Position): string | u
       at,
       item: 'ansible-file',
       text: `the role ${name} is not in the project`,
-      wayOut: `install it into ${join(walk.playbookFolder, 'roles')}, with ansible-galaxy role install -p`,
+      wayOut: wayToInstall(walk, name),
     });
   return role;
 }

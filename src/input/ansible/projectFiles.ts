@@ -13,12 +13,16 @@ import type { Unknown } from './jinja/values.ts';
 
 export const ABOUT_REDIS = /redis|valkey|sentinel/i;
 
-export const wayToGive = ({ variable }: Unknown): string =>
-  variable === undefined ? COPY_HINT : `give the value with --set ${variable}=VALUE`;
+/** `others` are needed too, and are asked for at once. */
+export function wayToGive({ variable }: Unknown, others: readonly Unknown[] = []): string {
+  if (variable === undefined) return COPY_HINT;
+  const names = [...new Set([variable, ...others.flatMap((each) => each.variable ?? [])])];
+  return `give the value${names.length > 1 ? 's' : ''} with ${names.map((name) => `--set ${name}=VALUE`).join(' ')}`;
+}
 
-export function refuse(at: Position, reason: string, hint: string): never {
+export function refuse(at: Position, reason: string, hint: string, choices?: readonly string[]): never {
   const problems: Problems = [];
-  addLimit(problems, at, 'the Ansible project', reason, { hint });
+  addLimit(problems, at, 'the Ansible project', reason, { hint, choices });
   throw toInputError(problems);
 }
 

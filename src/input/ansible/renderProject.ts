@@ -105,6 +105,7 @@ const isOnCluster = (omission: Omission, rendering: RenderedProject): boolean =>
 /** A play on other hosts stops nothing, and is dropped unless it mentions Redis. */
 function withOwnOmissions(rendering: RenderedProject): RenderedProject {
   const kept = rendering.walk.omissions
+    .filter(({ isOnlyCause }) => !isOnlyCause || !hasBothKinds(rendering))
     .filter((each) => mayReachNodes(each, rendering) || (!each.isAside && each.item !== 'firewall'))
     .filter(
       (each, index, all) =>
@@ -169,6 +170,7 @@ function refuseChoice(kind: string, files: readonly string[], suggested = files[
     fileStart(files[0]!),
     `it has several ${kind}: ${formatList(files)}`,
     `choose one, such as --file ${suggested}`,
+    files,
   );
 }
 

@@ -82,13 +82,25 @@ export function unknownOf(line: RenderedLine): Unknown | undefined {
   return hasUnknownPassword(line) ? undefined : unknownIn(line.text);
 }
 
+const coverageOf = (name: string) =>
+  (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
+const isNeeded = (name: string): boolean => coverageOf(name) === undefined || NEEDED.test(name);
+
+/** The unknown values without which there is no cluster to simulate. */
+function neededUnknownsIn(lines: readonly RenderedLine[]): Unknown[] {
+  return lines
+    .filter((line) => unknownOf(line) && isNeeded(directiveOf(line)))
+    .flatMap(({ text, dependsOn }) => [dependsOn, ...(text.match(PLACEHOLDERS) ?? []).map(unknownIn)])
+    .filter((each) => each !== undefined);
+}
+
 /** @throws InputError if there is no cluster to simulate without the directive. */
-function reportUnknown(line: RenderedLine, unknown: Unknown, problems: Problems): void {
-  const name = directiveOf(line);
-  const coverage = (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
+function reportUnknown(line: RenderedLine, all: readonly RenderedLine[], problems: Problems): void {
+  const [name, unknown] = [directiveOf(line), unknownOf(line)!];
+  const coverage = coverageOf(name);
   const reason = `${coverage === undefined ? 'the config' : name} depends on ${unknown.subject}`;
-  if (coverage === undefined || NEEDED.test(name) || unknown.sourceId === RECURSIVE_SOURCE)
-    refuse(line.at, reason, wayToGive(unknown));
+  if (isNeeded(name) || unknown.sourceId === RECURSIVE_SOURCE)
+    refuse(line.at, reason, wayToGive(unknown, neededUnknownsIn(all)));
   if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name)) {
     addNote(problems, line.at, `${reason}, and is left out`);
     return;
@@ -133,8 +145,7 @@ export function knownLinesFor(
 ): (lines: readonly RenderedLine[], config: HostConfigFile) => RenderedLine[] {
   const all = configs.flatMap(({ allLines }) => allLines);
   const standIn = standInFor(all, problems);
-  for (const line of uniqBy(all.filter(unknownOf), directiveOf))
-    reportUnknown(line, unknownOf(line)!, problems);
+  for (const line of uniqBy(all.filter(unknownOf), directiveOf)) reportUnknown(line, all, problems);
   return (lines, config) => {
     const leftOut = new Set(config.allLines.filter(unknownOf).map(directiveOf));
     return lines.flatMap((line) => {

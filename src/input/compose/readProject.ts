@@ -9,6 +9,7 @@ import type { ComposeInvocation, ComposeNetwork, ComposeProject, ComposeService 
 import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
 import { checkCycles } from './parser/dependencyCycles.ts';
+import { setVariableHint } from './parser/dotEnv.ts';
 import { type ComposeFiles, findProjectFiles } from './parser/findFiles.ts';
 import { loadFiles } from './parser/loadModel.ts';
 import { createLoadState, type LoadState, parseFile } from './parser/loadSingleFile.ts';
@@ -194,6 +195,12 @@ function readFiles(
   const profiles = activeProfiles(variables, options);
   const { services: declared, inactive } = readServices(model, folder, variables, profiles, problems);
   const isOutside = ({ at }: Pick<Diagnostic, 'at'>) => isInApplication(at, [...declared, ...inactive]);
+  const askingForAll = (problem: Diagnostic): Diagnostic => {
+    if (!isError(problem) || !state.lacking.has(problem.at) || isOutside(problem)) return problem;
+    const names = [...state.lacking].flatMap(([at, each]) => (isOutside({ at }) ? [] : each));
+    return { ...problem, hint: setVariableHint([...new Set(names)], folder) };
+  };
+  problems.splice(0, problems.length, ...problems.map(askingForAll));
   if (
     !schemaErrors.every(
       (error) =>
@@ -201,7 +208,7 @@ function readFiles(
     )
   ) {
     // What was found since then may only follow from these errors.
-    problems.splice(0, problems.length, ...afterSchema);
+    problems.splice(0, problems.length, ...afterSchema.map(askingForAll));
     return null;
   }
   checkCycles(declared, problems);

@@ -77,18 +77,22 @@ export interface DeclaredChart {
   readonly isBitnami: boolean;
   readonly version: YamlNode | undefined;
   readonly conditions?: readonly string[];
+  /** Set for a dependency that is a copy of a Bitnami chart in another folder. */
+  readonly isCopy?: boolean;
 }
 
 /** The templates of an application only name the Sentinels that it connects to. */
 export const RUNS_SENTINEL =
   /--sentinel\b|sentinel\S*\.conf|sentinel monitor|(?:image|command|containerPort|kind):.*(?:sentinel|26379|RedisFailover)|^ *- (?:name: )?["']?(?:\w+-)?sentinel["']? *$/im;
 
-function mentions(path: string, mention: RegExp): boolean {
-  if (pathKind(path) === 'folder')
-    return listFolder(path).some((each) => mentions(join(path, each), mention));
+export function textsBelow(path: string): string[] {
+  if (pathKind(path) === 'folder') return listFolder(path).flatMap((each) => textsBelow(join(path, each)));
   const opened = readText(path);
-  return 'text' in opened && mention.test(opened.text);
+  return 'text' in opened ? [opened.text] : [];
 }
+
+const mentions = (path: string, mention: RegExp): boolean =>
+  textsBelow(path).some((text) => mention.test(text));
 
 /** Whether a values file only lies in the folder of a chart that reads none of its Sentinel values. */
 export function isBesideOtherChart(file: string): boolean {
@@ -140,9 +144,16 @@ function declaredChart(file: string, key: string | null): DeclaredChart | null {
     (each) => (childText(each, 'alias') ?? childText(each, 'name')) === key,
   );
   if (dependency === undefined) return null;
+  const repository = childText(dependency, 'repository') ?? '';
+  // Once the dependencies are built, the copy itself can be rendered.
+  const isCopy =
+    repository.startsWith('file://') &&
+    pathKind(join(dirname(file), 'charts')) === 'missing' &&
+    isBitnamiCopy(join(dirname(file), repository.slice('file://'.length)));
   return {
     name: childText(dependency, 'name')!,
-    isBitnami: /bitnami/i.test(childText(dependency, 'repository') ?? ''),
+    isCopy,
+    isBitnami: isCopy || /bitnami/i.test(repository),
     version: lockedVersion(file, childText(dependency, 'name')) ?? child(dependency, 'version'),
     conditions: conditionsOf(dependency),
   };
@@ -243,10 +254,14 @@ export function identifyChart(
     addNote(problems, fileStart(file), `the values are read as for ${title}, whose version is a guess`, {
       rule: CHOICE_RULE,
     });
+  if (!released && key !== null && pathKind(join(dirname(file), 'Chart.yaml')) !== 'file')
+    addNote(problems, fileStart(file), 'read without a parent chart. If there is one, pass CHART -f FILE', {
+      rule: CHOICE_RULE,
+    });
   const isCopy = released === undefined && declared !== null && key === null;
   const templates = join(dirname(file), 'templates');
   const hasOwnSentinels = declared === null && mentions(templates, RUNS_SENTINEL);
-  if (hasOwnSentinels || (isCopy && pathKind(templates) === 'folder'))
+  if (hasOwnSentinels || declared?.isCopy || (isCopy && pathKind(templates) === 'folder'))
     addNotChecked(
       problems,
       fileStart(file),

@@ -58,11 +58,18 @@ export function reportUnrendered(files: readonly ManifestFile[], problems: Probl
     const offset = templateOffset(text) ?? (chart === undefined ? null : HELM_ACTION.exec(text)?.index);
     if (offset == null) continue;
     if (text[offset] === '$') {
+      const fields = text
+        .split('\n')
+        .filter((line) => VARIABLE.test(line) || /: *["']?\$\{\w+\}["']? *$/.test(line));
+      const names = new Set(
+        fields.flatMap((line) => line.match(/(?<=\$\{|[ :/-]\$)[A-Z_][A-Z\d_]*\b/g) ?? []),
+      );
+      const values = [...names].map((name) => `${name}=... `).join('');
       addError(
         problems,
         positionAt(file, text, offset),
         'this is a template with variables, which sentinelsim does not fill in',
-        { hint: pipeHint(`envsubst < ${shellQuote(file)}`), rule: UNSUPPORTED_RULE },
+        { hint: pipeHint(`${values}envsubst < ${shellQuote(file)}`), rule: UNSUPPORTED_RULE },
       );
       return;
     }

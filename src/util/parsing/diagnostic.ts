@@ -23,6 +23,7 @@ export function positionAt(file: string, text: string, offset: number): Position
 export type DiagnosticCode =
   /** The file is unreadable, past a limit or of another kind, which says nothing about a deployment. */
   | 'no-deployment'
+  | 'several-deployments'
   | 'malformed-yaml'
   | 'duplicate-key'
   | 'unknown-target'
@@ -84,6 +85,8 @@ export interface Diagnostic {
   readonly notChecked?: string;
   /** What the message quotes: the error of Redis, or the name of a missing variable. */
   readonly quoted?: string;
+  /** Files of which one must be chosen with `--file`. */
+  readonly choices?: readonly string[];
   /** Set if the message names an invisible or lookalike character as the cause. */
   readonly hasLookalike?: true;
   /** Later releases may add values. */

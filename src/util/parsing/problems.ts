@@ -21,6 +21,7 @@ export interface DiagnosticDetails {
   readonly code?: DiagnosticCode | undefined;
   readonly notChecked?: string;
   readonly quoted?: string | undefined;
+  readonly choices?: readonly string[] | undefined;
 }
 
 /** Rule id for input that sentinelsim cannot interpret, which is not a defect of the deployment. */
@@ -70,7 +71,7 @@ function add(
   details: DiagnosticDetails,
   hasLookalike?: true,
 ): void {
-  const { expected = '', hint = '', rule, code, notChecked, quoted } = details;
+  const { expected = '', hint = '', rule, code, notChecked, quoted, choices } = details;
   const ruleField = rule === undefined ? {} : { rule };
   problems.push({
     severity,
@@ -83,6 +84,7 @@ function add(
     ...(code && { code }),
     ...(notChecked && { notChecked }),
     ...(quoted && { quoted }),
+    ...(choices && { choices }),
     ...(hasLookalike && { hasLookalike }),
   });
 }

@@ -1,10 +1,16 @@
 /** Validates the keys and value types of a compose file. Compose rejects anything that is not listed here. */
 
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
-import { child, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import {
+  child,
+  entriesOf,
+  type YamlEntry,
+  type YamlMapping,
+  type YamlNode,
+} from '../../../util/parsing/yamlTree.ts';
 import { shownValue } from '../../../util/text/shownWords.ts';
 import { listRedisComposeFiles } from './findFiles.ts';
 import { isNull } from './yamlNodes.ts';
@@ -211,6 +217,24 @@ export function isVersion1Format(model: YamlNode): boolean {
     child(value, 'image') !== undefined || child(value, 'build') !== undefined;
   if (model.kind !== 'mapping') return false;
   return !model.entries.has('services') && [...model.entries.values()].some(looksLikeService);
+}
+
+/** Values of charts also have `services`, or keys with an `image`. Their name and most of their keys tell them apart. */
+export function onlyResemblesCompose(root: YamlNode): boolean {
+  if (/compose/i.test(basename(root.at.file))) return false;
+  const services = isVersion1Format(root) ? root : child(root, 'services');
+  if (services === undefined) return false;
+  const areKnown = (node: YamlNode, known: Schema): boolean[] =>
+    entriesOf(node)
+      .filter(([key]) => !key.startsWith('x-'))
+      .map(([key, { value }]) => known.has(key) && (key !== 'image' || value.kind === 'scalar'));
+  const keys = [
+    ...(services === root ? [] : areKnown(root, TOP_LEVEL)),
+    ...entriesOf(services).flatMap(([, { value }]) =>
+      value.kind === 'mapping' ? areKnown(value, SERVICE) : isNull(value),
+    ),
+  ];
+  return keys.filter(Boolean).length < (keys.length * 2) / 3;
 }
 
 export function reportVersion1Format(at: Position, problems: Problems): void {

@@ -13,6 +13,7 @@ import {
   warnOfLookalike,
 } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { replaceVariables, type Variables } from './variableSubstitution.ts';
 
 /**
@@ -217,17 +218,18 @@ export function copyEnvFileHint(file: string): string {
 }
 
 /** Hint that explains where to set a variable for the project in `folder`. */
-export function setVariableHint(name: string, folder: string): string {
+export function setVariableHint(names: string | readonly string[], folder: string): string {
+  const set = `set ${formatList([names].flat().map((name) => `${name}=...`))}`;
   const file = join(folder, '.env');
   const example = findExample(file);
   // The template was read in place of the missing `.env` and has no value for this variable either.
-  if (example !== null) return `${copyHint(example, file)}, and set ${name}=... in it`;
+  if (example !== null) return `${copyHint(example, file)}, and ${set} in it`;
   // Users expect the `.env` in the current directory to apply, but Compose reads the one next to the compose
   // file.
   const isElsewhere = resolve(folder) !== resolve('') && pathKind('.env') === 'file';
   return isElsewhere
-    ? `set ${name}=... in ${file} (Docker Compose reads the .env next to the first Compose file)`
-    : `set ${name}=... in .env`;
+    ? `${set} in ${file} (Docker Compose reads the .env next to the first Compose file)`
+    : `${set} in .env`;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Substitutes variables throughout a YAML tree. */
 
+import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addNote, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode, YamlScalar } from '../../../util/parsing/yamlTree.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
@@ -17,6 +18,8 @@ export interface Interpolation {
   readonly unset: Set<string>;
   /** Required variables (`${X:?}`) already reported as missing. */
   readonly missing: Set<string>;
+  /** The variables without a value, by the position of the text that uses them. */
+  readonly lacking: Map<Position, readonly string[]>;
   readonly problems: Problems;
 }
 
@@ -27,8 +30,11 @@ function isPlainlyVariable(name: string, text: string): boolean {
 }
 
 function interpolateScalar(node: YamlScalar, interpolation: Interpolation): YamlNode {
-  const { variables, folder, unset, missing, problems } = interpolation;
+  const { variables, folder, unset, missing, lacking, problems } = interpolation;
   const result = replaceVariables(node.text, variables);
+  const lacked = 'refusal' in result ? [result.missing ?? []].flat() : result.unset;
+  for (const name of lacked.filter((each) => isPlainlyVariable(each, node.text)))
+    lacking.set(node.at, [...(lacking.get(node.at) ?? []), name]);
   if ('refusal' in result) {
     const name = result.missing;
     if (name === null || !missing.has(name)) {

@@ -2,11 +2,11 @@
 
 import { LIMITS } from '../../../util/limits.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
+import { addError, addLimit, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { readGoYaml, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import { isVersion1Format, reportVersion1Format } from './composeSchema.ts';
+import { isVersion1Format, onlyResemblesCompose, reportVersion1Format } from './composeSchema.ts';
 import { readComposeText, warnOfDisguisedServers } from './composeText.ts';
-import { interpolateTree } from './interpolate.ts';
+import { type Interpolation, interpolateTree } from './interpolate.ts';
 import { toLongSyntax } from './longSyntax.ts';
 import { merge } from './merge.ts';
 import type { Variables } from './variableSubstitution.ts';
@@ -17,6 +17,7 @@ export interface LoadState {
   readonly problems: Problems;
   readonly unset: Set<string>;
   readonly missing: Set<string>;
+  readonly lacking: Interpolation['lacking'];
   /** Cache of parsed files by path. An entry is null if the file is unreadable. */
   readonly parsed: Map<string, YamlMapping | null>;
   /** Totals for the size limits: files loaded (counted once per inclusion) and characters read. */
@@ -34,6 +35,7 @@ export function createLoadState(problems: Problems): LoadState {
     problems,
     unset: new Set(),
     missing: new Set(),
+    lacking: new Map(),
     parsed: new Map(),
     read: { files: 0, letters: 0 },
   };
@@ -59,6 +61,12 @@ function parse(file: string, namedAt: Position | null, { problems, read }: LoadS
   if (other === undefined) {
     const [first = mapping({}, fileStart(file)), ...others] = mappings;
     const root = others.reduce(merge, first);
+    if (namedAt === null && onlyResemblesCompose(root)) {
+      addLimit(problems, fileStart(file), 'this file', 'many of its keys are not those of a Compose file', {
+        hint: 'if it holds values of a chart, pipe the output of helm template into sentinelsim check -',
+      });
+      return null;
+    }
     warnOfDisguisedServers(root, problems);
     if (!isVersion1Format(root)) return root;
     reportVersion1Format(root.at, problems);
@@ -90,7 +98,7 @@ export function loadSingleFile(
   { folder, variables }: FileScope,
   state: LoadState,
 ): YamlMapping | null {
-  const { problems, unset, missing, read } = state;
+  const { problems, missing, read } = state;
   if (read.files++ >= LIMITS.includedFiles) {
     if (read.files === LIMITS.includedFiles + 1) {
       addError(
@@ -104,7 +112,7 @@ export function loadSingleFile(
   }
   const root = parseFile(file, namedAt, state);
   if (root === null) return null;
-  const tree = interpolateTree(root, { variables, folder, unset, missing, problems }) as YamlMapping;
+  const tree = interpolateTree(root, { ...state, variables, folder }) as YamlMapping;
   // An unsubstituted variable is not a valid port or volume; suppress these follow-up errors.
   return toLongSyntax(tree, { folder, problems: missing.size === 0 ? problems : [] });
 }

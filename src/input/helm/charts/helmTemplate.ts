@@ -9,9 +9,11 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
 import { currentFileOverrides, readText } from '../../../util/parsing/readFiles.ts';
 import { markAsUnrepeatable } from '../../../util/recordedReads.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
 import { BUSY_HINT } from '../../waysOut.ts';
+import { textsBelow } from '../chartDetection.ts';
 import { CLUSTER_APIS } from './clusterApis.ts';
 
 const TIME_LIMIT_SEC = 10;
@@ -22,6 +24,7 @@ const PRLIMIT = '/usr/bin/prlimit';
 const NOT_FOUND_STATUS = 127;
 /** A `fail` and the condition around it. */
 const CONDITION_LINES = 3;
+const REQUIRED_MAX = 12;
 
 export function refuseChart(at: Position, reason: string, hint: string): never {
   const problems: Problems = [];
@@ -36,7 +39,7 @@ export const buildHint = (chart: string): string =>
 export const templatePathOf = (chart: string, source: string): string =>
   join(chart, ...source.split('/').slice(1));
 
-function runHelm(release: ChartRelease): SpawnSyncReturns<string> {
+function runHelm(release: ChartRelease, standIns: readonly string[] = []): SpawnSyncReturns<string> {
   const { chart, name, namespace, valuesFiles, apiVersions = [], kubeVersion, isUpgrade = false } = release;
   // Helm takes no absolute path for a URL or an option.
   const files = valuesFiles.map((file) => resolve(file));
@@ -51,6 +54,7 @@ function runHelm(release: ChartRelease): SpawnSyncReturns<string> {
     '--skip-schema-validation',
     // The value of this option is a row of CSV.
     ...files.map((file) => `--values="${file === piped ? '-' : file.replaceAll('"', '""')}"`),
+    ...standIns.map((path) => `--set-string=${path}=x`),
     ...['--', name, resolve(chart)],
   ];
   const inherited = Object.entries(process.env).filter(([key]) => !/^(?:HELM_|KUBE)/.test(key));
@@ -99,6 +103,19 @@ function helmCommandOf({
   ]);
 }
 
+const REQUIRED =
+  /\brequired +"([^"]+)" +\(?\$?\.Values\.([\w.]+)|\.Values\.([\w.]+) *\| *required +"([^"]+)"/g;
+
+/** Helm stops at the first `required` value, so each gets a stand-in until no other is missed. */
+function missingValuesOf(release: ChartRelease, stderr: string, known: string[] = []): string[] {
+  const path = textsBelow(join(release.chart, 'templates'))
+    .flatMap((text) => [...text.matchAll(REQUIRED)])
+    .flatMap((match) => (stderr.includes(`): ${match[1] ?? match[4]}\n`) ? (match[2] ?? match[3]!) : []))
+    .find((each) => !known.includes(each));
+  if (path === undefined || known.length >= REQUIRED_MAX) return known;
+  return missingValuesOf(release, runHelm(release, [...known, path]).stderr ?? '', [...known, path]);
+}
+
 function refuseForMessage(release: ChartRelease, stderr: string): never {
   const { chart, valuesFiles } = release;
   const start = fileStart(join(chart, 'Chart.yaml'));
@@ -123,6 +140,8 @@ function refuseForMessage(release: ChartRelease, stderr: string): never {
   );
   const isOwnSyntax = /^(?:cannot load Chart\.yaml|validation:|unsupported chart version)/.test(text);
   let hint = isOwnSyntax ? 'correct this file' : 'add your values files with -f, or correct this';
+  const missing = missingValuesOf(release, stderr);
+  if (missing.length > 0) hint = `add a values file that sets ${formatList(missing)} with -f`;
   if (text.includes('larger than the maximum')) hint = 'list what is no part of the chart in .helmignore';
   if (text.includes('unknown anchor')) hint = 'put a value that begins with * in quotes';
   if (text.includes('UTF-16')) hint = 'save the file as UTF-8';
