@@ -12,7 +12,7 @@ import {
 import { supportsName } from './versions/versionSupport.ts';
 import { seriesOf } from './versions/versions.ts';
 
-type Nodes = Pick<Deployment, 'redis' | 'sentinels'>;
+type GuessedNodes = Pick<Deployment, 'redis' | 'sentinels'>;
 
 /** Those that Linux distributions ship beside 7.0. */
 const OTHER_VERSIONS = [
@@ -24,7 +24,7 @@ const OTHER_VERSIONS = [
 const asChange = (value: string): StatedChoice => ({ change: [{ name: 'server', value }] });
 
 /** The option gives all nodes one version, so a node with a version of its own rules out every other. */
-function otherVersionsOf({ redis, sentinels }: Nodes): StatedChoice[] {
+function otherVersionsOf({ redis, sentinels }: GuessedNodes): StatedChoice[] {
   const nodes = [...redis, ...sentinels];
   if (nodes.some(({ server }) => server !== undefined)) return [];
   const names = nodes.flatMap(({ lines }) => [...(lines?.keys() ?? [])].flatMap((key) => key.split(' ')));
@@ -37,7 +37,7 @@ function otherVersionsOf({ redis, sentinels }: Nodes): StatedChoice[] {
 export const isGuessed = ({ isGuess, version }: ServerVersion): boolean => isGuess ?? version.length === 0;
 
 /** They follow from the nodes, whose version a change can state. */
-function versionGuessesOf(nodes: Nodes): Guess[] {
+function versionGuessesOf(nodes: GuessedNodes): Guess[] {
   const servers = uniqBy(
     [...nodes.redis, ...nodes.sentinels].map(({ server }) => server),
     (server) => JSON.stringify(server),
@@ -57,7 +57,7 @@ function versionGuessesOf(nodes: Nodes): Guess[] {
   });
 }
 
-export const guessesOf = (deployment: Nodes & Pick<Deployment, 'guesses'>): Guess[] => [
+export const guessesOf = (deployment: GuessedNodes & Pick<Deployment, 'guesses'>): Guess[] => [
   ...versionGuessesOf(deployment),
   ...(deployment.guesses ?? []),
 ];

@@ -18,7 +18,11 @@ import {
   type NameKind,
   supportsName,
 } from '../../domain/deployment/versions/versionSupport.ts';
-import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
+import {
+  hasKnownDirectives,
+  isVersionAtLeast,
+  resolvesHostnamesOnce,
+} from '../../domain/deployment/versions/versions.ts';
 import { matchesName } from '../../util/fileGlobs.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
@@ -266,6 +270,15 @@ function reportEmptyFile(file: ConfFile, problems: Problems): void {
     addWarning(problems, at, 'the file is empty, so it is read as a server with default settings', { hint });
 }
 
+/** Whether the file is read as the stated version, because that may accept a line that others refuse. */
+function decidesSyntax(stated: ServerVersion, file: ConfFile): boolean {
+  if (!hasKnownDirectives(stated)) return true;
+  if (tokensAt(file, 0).some((word) => /^(?:user|aclfile)$/i.test(word)))
+    return isVersionAtLeast(stated, '6.0');
+  const hasNewerHostnames = tokensAt(file, 1).some((word) => /^(?:resolve|announce)-hostnames$/i.test(word));
+  return kindOf(file) === 'sentinel' && resolvesHostnamesOnce(stated) && !hasNewerHostnames;
+}
+
 /** Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files. */
 export function readConfFolder(
   root: string,
@@ -278,13 +291,15 @@ export function readConfFolder(
   const snapshot = readSnapshot(root);
   const saved = new Map(snapshot?.files.map((file) => [file.name, file]));
   const savedHosts = new Map<string, string>();
-  let required = stated ?? undefined;
-  if (snapshot === null) required ??= requiredServer(files, problems);
+  const asStated = files.filter((file) => stated !== null && decidesSyntax(stated, file));
+  const others = files.filter((file) => !asStated.includes(file));
+  const guessed = snapshot === null ? requiredServer(others, problems) : undefined;
   const nodes = files.map((file) => {
     reportEmptyFile(file, problems);
     const name = nameOf(file, files);
     const { host, server } = saved.get(name) ?? {};
     if (host !== undefined) savedHosts.set(name, host);
+    const required = asStated.includes(file) ? stated! : guessed;
     const reader = kindOf(file) === 'sentinel' ? readSentinel : readRedis;
     return {
       draft: reader(file.path, name, problems, parseServerName(server ?? '') ?? required),

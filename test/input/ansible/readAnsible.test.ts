@@ -154,7 +154,8 @@ test("edits of a package's file are read only if they replace its addresses", ()
   expect(refusalOf(withTasks(tasks)).rule).toBe('unknown');
   const deployment = load(withTasks(tasks + edit('redis', '^bind', 'bind 0.0.0.0')));
   expect(mastersOf(deployment)).toEqual(ONE_MASTER);
-  expect(uncheckedOf(deployment)).toEqual(['ansible-file']);
+  // Only Redis 7 keeps the package's protected mode despite this bind line.
+  expect(uncheckedOf(deployment)).toEqual(['guess', 'ansible-file']);
 });
 
 test('each host has its own version', () => {
