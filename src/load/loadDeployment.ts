@@ -13,7 +13,7 @@ import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
 import { podsWithNodes, scalingChangesOf } from '../domain/deployment/changes/podChanges.ts';
 import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
-import type { Deployment } from '../domain/deployment/deployment.ts';
+import type { Deployment, DeploymentNode } from '../domain/deployment/deployment.ts';
 import {
   type DeploymentDraft,
   directivePositionsOf,
@@ -21,7 +21,12 @@ import {
   type NodeDraft,
 } from '../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../domain/deployment/hostGroups.ts';
-import { type Guess, type LoadOptions, onlyLoadOptions } from '../domain/deployment/loadOptions.ts';
+import {
+  type Guess,
+  type LoadOptions,
+  onlyLoadOptions,
+  type StatedChoice,
+} from '../domain/deployment/loadOptions.ts';
 import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
 import { withNodesDown } from '../domain/deployment/validation/blockedStarts.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
@@ -208,6 +213,25 @@ function guessesIn(path: string, options: LoadOptions, loaded: LocatedDeployment
   });
 }
 
+/** The choice is ours, so it is shown as a guess, and no saved run records it as an option of the user. */
+function locateAsChosen(path: string, options: LoadOptions, choice: StatedChoice): LocatedDeployment {
+  const { deployment, ...located } = locateAsGuessed(path, withChoice(options, choice));
+  const { change = [], set = [], hosts = new Map() } = options;
+  const typed = { change, set, hosts };
+  const asGuessed = <Node extends DeploymentNode>(node: Node): Node =>
+    choice.change ? { ...node, server: { ...node.server!, isGuess: true } } : node;
+  return {
+    path: located.path,
+    options: { ...located.options, ...typed },
+    deployment: {
+      ...deployment,
+      redis: deployment.redis.map(asGuessed),
+      sentinels: deployment.sentinels.map(asGuessed),
+      source: { path: located.path, reading: { ...deployment.source!.reading, ...typed } },
+    },
+  };
+}
+
 const openGuesses = createReadCache<OpenGuess | null>();
 
 /** Like {@link loadDeployment}, for callers that read the files again or save their path. */
@@ -221,7 +245,7 @@ export function locateDeployment(path: string, options: LoadOptions): LocatedDep
     if (isInputError(guessed)) throw guessed;
     return guessed;
   }
-  const located = isInputError(guessed) ? locateAsGuessed(path, withChoice(options, open.choice)) : guessed;
+  const located = isInputError(guessed) ? locateAsChosen(path, options, open.choice) : guessed;
   const { deployment } = located;
   return {
     ...located,

@@ -6,6 +6,7 @@
 import { basename } from 'node:path';
 import { withKubernetesTiming } from '../domain/deployment/changes/kubernetesTiming.ts';
 import { scalingChangesOf } from '../domain/deployment/changes/podChanges.ts';
+import { SERVER } from '../domain/deployment/changes/serverChange.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
@@ -77,7 +78,9 @@ function readDeployment(
   }
   if (topology !== undefined)
     return withTopologyAsSource(readTopology(topology, name, problems), root.at.file);
-  if (deployment !== undefined) return loadReferencedDeployment(deployment, given, problems);
+  // The version decides how the files are read.
+  const versions = given.change?.filter((each) => each.name === SERVER);
+  if (deployment !== undefined) return loadReferencedDeployment(deployment, given, problems, versions);
   addError(problems, root.at, 'the scenario has no deployment and no topology', {
     expected: 'deployment: <path>, or topology: with redis and sentinels',
   });

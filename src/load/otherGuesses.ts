@@ -21,8 +21,8 @@ export interface OpenGuess {
 
 /** Null if all nodes start, and each master accepts a write before any fault. */
 function defectOf(deployment: Deployment | null): string | null {
-  if (deployment === null || deployment.notes.some(({ code }) => code === 'never-starts'))
-    return 'not all nodes start';
+  if (deployment === null) return 'the files are refused';
+  if (deployment.notes.some(({ code }) => code === 'never-starts')) return 'not all nodes start';
   const simulation = new Simulation(prepareScenario(failoverTestScenario(deployment)), 1);
   simulation.runTo(0);
   return simulation.document().clients.every(({ acked }) => acked > 0) ? null : 'no write succeeds';
@@ -46,7 +46,8 @@ export function findOpenGuess(
   if (working === undefined) return null;
   const { guess, choice } = working;
   const problems: Problems = [];
-  const message = `with ${guess.chosen}, which is our guess, ${defect}. With ${optionText(choice)}, writes succeed. Add that option, or ${optionText(guess.stated)} if the guess is right`;
+  const advice = options.isStored ? 'State that under deployment in the scenario' : 'Add that option';
+  const message = `with ${guess.chosen}, which is our guess, ${defect}. With ${optionText(choice)}, writes succeed. ${advice}, or ${optionText(guess.stated)} if the guess is right`;
   addWarning(problems, fileStart(path), message, { notChecked: GUESS_ITEM, code: 'unknown-roles' });
   return { choice, note: problems[0]! };
 }

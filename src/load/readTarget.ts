@@ -110,8 +110,8 @@ function readPlainFolder(
   if (editor !== undefined) throw unknownStartError(editor);
   rejectPlaceholders(folder, problems);
   // Addresses cannot be resolved to nodes while a file is missing. A rejected line leaves the rest readable.
-  const isRejectedLine = ({ rule = '' }: Problems[number]) =>
-    ['bad-directive', 'hostname-not-resolved'].includes(rule);
+  const isRejectedLine = ({ rule = '', code }: Problems[number]) =>
+    code === 'refused-user' || ['bad-directive', 'hostname-not-resolved'].includes(rule);
   if (!collectsAllErrors || hasErrors(problems.filter((each) => !isRejectedLine(each))))
     throwIfErrors(problems);
   const [dockerfile] = dockerfiles;

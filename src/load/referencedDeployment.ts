@@ -81,12 +81,12 @@ export function loadSource(path: string, options: LoadOptions): Deployment {
   return applyChanges(withTopologyAsSource(deployment, path), options);
 }
 
-/** On failure, adds the errors to `problems` and returns null. `scaling` follows the stored changes. */
+/** On failure, adds the errors to `problems` and returns null. `further` follows the stored changes. */
 export function loadReferencedDeployment(
   node: YamlNode,
   given: LoadOptions,
   problems: Problems,
-  scaling: readonly Change[] = [],
+  further: readonly Change[] = [],
 ): Deployment | null {
   const from = dirname(node.at.file);
   const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
@@ -102,7 +102,7 @@ export function loadReferencedDeployment(
     return null;
   }
   try {
-    const reading = withFurtherChanges(readLoadOptions(node, from, given), scaling);
+    const reading = withFurtherChanges(readLoadOptions(node, from, given), further);
     if (commit === undefined) return loadSource(full, reading);
     return loadFromCommit({ path: full, reading, commit: String(toPlain(commit)) }, commit.at, loadSource);
   } catch (error) {

@@ -50,6 +50,8 @@ describe('files that work only with another choice', () => {
   const INPUTS = {
     'a version that accepts writes': () => boundServers(),
     'a version that starts': () => boundServers({ redis: 'protected-mode no\n', master: 'h1' }),
+    'a version that loads a user': () =>
+      boundServers({ redis: 'protected-mode no\nuser app on nopass +config|foo\n' }),
     'one host': () => writeFiles(localGroup('cart', 'devbox', 7001)),
   };
 
@@ -68,7 +70,7 @@ describe('files that work only with another choice', () => {
     ['test', '--workers', '1', '--runs', '3'],
     ['run', '--fault', 'crash @master'],
     ['survive', '--runs', '1'],
-    ['explore', '--fault', 'crash @master', '--vary', 'quorum=1,2', '--runs', '2', '--workers', '1'],
+    ['explore', '--fault', 'crash @master', '--vary', 'protected-mode=no', '--runs', '2', '--workers', '1'],
   ])('are INCONCLUSIVE in %s', async (command, ...flags) => {
     const { status, out } = await cli(command, boundServers(), ...flags);
     expect([status, out.split(' ')[0]]).toEqual([1, 'INCONCLUSIVE']);
@@ -82,6 +84,16 @@ describe('files that work only with another choice', () => {
     expect(() => defineCluster({ from: path }).start({ seed: 1 })).toThrow(
       /^INCONCLUSIVE.*server=redis:6\.0/,
     );
+  });
+
+  test('stay so in a saved run, until the version is stated', async () => {
+    const { deployment } = prepare(INPUTS['a version that starts']()).scenario;
+    expect(deployment.source.reading.change).toEqual([]);
+    const scenario = `deployment: ${deployment.source.path}\nduration: 5s\n`;
+    const path = join(writeFiles({ 'run.yaml': scenario }), 'run.yaml');
+    const { status, out } = await cli('run', path);
+    expect([status, out]).toEqual([1, expect.stringContaining('Redis 6.0 (guessed)')]);
+    expect((await cli('run', path, '--change', 'server=redis:6.0')).status).toBe(0);
   });
 
   test('are not edited until the version is stated', async () => {
@@ -102,6 +114,10 @@ describe('files that work only with another choice', () => {
 describe('a FAIL stays', () => {
   test('if the files contradict the choice that would work', async () => {
     expect(await verdictOf('run', boundServers({ redis: 'appenddirname aof\n' }))).toBe('FAIL');
+  });
+
+  test.each(['apendfsync everysec', 'foobar-baz 1'])('for a line that no version has: %s', async (line) => {
+    expect(await verdictOf('check', boundServers({ redis: `protected-mode no\n${line}\n` }))).toBe('FAIL');
   });
 
   test('for an error under the other choice too', async () => {
@@ -148,6 +164,15 @@ describe('what the files say is not guessed', () => {
       '5.0.14',
       '5.0.14',
     ]);
+  });
+
+  test.each([
+    ['- get_url: { url: "https://pecl.example/get/redis-4.3.0.tgz", dest: /tmp/redis-4.3.0.tgz }', undefined],
+    ['- apt: name=redis-server\n- unarchive: { src: redis-3.5.3.tar.gz, dest: /tmp }', undefined],
+    ['- unarchive: { src: "redis-{{ item }}.tar.gz", dest: /tmp }\n  loop: [7.2.4, 3.5.3]', undefined],
+    ['- unarchive: { src: redis-3.5.3.tar.gz, dest: /tmp }', [7, 2, 4], 'redis_version: 7.2.4'],
+  ])('an archive that may be a client library gives no version: %s', (tasks, version, variables = '') => {
+    expect(loadDeployment(project({ tasks, variables })).redis[0].server?.version).toEqual(version);
   });
 
   test('an image has the version of its archive, with the arguments of the build', () => {

@@ -14,11 +14,11 @@ import { seriesOf } from './versions/versions.ts';
 
 type GuessedNodes = Pick<Deployment, 'redis' | 'sentinels'>;
 
-/** Those that Linux distributions ship beside 7.0. */
+/** Two that Linux distributions ship, and a recent one. The directives of each are known, so that none accepts a typo. */
 const OTHER_VERSIONS = [
   [6, 2],
   [6, 0],
-  [8, 0],
+  [8, 8],
 ];
 
 const asChange = (value: string): StatedChoice => ({ change: [{ name: 'server', value }] });

@@ -118,8 +118,9 @@ function judgeMachine(walk: PlaybookWalk, machine: AnsibleMachine, own: readonly
   const all = walk.runs.filter((run) => run.machine === machine);
   const controls = all.filter(({ kind }) => CONTROL_KINDS.includes(kind));
   const runs = all.filter((run) => !CONTROL_KINDS.includes(run.kind) && reaches(run));
-  const archived = runs.flatMap(({ target }) => archivedServerIn(target) ?? []).map(serverName);
-  const pinned = pinnedVersionOf(runs) ?? archived.at(-1);
+  const archived = archivedServerIn(runs.map(({ target }) => target).join(' '));
+  if (archived !== null && runs.flatMap(packagesOf).length === 0) machine.version ??= serverName(archived);
+  const pinned = pinnedVersionOf(runs);
   if (pinned !== undefined && !machine.version?.startsWith(pinned)) machine.version = pinned;
   walk.doubts.push(
     ...controls.flatMap((run) => doubtsOf({ ...run, owners: [] })),

@@ -60,6 +60,7 @@ export function reportUnrendered(files: readonly ManifestFile[], problems: Probl
     if (text[offset] === '$') {
       const fields = text
         .split('\n')
+        .map((line) => line.replace(/(?:^|\s)#.*/, ''))
         .filter((line) => VARIABLE.test(line) || /: *["']?\$\{\w+\}["']? *$/.test(line));
       const names = new Set(
         fields.flatMap((line) => line.match(/(?<=\$\{|[ :/-]\$)[A-Z_][A-Z\d_]*\b/g) ?? []),

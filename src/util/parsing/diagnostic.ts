@@ -55,6 +55,8 @@ export type DiagnosticCode =
   | 'unread-replica'
   /** The value of the directive `notChecked` is unknown. */
   | 'unknown-value'
+  /** Redis refuses the line of an ACL user, and the rest of the file is still read. */
+  | 'refused-user'
   | 'monitors-nothing'
   | 'unmonitored-server'
   /** A copy of a finding, which its rule must not report again. */

@@ -7,7 +7,12 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { shownFault } from '../../../domain/scenario/shownOptions.ts';
 import { RUN_RULES } from '../../../domain/verdict/acceptance.ts';
-import { startFailuresOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
+import {
+  isOpenGuess,
+  refutingInputOf,
+  startFailuresOf,
+  unreadFilesOf,
+} from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict, isAccepted } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
@@ -223,6 +228,9 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
         ...unreadFilesOf(trial.prepared.scenario.deployment).filter(({ mayRefute }) => !mayRefute),
       ])),
     );
+  // A variant that passes may only repair what our guess has broken.
+  const guess = refutingInputOf(typical.scenario.deployment).find(isOpenGuess);
+  if (guess !== undefined && !knownFailures.some(isOpenGuess)) knownFailures.unshift(guess);
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];
   const ofTargets = targets.map((all) => all.map(({ variant }) => variant));

@@ -110,6 +110,7 @@ function addUser(
     'Redis refuses the line:',
     error,
     {
+      code: 'refused-user',
       found: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
       hint:

@@ -7,7 +7,7 @@ import { productName } from '../../../../models/serverTraits.ts';
 export interface ServerVersion {
   readonly product: 'redis' | 'valkey';
   readonly version: readonly number[];
-  /** The input states no version, and this is the first that has all its directives. */
+  /** The input states no version, and this is one with which it loads. */
   readonly isGuess?: true;
 }
 
@@ -33,10 +33,22 @@ export function parseServerName(text: string): ServerVersion | null {
 const RELEASE_ARCHIVE =
   /\b(redis|valkey)(?:-?|\/archive\/(?:refs\/tags\/)?)(\d+(?:\.\d+)+)(?:-\w+-(?:x86_64|arm64))?\.(?:tar|tgz|zip)/;
 
-/** The server whose archive a text names, such as a command that downloads it. */
+/** The client libraries of PHP, Python, Ruby and Node have the name of the server too. */
+const LIBRARY_SOURCE = /pecl|php|pypi|python|\bpip|gem|npm/i;
+
+/** The server whose archive a text names, such as a command that downloads it. Null if it names several. */
 export function archivedServerIn(text: string): ServerVersion | null {
-  const [, product, version] = RELEASE_ARCHIVE.exec(text) ?? [];
-  return parseServerName(`${product}:${version}`);
+  const archives = text.split(/\s+/).flatMap((word) => {
+    const [, product, version] = RELEASE_ARCHIVE.exec(word) ?? [];
+    return version === undefined
+      ? []
+      : { name: `${product}:${version}`, isLibrary: LIBRARY_SOURCE.test(word) };
+  });
+  const libraries = archives.filter(({ isLibrary }) => isLibrary).map(({ name }) => name);
+  const [name = '', other] = new Set(
+    archives.flatMap((each) => (libraries.includes(each.name) ? [] : each.name)),
+  );
+  return other === undefined ? parseServerName(name) : null;
 }
 
 export function serverName({ product, version }: ServerVersion): string {
