@@ -3,12 +3,13 @@
 import { join, posix } from 'node:path';
 import { machineOf } from '../domain/deployment/addressResolution.ts';
 import type { RedisDraft } from '../domain/deployment/deploymentDraft.ts';
+import { wouldShareAof } from '../domain/deployment/sharedAof.ts';
 import { isSpread, placementKey } from '../input/compose/parser/swarm.ts';
 import type { NodeOrigin } from '../input/compose/readNodes.ts';
 import { dataPathOf } from '../input/compose/serverToNode.ts';
 import { mountOf } from '../platforms/containers/containerFiles.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
-import { directivePosition, type LintContext } from './lintContext.ts';
+import { deploymentOf, directivePosition, type LintContext } from './lintContext.ts';
 import { podDataFolder } from './podDetails.ts';
 
 export interface DataFolder {
@@ -74,4 +75,11 @@ export function serversSharingData(
     return [{ server, at: at!, key: [store, server.node.config.appendonly, ...names].join('\n') }];
   });
   return files.filter(({ key }, index) => files.some((other, at) => at !== index && other.key === key));
+}
+
+export function needsSeparateAof(context: LintContext): boolean {
+  const stores = new Map(
+    context.draft.redis.map((each) => [each.node.name, serverDataFolder(context, each).store]),
+  );
+  return wouldShareAof(deploymentOf(context), (name) => stores.get(name) ?? null);
 }

@@ -4,6 +4,7 @@ import { majority } from '../../../models/sentinel/quorum.ts';
 import { shownClientArgument } from '../../domain/clients/shownClient.ts';
 import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { wouldShareAof } from '../../domain/deployment/sharedAof.ts';
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { lostLoadOf, resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, sumByName } from '../../domain/metrics/runMetrics.ts';
@@ -43,6 +44,8 @@ function* restartFixes({ prepared, document }: ReplayedRun): Generator<Fix> {
   const { deployment } = prepared.scenario;
   const configs = deployment.redis.map(({ config }) => config);
   const hasAof = configs.every(({ appendonly }) => appendonly);
+  // The finding of `check` gives the steps.
+  if (!hasAof && wouldShareAof(deployment)) return;
   if (!hasAof)
     yield setting(
       'set appendonly yes on every server',

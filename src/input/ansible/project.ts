@@ -51,6 +51,7 @@ const isPlaybook = (text: string): boolean =>
 function rootOfFile(file: string): string {
   for (const steps of ['.', '..', '../..']) {
     const folder = join(dirname(file), steps);
+    if (basename(resolve(folder)) === 'playbooks' && !listFolder(folder).includes('roles')) continue;
     if (listFolder(folder).some((name) => /^(?:ansible\.cfg|roles|\.git|site\.ya?ml)$/.test(name)))
       return folder;
   }
@@ -271,9 +272,15 @@ export function findRole(
   const isRole = (path: string): boolean =>
     ['tasks', 'meta', 'defaults', 'vars'].some((part) => files.kindOf(join(path, part)) === 'folder');
   const stemOf = (path: string): string => basename(resolve(path)).replace(/^.*\.|ansible[-_]|role[-_]/g, '');
+  const collection = /^\w+\.(\w+)\./.exec(name)?.[1];
+  const isOfOtherCollection = (role: string): boolean => {
+    const own = /^name: *["']?(\w+)/m.exec(files.textOf(join(role, '../../galaxy.yml')))?.[1];
+    return collection !== undefined && own !== undefined && own !== collection;
+  };
+  const shortName = basename(name).replace(/^\w+\.\w+\./, '');
   return (
     places.map((place) => pathFrom(place, name)).find(isRole) ??
-    roles.find((role) => basename(role) === basename(name).replace(/^\w+\.\w+\./, '')) ??
+    roles.find((role) => basename(role) === shortName && !isOfOtherCollection(role)) ??
     roles.find(
       (role) => relative(root, role) === '' && (stemOf(role) === stemOf(name) || ABOUT_REDIS.test(name)),
     )

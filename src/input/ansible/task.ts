@@ -80,7 +80,7 @@ export function openFile(scope: TaskScope, from: Position, part: string, name: s
   const subject = /^[\w./~-]+\.[a-z]\w{0,5}$/.test(name) ? `the file ${name}` : 'a file';
   if (file === undefined)
     throw storedValue(
-      `${subject}, which is not in the project`,
+      `${subject}, which is not at that path in the project`,
       name.replace(resolvePath(scope.walk.project.root), ''),
     );
   const opened = readText(file);

@@ -216,7 +216,7 @@ function serviceRisk(service: KubernetesObject, { started, pods, manifests }: Ma
           );
     });
     if (answers.length === 0 || answers.includes(false))
-      return `its port ${port} does not always lead to a ${port === '6379' ? 'server' : 'Sentinel'}`;
+      return `in the simulation, its port ${port} does not always lead to a ${port === '6379' ? 'server' : 'Sentinel'}`;
   }
   return null;
 }

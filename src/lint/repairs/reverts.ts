@@ -17,9 +17,9 @@ import type { RepairCandidate } from './repair.ts';
 import { findNodeDraft, nodeDraftsOf, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import type { RepairStep } from './steps.ts';
 
-/** Removing these would give up what the deployment is for, or a limit on memory or access. The table has better timeouts than the defaults. */
+/** Removing these would give up what the deployment is for, its data, or a limit on memory or access. The table has better timeouts than the defaults. */
 const NEVER_REMOVED =
-  /^(?:replicaof|requirepass|user .*|appendonly|maxmemory(?:-clients)?|bind|port|dir|aclfile|loadmodule|sentinel (?:monitor|down-after|failover-timeout).*|tls-.*)$/;
+  /^(?:replicaof|requirepass|user .*|appendonly|maxmemory(?:-clients)?|bind|port|dir|dbfilename|append(?:file|dir)name|aclfile|loadmodule|sentinel (?:monitor|down-after|failover-timeout).*|tls-.*)$/;
 /** Each node has its own, so the value of another node is no candidate. */
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;

@@ -10,7 +10,7 @@ import { MIN_SENTINELS } from '../../domain/deployment/placementAdvice.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import { formatList, pluralize, spellCount } from '../../util/text/format.ts';
 import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
-import { lacksDataVolume, serversSharingData } from '../dataFolders.ts';
+import { lacksDataVolume, needsSeparateAof, serversSharingData } from '../dataFolders.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
 import { areAllNodesKnown, hostAsWritten, type LintContext, nameOf } from '../lintContext.ts';
 import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
@@ -162,7 +162,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     // Servers that share a folder would append to one file.
     needs: ['separate-data'],
     plan: ({ context, servers }) =>
-      sharesDataWithOtherGroup(context, servers)
+      sharesDataWithOtherGroup(context, servers) || needsSeparateAof(context)
         ? null
         : settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
             cause: 'the AOF is off on {nodes}',

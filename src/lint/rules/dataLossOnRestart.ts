@@ -1,11 +1,13 @@
 import { masterRestartedEmpty } from '../../domain/causes/replicationCauses.ts';
 import { DATA_LOSS_RULE, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
+import { AOF_PRECAUTION } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { SEPARATE_AOF } from '../../domain/deployment/sharedAof.ts';
 import { formatExactMs, formatList } from '../../util/text/format.ts';
 import { ENABLE_AOF } from '../advice.ts';
 import { hasRestartPolicy, restartPolicyPosition } from '../composeServices.ts';
 import { configPersistenceOf } from '../configPersistence.ts';
-import { hasPersistence } from '../dataFolders.ts';
+import { hasPersistence, needsSeparateAof } from '../dataFolders.ts';
 import { findEmptyPodMaster } from '../emptyMaster.ts';
 import type { FindingFault } from '../findingFault.ts';
 import {
@@ -55,6 +57,9 @@ function findServersWithoutAof(context: LintContext, group: ReplicationGroup): r
       at: isAutomatic ? restartPolicyPosition(service) : directivePosition(first, 'save', 'appendonly'),
       message: `If ${name} ${first === group.master ? '' : 'is promoted, '}${event}, ${loss}.`,
       detail: `It ${state}, and the replicas resync from it.${also}`,
+      ...(needsSeparateAof(context) && {
+        fix: `${SEPARATE_AOF} Then set appendonly yes on every server${AOF_PRECAUTION}.`,
+      }),
       advice: [ENABLE_AOF],
       keepsSnapshot: servers.every(hasPersistence),
       fault,

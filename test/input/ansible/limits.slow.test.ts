@@ -73,7 +73,7 @@ test.each(['absolute', 'relative', 'link'])('a file outside the project is not r
     { redis: `include ${path}/conf` },
     { tasks: `- copy: src=${path}/conf dest=/etc/redis/redis.conf` },
   ])
-    expect(diagnosticsOf(() => loadLinked(parts))[0].message).toMatch(/not in the project|no task/);
+    expect(diagnosticsOf(() => loadLinked(parts))[0].message).toMatch(/at that path in the project|no task/);
   const deployment = loadLinked({ tasks: `- include_vars: ${path}/vars.yml` });
   expect(deployment.sentinels[0].config.masters[0].downAfterMs).toBe(30000);
   expect(uncheckedOf(deployment)).toEqual(['ansible-variables', 'ansible-file']);

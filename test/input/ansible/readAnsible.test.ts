@@ -350,3 +350,20 @@ test("the refusal of a master's empty config says that it may be empty", () => {
   const template = '{% if ansible_host != first %}replicaof {{ first }} 6379{% endif %}';
   expect(refusalOf({ files: { 'roles/redis/templates/redis.j2': template } }).message).toContain('is empty');
 });
+
+test('a role of another collection is not the local one of that name', () => {
+  const files = {
+    'galaxy.yml': 'namespace: shop\nname: deploy\n',
+    'site.yml': '- hosts: cache\n  roles: [shop.deploy.redis, metrics]\n',
+    'roles/metrics/tasks/main.yml': '- import_role: { name: other.tools.metrics }\n',
+  };
+  expect(mastersOf(load({ files }))).toEqual(ONE_MASTER);
+});
+
+test('a playbook beside a site.yml in the folder playbooks has the roles above it', () => {
+  const play = '- hosts: cache\n  roles: [redis]\n';
+  const folder = project({
+    files: { 'site.yml': null, 'playbooks/site.yml': play, 'playbooks/cache.yml': play },
+  });
+  expect(mastersOf(loadDeployment(`${folder}/playbooks/cache.yml`))).toEqual(ONE_MASTER);
+});
