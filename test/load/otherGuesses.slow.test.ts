@@ -120,6 +120,12 @@ describe('a FAIL stays', () => {
     expect(await verdictOf('check', boundServers({ redis: `protected-mode no\n${line}\n` }))).toBe('FAIL');
   });
 
+  test('for nodes that start with no version, which is still named as a guess', async () => {
+    const path = boundServers({ redis: 'protected-mode no\nappenddirname aof\n', master: 'h1' });
+    const { out } = await cli('test', path, '--workers', '1', '--runs', '1');
+    expect(out).toMatch(/^FAIL.*Redis 7\.0\.15 \(guessed\)/s);
+  });
+
   test('for an error under the other choice too', async () => {
     expect(await verdictOf('check', boundServers({ quorum: 5 }))).toBe('FAIL');
   });

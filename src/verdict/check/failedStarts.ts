@@ -1,5 +1,6 @@
 /** Loads a deployment whose nodes do not all start, as `check` simulates it. */
 
+import { directivePositionsOf } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isStartError } from '../../lint/findingOutcome.ts';
@@ -33,7 +34,12 @@ function withoutFailedNodes(path: string, options: LoadOptions): PreparedRun | n
       addWarning(notes, at, withoutFullStop(message), { hint: fix, rule: rule.id, code: 'never-starts' });
   }
   if (notes.length === 0) return null;
-  const scenario = failoverTestScenario({ ...simulated, notes });
+  const places = new Map(context.draft.redis.map((each) => [each.node.name, each.places]));
+  const redis = simulated.redis.map((node) => ({
+    ...node,
+    lines: directivePositionsOf(places.get(node.name)!),
+  }));
+  const scenario = failoverTestScenario({ ...simulated, redis, notes });
   return { scenario, isDeployment: true, path, reading: options, omitsFailedNodes: true };
 }
 
