@@ -30,7 +30,11 @@ for (const path of pending) {
   const source = program.getSourceFile(path);
   if (source === undefined) throw new Error(`a declaration imports ${path}, which is no source file`);
   const { diagnostics } = program.emit(source, (file, text) => {
-    ts.sys.writeFile(file, text);
+    // The compiler always indents by four spaces.
+    ts.sys.writeFile(
+      file,
+      text.replace(/^(?: {4})+/gm, (spaces) => '\t'.repeat(spaces.length / 4)),
+    );
     for (const { fileName } of ts.preProcessFile(text).importedFiles)
       if (fileName.startsWith('.')) pending.add(resolve(dirname(path), fileName));
   });

@@ -1,13 +1,13 @@
 /** Validates what a reader has made of a target, and turns it into a deployment. */
 
-import { guessesOf, withChoice } from '../domain/deployment/guesses.ts';
+import { withChoice } from '../domain/deployment/guesses.ts';
 import { omittedArgs, storedOptions } from '../domain/secrets/storedOptions.ts';
 import type { WorkloadSizes } from '../input/kubernetes/scaling.ts';
 import { applicationLoginsOf } from '../lint/applicationWirings.ts';
 import { isShippedFile } from '../util/examplesFolder.ts';
 import { type InputError, isInputError, readOrError, unlessInputError } from '../util/parsing/diagnostic.ts';
 import { createReadCache } from '../util/readCache.ts';
-import { findOpenGuess, type OpenGuess } from './otherGuesses.ts';
+import { findOpenGuess, type GuessedInput, type OpenGuess } from './otherGuesses.ts';
 import '../platforms/install.ts';
 import { allowField } from '../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../domain/deployment/changes/nodeChanges.ts';
@@ -21,12 +21,7 @@ import {
   type NodeDraft,
 } from '../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../domain/deployment/hostGroups.ts';
-import {
-  type Guess,
-  type LoadOptions,
-  onlyLoadOptions,
-  type StatedChoice,
-} from '../domain/deployment/loadOptions.ts';
+import { type LoadOptions, onlyLoadOptions, type StatedChoice } from '../domain/deployment/loadOptions.ts';
 import { removeFixableProblems, withResolveHostnames } from '../domain/deployment/validation/assumedFixes.ts';
 import { withNodesDown } from '../domain/deployment/validation/blockedStarts.ts';
 import { checkStructure } from '../domain/deployment/validation/checkStructure.ts';
@@ -201,16 +196,15 @@ function withLines<Draft extends NodeDraft>({ node, places }: Draft): Draft['nod
 }
 
 /** Files that do not load may still show their guesses. */
-function guessesIn(path: string, options: LoadOptions, loaded: LocatedDeployment | InputError): Guess[] {
-  if (!isInputError(loaded)) return guessesOf(loaded.deployment);
-  if (loaded.diagnostics.some(({ rule }) => rule === UNSUPPORTED_RULE)) return [];
+function guessedInputOf(
+  path: string,
+  options: LoadOptions,
+  loaded: LocatedDeployment | InputError,
+): GuessedInput | null {
+  if (!isInputError(loaded)) return loaded.deployment;
+  if (loaded.diagnostics.some(({ rule }) => rule === UNSUPPORTED_RULE)) return null;
   const draft = unlessInputError(() => readDeploymentSource(path, options, true).draft);
-  if (draft === null) return [];
-  return guessesOf({
-    ...draft,
-    redis: draft.redis.map(withLines),
-    sentinels: draft.sentinels.map(withLines),
-  });
+  return draft && { ...draft, redis: draft.redis.map(withLines), sentinels: draft.sentinels.map(withLines) };
 }
 
 /** The choice is ours, so it is shown as a guess, and no saved run records it as an option of the user. */
@@ -237,10 +231,12 @@ const openGuesses = createReadCache<OpenGuess | null>();
 /** Like {@link loadDeployment}, for callers that read the files again or save their path. */
 export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
   const guessed = readOrError(() => locateAsGuessed(path, options));
-  const guesses = guessesIn(path, options, guessed);
-  const open = openGuesses([path, { ...onlyLoadOptions(options), fault: [] }], () =>
-    findOpenGuess(path, options, guesses, (each) => locateAsGuessed(path, each).deployment),
-  );
+  const input = guessedInputOf(path, options, guessed);
+  const open =
+    input &&
+    openGuesses([path, { ...onlyLoadOptions(options), fault: [] }], () =>
+      findOpenGuess(path, options, input, (each) => locateAsGuessed(path, each).deployment),
+    );
   if (open === null) {
     if (isInputError(guessed)) throw guessed;
     return guessed;

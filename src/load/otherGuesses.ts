@@ -1,9 +1,11 @@
 /** No deployment is called broken because of our guess: if it does not work, the other choices are tried. */
 
+import { changedServerOf } from '../domain/deployment/changes/serverChange.ts';
 import { GUESS_ITEM } from '../domain/deployment/coverage.ts';
-import type { Deployment } from '../domain/deployment/deployment.ts';
-import { withChoice } from '../domain/deployment/guesses.ts';
-import type { Guess, LoadOptions, StatedChoice } from '../domain/deployment/loadOptions.ts';
+import type { Deployment, DeploymentNode } from '../domain/deployment/deployment.ts';
+import { guessesOf, withChoice } from '../domain/deployment/guesses.ts';
+import type { LoadOptions, StatedChoice } from '../domain/deployment/loadOptions.ts';
+import { type NameKind, supportsName } from '../domain/deployment/versions/versionSupport.ts';
 import { prepareScenario } from '../domain/scenario/preparedRun.ts';
 import { loadOptionsToArgs } from '../domain/scenario/shownOptions.ts';
 import { failoverTestScenario } from '../simulation/run/failoverTest.ts';
@@ -28,15 +30,31 @@ function defectOf(deployment: Deployment | null): string | null {
   return simulation.document().clients.every(({ acked }) => acked > 0) ? null : 'no write succeeds';
 }
 
+/** What a load has shown, also if it has failed. */
+export type GuessedInput = Pick<Deployment, 'redis' | 'sentinels' | 'guesses'>;
+
+/** Whether the choice is a version that lacks a directive of the files. */
+function isContradicted({ change }: StatedChoice, { redis, sentinels }: GuessedInput): boolean {
+  const server = changedServerOf(change);
+  if (server === null) return false;
+  const lacks = (nodes: readonly DeploymentNode[], kind: NameKind): boolean =>
+    nodes.some(({ lines }) =>
+      [...(lines?.keys() ?? [])].some((key) => supportsName(server, kind, key.split(' ')[0]!) === false),
+    );
+  return lacks(redis, 'redis.conf') || lacks(sentinels, 'sentinel.conf');
+}
+
 const optionText = (choice: StatedChoice): string => loadOptionsToArgs(choice).join(' ');
 
 export function findOpenGuess(
   path: string,
   options: LoadOptions,
-  guesses: readonly Guess[],
+  input: GuessedInput,
   load: (options: LoadOptions) => Deployment,
 ): OpenGuess | null {
-  const choices = guesses.flatMap((guess) => guess.others.map((choice) => ({ guess, choice })));
+  const choices = guessesOf(input)
+    .flatMap((guess) => guess.others.map((choice) => ({ guess, choice })))
+    .filter(({ choice }) => !isContradicted(choice, input));
   if (choices.length === 0) return null;
   const defectWith = (choice: StatedChoice): string | null =>
     defectOf(unlessInputError(() => load(withChoice(options, choice))));

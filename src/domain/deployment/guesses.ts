@@ -9,30 +9,14 @@ import {
   SIMULATED_VERSION,
   serverName,
 } from './versions/serverVersion.ts';
-import { supportsName } from './versions/versionSupport.ts';
 import { seriesOf } from './versions/versions.ts';
 
 type GuessedNodes = Pick<Deployment, 'redis' | 'sentinels'>;
 
 /** Two that Linux distributions ship, and a recent one. The directives of each are known, so that none accepts a typo. */
-const OTHER_VERSIONS = [
-  [6, 2],
-  [6, 0],
-  [8, 8],
-];
+const OTHER_VERSIONS = ['redis:6.2', 'redis:6.0', 'redis:8.8'];
 
 const asChange = (value: string): StatedChoice => ({ change: [{ name: 'server', value }] });
-
-/** The option gives all nodes one version, so a node with a version of its own rules out every other. */
-function otherVersionsOf({ redis, sentinels }: GuessedNodes): StatedChoice[] {
-  const nodes = [...redis, ...sentinels];
-  if (nodes.some(({ server }) => server !== undefined)) return [];
-  const names = nodes.flatMap(({ lines }) => [...(lines?.keys() ?? [])].flatMap((key) => key.split(' ')));
-  return OTHER_VERSIONS.map((version) => ({ product: 'redis' as const, version }))
-    .filter((server) => names.every((name) => supportsName(server, 'redis.conf', name) !== false))
-    .filter((server) => names.every((name) => supportsName(server, 'sentinel.conf', name) !== false))
-    .map((server) => asChange(serverName(server)));
-}
 
 export const isGuessed = ({ isGuess, version }: ServerVersion): boolean => isGuess ?? version.length === 0;
 
@@ -42,6 +26,8 @@ function versionGuessesOf(nodes: GuessedNodes): Guess[] {
     [...nodes.redis, ...nodes.sentinels].map(({ server }) => server),
     (server) => JSON.stringify(server),
   );
+  // The option gives all nodes one version, so a node with a version of its own rules out every other.
+  const others = servers.every((server) => server === undefined) ? OTHER_VERSIONS.map(asChange) : [];
   return servers.flatMap((server): Guess[] => {
     if (server !== undefined && !isGuessed(server)) return [];
     const isLatest = server?.version.length === 0;
@@ -51,7 +37,7 @@ function versionGuessesOf(nodes: GuessedNodes): Guess[] {
         subject: isLatest ? 'latest' : 'version',
         chosen: formatVersion(chosen),
         stated: asChange(serverName(chosen)),
-        others: otherVersionsOf(nodes),
+        others,
       },
     ];
   });
