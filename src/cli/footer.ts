@@ -15,7 +15,7 @@ import { withoutTypedOptions } from './typedOptions.ts';
 /** The column at which the text of a labelled row begins. */
 export const LABEL_WIDTH = 9;
 
-function serverText({ servers, guesses }: Assumptions): string {
+function serverText({ servers, guesses = [] }: Assumptions): string {
   const stated = servers.filter((server) => !isGuessed(server)).map(formatVersion);
   const versions = guesses.filter(({ subject }) => subject === 'version' || subject === 'latest');
   const names = [
@@ -167,7 +167,7 @@ export function assumptionItems(assumptions: Assumptions, { hasCommandLine = tru
 }
 
 function setupItems(assumptions: Assumptions, isBrief = false, hasHint = !isBrief): string[] {
-  const { clients, hosts } = assumptions;
+  const { clients, hosts, guesses = [] } = assumptions;
   return [
     serverText(assumptions),
     ...clientItems(clients, isBrief),
@@ -178,9 +178,7 @@ function setupItems(assumptions: Assumptions, isBrief = false, hasHint = !isBrie
           pluralize(hosts.count, hostNoun(assumptions)) +
             (hosts.isAssumed ? (isBrief ? '' : ' (assumed)') : ' (as given)'),
         ]),
-    ...assumptions.guesses.flatMap(({ subject, chosen }) =>
-      subject === 'release' ? `${chosen} (guessed)` : [],
-    ),
+    ...guesses.flatMap(({ subject, chosen }) => (subject === 'release' ? `${chosen} (guessed)` : [])),
     ...zoneItems(assumptions),
     ...dnsItems(assumptions),
     ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),

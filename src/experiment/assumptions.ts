@@ -36,7 +36,7 @@ export interface Assumptions {
   /** Set if the files of a node name no version, so that the default stands in. */
   readonly guessesVersion?: true;
   /** What was chosen because the files do not say it. */
-  readonly guesses: readonly Pick<Guess, 'subject' | 'chosen'>[];
+  readonly guesses?: readonly Pick<Guess, 'subject' | 'chosen'>[];
   /** The distinct kinds of client. */
   readonly clients: readonly AssumedClient[];
   /** Null if the timeline of a scenario names the nodes of each fault, so that placement plays no part. */

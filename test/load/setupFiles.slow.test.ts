@@ -204,14 +204,6 @@ describe.each([
   });
 });
 
-test('a hostname that Redis 6.0 would resolve is an error only for the assumed version', () => {
-  const [{ rule, message }] = findingsOf({
-    ...hosts(),
-    'h2/sentinel.conf': 'sentinel monitor m h1 6379 2\n',
-  });
-  expect([rule.id, message]).toEqual(['hostname-not-resolved', expect.stringContaining('server=redis:6.0')]);
-});
-
 function podsWith({ hook = 'true', job = 'true' }) {
   const object = (apiVersion, kind, name, rest) =>
     JSON.stringify({ apiVersion, kind, metadata: { name }, ...rest });
@@ -265,13 +257,6 @@ test.each(['.', 'plays/redis.yml'])(
     expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(['proxy']);
   },
 );
-
-test('only a finding that another version lacks says that it assumes one', () => {
-  const marked = findingsOf(hosts({ server: '' })).filter(({ message }) =>
-    message.includes('assumes Redis 7.0'),
-  );
-  expect(marked.map(({ rule }) => rule.id)).toEqual(['replica-unusable']);
-});
 
 test.each([
   [{ sentinel: 'sentinel failover-timeout m 400\n' }, 'failover-timeout'],

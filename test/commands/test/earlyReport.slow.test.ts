@@ -87,7 +87,7 @@ test.each([
 test('a node that cannot start gets its Cause first too', async () => {
   const { status, writes } = await writesOf([
     writeFleet(1, { 'sentinel-1': 'sentinel monitor other db 6379 2' }),
-    ...['--fault', 'crash redis-1-1 for 30s', '--runs', '1'],
+    ...['--fault', 'crash redis-1-1 for 30s', '--runs', '1', '--change', 'server=redis:7.0'],
   ]);
   expect(status).toBe(1);
   expect(writes.map(({ text }) => ENDS_WITH_CAUSE.test(text))).toEqual([true, false]);

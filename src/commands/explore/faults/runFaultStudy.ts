@@ -133,7 +133,7 @@ function commonAssumptions(runs: readonly PreparedRun[]): Assumptions {
     servers: namesVersion
       ? distinct(all.flatMap(({ servers }) => (servers.length > 0 ? servers : SIMULATED_VERSION)))
       : [],
-    guesses: distinct(all.flatMap(({ guesses }) => guesses)),
+    guesses: distinct(all.flatMap(({ guesses = [] }) => guesses)),
     clients: distinct(all.flatMap(({ clients }) => clients)),
   };
 }

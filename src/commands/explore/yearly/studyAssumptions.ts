@@ -43,7 +43,12 @@ export function setupOf(
 ): StudySetup {
   const scenarios = variants.map(({ scenario }) => scenario);
   const first = scenarios[0]!;
-  const { servers, guessesVersion, guesses, clients } = assumptionsOf({
+  const {
+    servers,
+    guessesVersion,
+    guesses = [],
+    clients,
+  } = assumptionsOf({
     ...first,
     deployment: {
       ...first.deployment,
