@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { UNSUPPORTED_RULE } from '../../src/util/parsing/problems.ts';
-import { checkDeployment, unprovenFindingsOf } from '../../src/verdict/check/findings.ts';
+import { unprovenFindingsOf } from '../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { runCli } from '../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../support/inputFiles.ts';
@@ -27,7 +27,6 @@ function hosts({
 
 const rulesOf = (files) =>
   unprovenFindingsOf(loadLintContext(writeFiles(files), {})).map(({ rule, allowId }) => allowId ?? rule.id);
-const findingsOf = (files) => checkDeployment(loadLintContext(writeFiles(files), {}), () => false).findings;
 
 test.each([
   ['salt/sentinel.conf.jinja', 'sentinel monitor m {{ master }} 6379 2\n', /Jinja/],

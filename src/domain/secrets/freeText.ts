@@ -1,5 +1,6 @@
 /** Removes the values that a config or a client accepts without parsing them. No run depends on them. */
 
+import type { User } from '../../../models/acl/user.ts';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
 import { lookUp } from '../../../models/lookUp.ts';
@@ -7,6 +8,7 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { isShownValue, OMITTED } from '../../util/text/shownWords.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
+import { isRedisWord } from '../shown/commandSyntax.ts';
 import { shownSetting } from '../shown/shownSetting.ts';
 
 type Options = Readonly<Record<string, unknown>>;
@@ -30,11 +32,26 @@ function storedDirective([name, value]: [string, string]): [string, string][] {
   return LATER_KEYWORDS.includes(value.toLowerCase()) || isShownValue(value) ? [[name, value]] : [];
 }
 
+/** A rule such as `+select|0` takes any word for the first argument, and before Redis 7.0 so does every command. */
+function storedRule(rule: string): string {
+  if (!/^[(+-]/.test(rule)) return rule;
+  const stored = (word: string): string => (isRedisWord(word) || /^\d{1,3}$/.test(word) ? word : 'omitted');
+  return rule.replace(/(?<=(?:^|[ (])[+-][\w.-]+\|)[^\s)]+/g, stored);
+}
+
+export function usersWithoutFreeText(users: readonly User[]): User[] {
+  return users.map((user) => ({
+    ...user,
+    rules: user.rules.map(storedRule),
+    permissions: user.permissions.map((each) => ({ ...each, commands: each.commands.map(storedRule) })),
+  }));
+}
+
 export function serverWithoutFreeText(node: RedisNode): RedisNode {
   const unmodelled = Object.fromEntries(Object.entries(node.config.unmodelled).flatMap(storedDirective));
   return {
     ...node,
-    config: { ...node.config, unmodelled },
+    config: { ...node.config, unmodelled, users: usersWithoutFreeText(node.config.users) },
     ...(node.addedModules && { addedModules: node.addedModules.map(modulePathOf) }),
   };
 }

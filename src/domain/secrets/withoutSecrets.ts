@@ -8,7 +8,7 @@ import type { LibraryPlan } from '../clients/libraryPlan.ts';
 import type { Deployment, UsedLibrary } from '../deployment/deployment.ts';
 import type { PreparedRun } from '../scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
-import { optionsWithoutFreeText, serverWithoutFreeText } from './freeText.ts';
+import { optionsWithoutFreeText, serverWithoutFreeText, usersWithoutFreeText } from './freeText.ts';
 import { replaceSecrets, secretsOf } from './secretFields.ts';
 import { standInsOf } from './standIns.ts';
 import { storedOptions } from './storedOptions.ts';
@@ -32,10 +32,14 @@ export function clientWithoutFreeText(client: ClientPlan): ClientPlan {
 
 /** It still has its passwords. */
 function parsedPartOf(deployment: Deployment): Deployment {
-  const { redis, libraries, conditions, source } = deployment;
+  const { redis, sentinels, libraries, conditions, source } = deployment;
   return {
     ...(hasUserScripts(deployment) ? withoutScripts(deployment) : deployment),
     redis: redis.map(serverWithoutFreeText),
+    sentinels: sentinels.map((node) => ({
+      ...node,
+      config: { ...node.config, users: usersWithoutFreeText(node.config.users) },
+    })),
     ...(libraries && { libraries: libraries.map(storedUse) }),
     ...(conditions?.library && { conditions: { ...conditions, library: storedLibrary(conditions.library) } }),
     ...(source && { source: { ...source, reading: storedOptions(source.reading, deployment) } }),

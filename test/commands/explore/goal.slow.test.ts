@@ -38,7 +38,7 @@ test('names only the thresholds that conflict', async () => {
   const conflict = ['failover within 4s when crash @master', 'no failover when pause @master for 4s'];
   const { status, out } = await explored([...conflict, 'lostWrites atMost 500'], '--md');
   expect(status).toBe(1);
-  expect(out.split('**')[1]).toMatch(/^FAIL: "failover within 4s[^"]*" and "no failover[^"]*" conflict/);
+  expect(out.split('**')[2]).toMatch(/^ "failover within 4s[^"]*" and "no failover[^"]*" conflict/);
 });
 
 test('limits lost writes with min-replicas-to-write, and not by never failing over', async () => {
