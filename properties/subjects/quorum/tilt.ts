@@ -50,6 +50,7 @@ export const tiltLasts = defineProperty({
         return;
       }
       lastTiltUs.set(incarnationId, wallUs);
+      if (sentinelStateOf(cluster, raw)?.masterIds.length === 0) return;
       lookAt(atUs + periodUs + TICK_US + 1, () => {
         const isUndisturbed =
           isIncarnationRunning(cluster, process, incarnationId) &&
