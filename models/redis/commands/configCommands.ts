@@ -13,7 +13,7 @@ import {
   lacksDirective,
   setDirective,
 } from '../config/directives.ts';
-import { setRewriteMark, stopAof } from '../persistence/aof.ts';
+import { setRewriteMark, stopAof, syncAof } from '../persistence/aof.ts';
 import { LOADING } from '../refuse.ts';
 import { refreshGoodReplicas } from '../replication/replicas.ts';
 import type { RedisState } from '../state.ts';
@@ -79,6 +79,8 @@ function applyChanges(state: RedisState, host: Host, before: RedisConfig): void 
   if (now.hz !== before.hz) changeHz(state, host, before.hz);
   if (now.appendonly && !before.appendonly) beginInitialRewrite(state, host);
   if (!now.appendonly && before.appendonly) stopAof(state, host);
+  // As since Redis 7.0.11. Earlier versions wait for the next write (R-AOF-3).
+  if (now.appendfsync === 'always' && before.appendfsync !== 'always') syncAof(state, host);
   if (
     now.minReplicasToWrite !== before.minReplicasToWrite ||
     now.minReplicasMaxLagSec !== before.minReplicasMaxLagSec
