@@ -23,6 +23,6 @@ clients:
   - { name: app, discover: sentinel, write: 200ms }
 duration: 17s
 timeline:
-  - { at: 697ms, command: [ "@master", CONFIG, SET, min-replicas-to-write, "2" ] }
-  - { at: 697ms, command: [ "@master", CONFIG, SET, appendfsync, always ] }
+  - { at: 697ms, command: ["@master", CONFIG, SET, min-replicas-to-write, "2"] }
+  - { at: 697ms, command: ["@master", CONFIG, SET, appendfsync, always] }
   - { at: 1s, power-off: "@master", for: 10s }
