@@ -7,6 +7,8 @@
  */
 
 import timers from 'node:timers';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { collectGarbage } from '../util/heapGuard.ts';
 import { processWide, realProcess } from '../util/processWide.ts';
 
@@ -23,10 +25,19 @@ interface UnusedCall {
 
 export type UnusedCalls = Set<UnusedCall>;
 
+/** While V8 optimises a function in the background, it keeps the objects alive that this function has seen. */
+function collectUnreachableResults(): void {
+  setFlagsFromString('--allow-natives-syntax');
+  // The first call waits for the compilers. The second waits until their finished jobs are freed, also in the background.
+  runInNewContext('%FinalizeOptimization(); %FinalizeOptimization()');
+  setFlagsFromString('--no-allow-natives-syntax');
+  collectGarbage();
+}
+
 /** The error for the first call whose result nobody can use any more. */
 export function forgottenCallAmong(calls: UnusedCalls): Error | undefined {
   if (calls.size === 0) return undefined;
-  collectGarbage();
+  collectUnreachableResults();
   return [...calls].find(({ result }) => result.deref() === undefined)?.error;
 }
 
@@ -39,7 +50,7 @@ interface CallsOfProcess {
 
 function throwIfNeverUsed({ polled, leftOver }: CallsOfProcess): void {
   const kept = leftOver.splice(0).flatMap((calls) => [...calls]);
-  if (kept.length > 0) collectGarbage();
+  if (kept.length > 0) collectUnreachableResults();
   // A result that only the stopped code of its body held is garbage by now, and no mistake.
   const held = kept.filter(({ result }) => result.deref() !== undefined);
   const [unused] = [...[...polled].flatMap((calls) => [...calls]), ...held];

@@ -63,6 +63,19 @@ test.each(
   await expect(withCluster(waitsForOtherWork)).rejects.toThrow(text);
 });
 
+test('a dropped result is noticed while V8 optimises a function that has seen it', () => {
+  const program = `import { withCluster } from './dist/src/testing.js';
+    for (let round = 0; round < 10; round++)
+      await withCluster((cluster) => {
+        const source = \`return (n) => { let sum = \${round}; while (n--) sum += n; return dropped && sum; }\`;
+        const hot = new Function('dropped', source)(cluster.sleep('1s'));
+        for (let call = 0; call < 3000; call++) hot(50);
+      }).catch((error) => console.log(error.message));`;
+  const flags = ['--concurrent-recompilation-delay=50', '--input-type=module', '--eval'];
+  const { stdout } = spawnSync(process.execPath, [...flags, program], { encoding: 'utf8' });
+  expect(stdout.match(/was not awaited/g)).toHaveLength(10);
+});
+
 test('a result may be awaited later, or lose a race', async () => {
   const promoted = withCluster(async (cluster) => {
     const switched = cluster.waitFor('+switch-master');
