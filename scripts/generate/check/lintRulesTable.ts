@@ -20,12 +20,10 @@ function escapeCell(text: string): string {
 
 function tableText(): string {
   const rows = LINT_RULES.map((rule) => {
-    const { id, severity, when, costs } = rule;
-    return [`\`${id}\``, severity, when, costs].map(escapeCell).join('|');
+    const { id, severity, when } = rule;
+    return [`\`${id}\``, severity, when].map(escapeCell).join('|');
   });
-  return ['|Rule|Severity|Applies when|Cost|', '|---|---|---|---|', ...rows.map((row) => `|${row}|`)].join(
-    '\n',
-  );
+  return ['|Rule|Severity|Applies when|', '|---|---|---|', ...rows.map((row) => `|${row}|`)].join('\n');
 }
 
 /**
