@@ -15,6 +15,7 @@ import {
 import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../src/experiment/runner/runUntilSteady.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { lazy } from '../../src/util/memoize.ts';
@@ -104,12 +105,12 @@ test.each([
 test('a run that is continued at any instant stops when one from the start does', () => {
   const base = prepare('examples/basic');
   const prepared = { ...base, scenario: { ...base.scenario, durationUs: 200_000_000 } };
-  const steadyUs = new Experiment(prepared, 1).runUntilSteady().nowUs;
+  const steadyUs = runUntilSteady(new Experiment(prepared, 1)).nowUs;
   expect(steadyUs).toBeLessThan(prepared.scenario.durationUs);
   for (const earlierUs of [0, 500_000, 1_500_000]) {
     const experiment = new Experiment(prepared, 1);
     experiment.simulation.runTo(steadyUs - earlierUs);
-    expect(experiment.runUntilSteady().nowUs).toBe(steadyUs);
+    expect(runUntilSteady(experiment).nowUs).toBe(steadyUs);
   }
 });
 

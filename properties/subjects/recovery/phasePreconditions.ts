@@ -8,7 +8,7 @@ import { isEqual } from 'es-toolkit';
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
-import { LIMITING_SETTINGS } from '../../../src/experiment/arbitraries/settingValues.ts';
+import { LIMITING_SETTINGS } from '../../../src/domain/deployment/config/limitingSettings.ts';
 import type { Precondition } from '../../definition/precondition.ts';
 import type { LiveServer, RepairedPhase, Voter } from './repairedPhase.ts';
 

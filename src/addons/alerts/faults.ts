@@ -27,7 +27,7 @@ import {
   slowCommand,
 } from '../../experiment/faults/catalogue.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
-import { rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
+import { rolloutTargetsOf } from '../../experiment/faults/podTargets.ts';
 import { beginAt, during } from '../../experiment/faults/schedule.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { pluralize } from '../../util/text/format.ts';

@@ -9,7 +9,7 @@ import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { rollingUpdate } from '../../experiment/faults/catalogue.ts';
 import { assignMachines, type MachineNodes, machinesOf } from '../../experiment/faults/machines.ts';
-import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
+import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podTargets.ts';
 import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
 import type { StudyFaultKind } from '../../experiment/faults/yearlyRates.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';

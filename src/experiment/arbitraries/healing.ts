@@ -6,6 +6,7 @@
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
+import { LIMITING_SETTINGS } from '../../domain/deployment/config/limitingSettings.ts';
 import { masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
@@ -14,7 +15,6 @@ import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenar
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { isChainedReplica, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { entryAt, faultTargetsOf, US_PER_MS } from './faultTargets.ts';
-import { LIMITING_SETTINGS } from './settingValues.ts';
 
 /**
  * Delay before stopped nodes are started again. A server that refuses SIGTERM runs until it is killed after

@@ -52,14 +52,6 @@ export const SENTINEL_VALUES: SettingValues = [
   ['master-reboot-down-after-period', '1000', '10000', '0'],
 ];
 
-/** A value of one of these can keep a real cluster from recovering, as with a resync loop or one failover after another. */
-export const LIMITING_SETTINGS: ReadonlySet<string> = new Set([
-  ...['down-after-milliseconds', 'failover-timeout', 'quorum', 'rename-command'],
-  ...['repl-timeout', 'repl-ping-replica-period', 'timeout'],
-  ...['client-output-buffer-limit', 'replica-full-sync-buffer-limit', 'maxmemory', 'maxclients'],
-  ...['masterauth', 'masteruser'],
-]);
-
 /** Any whole number selects a setting and one of its values. */
 export function pickSetting(table: SettingValues, pick: number): [name: string, value: string] {
   const [name, ...values] = table[pick % table.length]!;

@@ -2,17 +2,12 @@
 
 import fc from 'fast-check';
 import { applyChange, applyNodeChange } from '../../domain/deployment/changes/changes.ts';
+import { LIMITING_SETTINGS } from '../../domain/deployment/config/limitingSettings.ts';
 import { MASTER_SETTINGS } from '../../domain/deployment/config/masterSettings.ts';
 import { type Deployment, maxMasterSetting, type RunConditions } from '../../domain/deployment/deployment.ts';
 import { supportsName } from '../../domain/deployment/versions/versionSupport.ts';
 import { faultTargetsOf, pickWrapping } from './faultTargets.ts';
-import {
-  LIMITING_SETTINGS,
-  pickSetting,
-  SENTINEL_VALUES,
-  SERVER_FILE_VALUES,
-  SERVER_VALUES,
-} from './settingValues.ts';
+import { pickSetting, SENTINEL_VALUES, SERVER_FILE_VALUES, SERVER_VALUES } from './settingValues.ts';
 import { commonDeploymentOf, type TopologyConstraints } from './topologies.ts';
 
 /** Besides the default. Valkey 9.1 and later violate `odown-needs-quorum` (examples/surprises/old-reports.yaml). */

@@ -5,7 +5,7 @@ import { certainSitesOf, placementOf } from '../../domain/deployment/placement.t
 import type { Target } from '../../domain/scenario/scenario.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import * as faults from './catalogue.ts';
-import { nodesByPod, rolloutTargetsOf } from './podFaults.ts';
+import { nodesByPod, rolloutTargetsOf } from './podTargets.ts';
 
 interface NamedTarget {
   readonly scope: 'node' | 'host' | 'site';

@@ -1,38 +1,14 @@
-/** Selects the faults that can happen to a deployment on Kubernetes. */
+/** How long Kubernetes takes to react to a fault, and to repair it. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
-import { podOfNode, podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { probeFailureMs, terminationMs } from '../../domain/deployment/platforms/podTimes.ts';
 import { actionRowOf, isPodAction } from '../../domain/scenario/actionTable.ts';
 import { cutsOffHosts, podActionMs, podRepairMs } from '../../domain/scenario/podActionTime.ts';
-import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';
+import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { hostLossReactionUs } from '../../platforms/kubernetes/hostDisruptions.ts';
 import type { Fault } from './catalogue.ts';
-
-const isServerOrSentinel = ({ redis, sentinels }: Deployment, name: string) =>
-  [...redis, ...sentinels].some((node) => node.name === name);
-
-/** The servers and Sentinels of each pod that has any, servers first. */
-export function nodesByPod(deployment: Deployment): Target[] {
-  return [...podsOf(deployment).values()]
-    .map(({ nodes }) => nodes.filter((name) => isServerOrSentinel(deployment, name)))
-    .filter((nodes) => nodes.length > 0);
-}
-
-/** One node of each workload that Kubernetes can update. With `OnDelete`, an update replaces no pod. */
-export function rolloutTargetsOf(deployment: Deployment): Target[] {
-  const firstNodes = nodesByPod(deployment).map(([node]) => node!);
-  return (deployment.kubernetes?.workloads ?? [])
-    .filter(
-      ({ updateStrategy, partition = 0, pods }) => updateStrategy !== 'OnDelete' && partition < pods.length,
-    )
-    .flatMap(
-      (workload) => firstNodes.find((node) => podOfNode(deployment, node)!.workload === workload) ?? [],
-    )
-    .map((node) => [node]);
-}
 
 function reactionMs(action: Action, deployment: Deployment, kubernetes: Kubernetes): number {
   const { dnsCacheMs } = kubernetes.timing;

@@ -28,7 +28,7 @@ import {
   shutdown,
 } from './catalogue.ts';
 import { type MachineNodes, machinesOf } from './machines.ts';
-import { rolloutTargetsOf } from './podFaults.ts';
+import { rolloutTargetsOf } from './podTargets.ts';
 import type { RateScope, StudyFaultKind, YearlyFault } from './yearlyRates.ts';
 
 /**

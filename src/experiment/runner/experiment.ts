@@ -4,12 +4,9 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
 import { applyAction } from '../../simulation/run/applyAction.ts';
 import type { SimulationMode } from '../../simulation/run/cluster.ts';
-import { loopDetectorOf, resyncWaitOf } from '../../simulation/run/resyncWait.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
-import { resolveGroups, timelineEndUs } from '../../simulation/run/timeline.ts';
-import { SECOND_US } from '../../util/time.ts';
+import { resolveGroups } from '../../simulation/run/timeline.ts';
 import type { Fault } from '../faults/catalogue.ts';
-import { isSteady } from './steadyState.ts';
 
 /** Ends a run as soon as its outcome is known. Times are in µs after time zero. */
 export interface EarlyStop {
@@ -44,22 +41,6 @@ export class Experiment {
       if (stopWhen()) break;
     }
     return simulation;
-  }
-
-  /** Runs to the end of the scenario, or until the cluster has fully recovered from its last action, or never will. */
-  runUntilSteady(): Simulation {
-    const { simulation } = this;
-    const isLooping = loopDetectorOf(simulation);
-    const wait = resyncWaitOf(simulation);
-    const stopWhen = () => isSteady(simulation) || isLooping() || wait?.isOver() === true;
-    let fromUs = timelineEndUs(simulation) + SECOND_US;
-    if (simulation.nowUs > fromUs) {
-      // A continued run looks at the same instants as one from the start, so that both stop at the same time.
-      fromUs += SECOND_US * Math.ceil((simulation.nowUs - fromUs) / SECOND_US);
-      simulation.runTo(fromUs);
-      if (stopWhen()) return simulation;
-    }
-    return this.runUntil({ fromUs, stepUs: SECOND_US, stopWhen });
   }
 
   /** Applies actions in the next microsecond. They join the timeline, so the run can be saved and replayed. */

@@ -20,7 +20,7 @@ import type { Target } from '../../domain/scenario/scenario.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
-import { rolloutTargetsOf } from '../faults/podFaults.ts';
+import { rolloutTargetsOf } from '../faults/podTargets.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { Experiment } from './experiment.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';

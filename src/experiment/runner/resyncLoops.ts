@@ -9,6 +9,7 @@ import { outputLimitMegabytesOf } from '../../lint/repairs/replicationBuffers.ts
 import { withFaults } from '../../load/faultOptions.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { Experiment } from './experiment.ts';
+import { runUntilSteady } from './runUntilSteady.ts';
 
 type ResyncOutcome = 'done' | 'over-limit' | 'out-of-memory' | 'unfinished';
 
@@ -26,7 +27,7 @@ export function simulateFullResync(
       `{ at: ${10 * index}ms, command: ${JSON.stringify([replica, 'REPLICAOF', ...target])} }`,
   );
   const forced = withFaults({ ...scenario, clients: [], timeline: [], expect: [], durationUs: 0 }, commands);
-  const { said: run, cluster } = new Experiment(prepareScenario(forced), 1).runUntilSteady();
+  const { said: run, cluster } = runUntilSteady(new Experiment(prepareScenario(forced), 1));
   if (run.events.some(({ event }) => event === 'oom-killed')) return 'out-of-memory';
   if (isHealthy(cluster)) return 'done';
   return resyncLoopOf(run, 0).at(-1)?.cause.endsWith('-limit') ? 'over-limit' : 'unfinished';

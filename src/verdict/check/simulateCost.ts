@@ -16,6 +16,7 @@ import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../experiment/runner/runUntilSteady.ts';
 import type { FindingFault, SimulatedCost } from '../../lint/findingFault.ts';
 import { deploymentOf, type LintContext, nameOf } from '../../lint/lintContext.ts';
 import type { LintFinding } from '../../lint/runRules.ts';
@@ -244,7 +245,7 @@ class CostSimulator {
     };
     const experiment = new Experiment(prepareScenario(scenario), seed);
     const { simulation } = experiment;
-    if (endsWhenHealthy) experiment.runUntilSteady();
+    if (endsWhenHealthy) runUntilSteady(experiment);
     else if (isDecided !== undefined)
       experiment.runUntil({
         stepUs: DECISION_STEP_US,

@@ -16,6 +16,7 @@ import { containerCrash, type Fault, podDeletion } from '../../experiment/faults
 import { POD_RESTART_RUNS } from '../../experiment/faults/podFaults.ts';
 import { evaluateRequirement, limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../experiment/runner/runUntilSteady.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
@@ -70,7 +71,7 @@ const FAULTS: readonly (readonly [PodRestart['kind'], (target: Target) => Fault]
 function simulateFault(base: PreparedRun, fault: Fault, seed: number, corner: Corner | null): PodRestartRun {
   const { scenario } = base;
   const { prepared } = singleFaultRun(base, { fault, corner }, seed, true);
-  const simulation = new Experiment(prepared, seed).runUntilSteady();
+  const simulation = runUntilSteady(new Experiment(prepared, seed));
   const { cluster } = simulation;
   const run = simulation.document();
   const scriptAssumptions = scriptAssumptionsOf(cluster.world);

@@ -14,6 +14,7 @@ import {
 } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../experiment/runner/runUntilSteady.ts';
 import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
 import {
   type PlanningOptions,
@@ -116,7 +117,7 @@ export function judgeRun(
     : planned;
   const { scenario } = run.prepared;
   const handledBefore = experiment.simulation.cluster.world.handled;
-  const { said: document, cluster } = stopsEarly ? experiment.runUntilSteady() : experiment.run();
+  const { said: document, cluster } = stopsEarly ? runUntilSteady(experiment) : experiment.run();
   const verdicts = [
     ...(questions.length === 0 ? [] : evaluateBuiltInChecks(document, scenario, questions)),
     ...(propertyVerdicts?.(document) ?? []),

@@ -2,23 +2,24 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../../src/experiment/runner/runUntilSteady.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { preparePods } from '../../platforms/kubernetes/podRuns.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 /** The events of these kinds until the early stop, after checking that no more follow. */
-function runUntilSteady(prepared, kinds) {
+function steadyRunOf(prepared, kinds) {
   const clients = prepared.scenario.clients.map((client) => ({ ...client, writeUs: 100_000 }));
   const experiment = new Experiment({ ...prepared, scenario: { ...prepared.scenario, clients } }, 1);
   const eventsOf = ({ said }) => said.events.filter(({ event }) => kinds.test(event));
-  const events = eventsOf(experiment.runUntilSteady());
+  const events = eventsOf(runUntilSteady(experiment));
   const atSec = experiment.simulation.nowUs / 1e6;
   expect(eventsOf(experiment.run())).toEqual(events);
   return { atSec, events };
 }
 
 test('healthy pods stop early', () => {
-  expect(runUntilSteady(preparePods([], { durationS: 100 }), /^ready$/).atSec).toBeLessThan(20);
+  expect(steadyRunOf(preparePods([], { durationS: 100 }), /^ready$/).atSec).toBeLessThan(20);
 });
 
 test.each([
@@ -37,15 +38,13 @@ test.each([
     };
     const timeline = [{ at: '30s', command: ['db-1', 'CONFIG', 'SET', 'timeout', '999'] }];
     const prepared = preparePods(timeline, { durationS: 200, redis: { livenessProbe } });
-    expect(runUntilSteady(prepared, /^ready$/).events).toHaveLength(1);
+    expect(steadyRunOf(prepared, /^ready$/).events).toHaveLength(1);
   },
 );
 
 test('a run with pods waits until the Sentinels have corrected a replica of a replica', () => {
   const timeline = [{ at: '0s', command: ['db-2', 'REPLICAOF', 'db-1.peers', '6379'] }];
-  expect(runUntilSteady(preparePods(timeline, { durationS: 300 }), /fix-slave-config/).events).not.toEqual(
-    [],
-  );
+  expect(steadyRunOf(preparePods(timeline, { durationS: 300 }), /fix-slave-config/).events).not.toEqual([]);
 });
 
 function withProxy(options) {
@@ -76,7 +75,7 @@ test.each([
   ['inter 1s fall 40', 150],
   ['inter 40s rise 1 fall 1', 300],
 ])('a run stops once HAProxy with %s has followed a failover', (options, limitSec) => {
-  const { atSec, events } = runUntilSteady(withProxy(options), /^proxy-server/);
+  const { atSec, events } = steadyRunOf(withProxy(options), /^proxy-server/);
   expect(events.at(-1).event).toBe('proxy-server-down');
   expect(atSec).toBeLessThan(limitSec);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
+import { runUntilSteady } from '../../../src/experiment/runner/runUntilSteady.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { BUILT_IN_CHECKS, evaluateBuiltInChecks } from '../../../src/simulation/run/builtInChecks.ts';
@@ -16,7 +17,7 @@ function stoppedAtSec(prepared, seed = 1) {
     said.failovers.length,
     said.clients.map(({ gaps, lost }) => [gaps, lost?.count]),
   ];
-  const early = judge(experiment.runUntilSteady());
+  const early = judge(runUntilSteady(experiment));
   const atSec = experiment.simulation.nowUs / 1_000_000;
   expect(early).toEqual(judge(experiment.run()));
   return atSec;

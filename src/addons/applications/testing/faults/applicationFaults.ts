@@ -32,7 +32,7 @@ import {
   podDeletion,
   rollingUpdate,
 } from '../../../../experiment/faults/catalogue.ts';
-import { rolloutTargetsOf } from '../../../../experiment/faults/podFaults.ts';
+import { rolloutTargetsOf } from '../../../../experiment/faults/podTargets.ts';
 import { firstMaster, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 
 export interface FaultSpace {
