@@ -5,10 +5,10 @@ import { knownViolationOf } from '../../src/domain/deployment/versions/versions.
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { KnownFailure } from '../../src/domain/verdict/verdict.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { notCheckedIn } from '../../src/library/notCheckedIn.ts';
 import { readRunArguments } from '../../src/library/simulation.ts';
 import type { ClusterTarget } from '../../src/load/clusterTarget.ts';
+import { Experiment } from '../../src/simulation/faults/experiment.ts';
 import type { RunResult } from '../../src/simulation/run/simulate.ts';
 import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';

@@ -9,10 +9,10 @@ import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { crash } from '../../src/experiment/faults/catalogue.ts';
-import type { ElectionCounts } from '../../src/experiment/runner/elections.ts';
-import { sampleElections } from '../../src/experiment/runner/elections.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { crash } from '../../src/simulation/faults/catalogue.ts';
+import type { ElectionCounts } from '../../src/simulation/faults/elections.ts';
+import { sampleElections } from '../../src/simulation/faults/elections.ts';
 import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
 import { rateOf } from '../../src/verdict/search/splitVote.ts';
 

@@ -14,10 +14,10 @@ import {
 } from '../../scripts/measure/shortcuts/differences.ts';
 import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
-import { Experiment } from '../../src/experiment/runner/experiment.ts';
 import { runUntilSteady } from '../../src/experiment/runner/runUntilSteady.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/load/prepare.ts';
+import { Experiment } from '../../src/simulation/faults/experiment.ts';
 import { lazy } from '../../src/util/memoize.ts';
 import { builtInChecksOf, judgeCase, judgeRun } from '../../src/verdict/search/judgeRun.ts';
 import { runCli } from '../support/cli.ts';

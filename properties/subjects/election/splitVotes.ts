@@ -9,7 +9,7 @@ import {
   electionFaultsOf,
   monitorsOf,
   sampleElections,
-} from '../../../src/experiment/runner/elections.ts';
+} from '../../../src/simulation/faults/elections.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../records/observeSentinels.ts';

@@ -4,6 +4,7 @@
  */
 
 import type { Scenario, TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
+import { parseScenario } from '../../../src/load/loadScenario.ts';
 import {
   crash,
   isolate,
@@ -12,9 +13,8 @@ import {
   plannedFailover,
   powerOff,
   shutdown,
-} from '../../../src/experiment/faults/catalogue.ts';
-import { beginAt, during } from '../../../src/experiment/faults/schedule.ts';
-import { parseScenario } from '../../../src/load/loadScenario.ts';
+} from '../../../src/simulation/faults/catalogue.ts';
+import { beginAt, during } from '../../../src/simulation/faults/schedule.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
 import type { RecordedFault } from '../../../test/conformance/libraryRecordings.ts';
 import type { Configuration } from './configurations.ts';

@@ -29,10 +29,10 @@ import { type PreparedRun, prepareScenario } from '../../../src/domain/scenario/
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
-import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { DAY_US, FaultMeasurement } from '../../../src/experiment/runner/faultMeasurement.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { builtInChecksFor } from '../../../src/simulation/run/builtInChecks.ts';
 import { distFile } from '../../../src/util/distFile.ts';
 import { SECOND_US } from '../../../src/util/time.ts';

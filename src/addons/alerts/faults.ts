@@ -10,6 +10,7 @@ import { FAULT_BY_WORD } from '../../domain/scenario/faultTable.ts';
 import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { machineWith } from '../../experiment/faults/machines.ts';
 import {
   containerCrash,
   crash,
@@ -25,10 +26,9 @@ import {
   rollingUpdate,
   shutdown,
   slowCommand,
-} from '../../experiment/faults/catalogue.ts';
-import { machineWith } from '../../experiment/faults/machines.ts';
-import { rolloutTargetsOf } from '../../experiment/faults/podTargets.ts';
-import { beginAt, during } from '../../experiment/faults/schedule.ts';
+} from '../../simulation/faults/catalogue.ts';
+import { rolloutTargetsOf } from '../../simulation/faults/podTargets.ts';
+import { beginAt, during } from '../../simulation/faults/schedule.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';

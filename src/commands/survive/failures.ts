@@ -7,11 +7,11 @@ import { withOnlyNodes } from '../../domain/deployment/changes/nodeChanges.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
-import { rollingUpdate } from '../../experiment/faults/catalogue.ts';
 import { assignMachines, type MachineNodes, machinesOf } from '../../experiment/faults/machines.ts';
-import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podTargets.ts';
 import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
 import type { StudyFaultKind } from '../../experiment/faults/yearlyRates.ts';
+import { rollingUpdate } from '../../simulation/faults/catalogue.ts';
+import { nodesByPod, rolloutTargetsOf } from '../../simulation/faults/podTargets.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { pairsOf } from '../../util/combinations.ts';
 

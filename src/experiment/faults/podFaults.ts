@@ -8,7 +8,7 @@ import { cutsOffHosts, podActionMs, podRepairMs } from '../../domain/scenario/po
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { hostLossReactionUs } from '../../platforms/kubernetes/hostDisruptions.ts';
-import type { Fault } from './catalogue.ts';
+import type { Fault } from '../../simulation/faults/catalogue.ts';
 
 function reactionMs(action: Action, deployment: Deployment, kubernetes: Kubernetes): number {
   const { dnsCacheMs } = kubernetes.timing;

@@ -8,9 +8,6 @@ import { placementOf } from '../../domain/deployment/placement.ts';
 import { ACTION_DESCRIPTIONS } from '../../domain/runResult/actions/actionDescriptions.ts';
 import { ASSUMED_LOSS_PERCENT } from '../../domain/scenario/faultTable.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import { pairsOf } from '../../util/combinations.ts';
-import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import {
   containerCrash,
   crash,
@@ -26,9 +23,12 @@ import {
   powerOff,
   rollingUpdate,
   shutdown,
-} from './catalogue.ts';
+} from '../../simulation/faults/catalogue.ts';
+import { rolloutTargetsOf } from '../../simulation/faults/podTargets.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { pairsOf } from '../../util/combinations.ts';
+import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { type MachineNodes, machinesOf } from './machines.ts';
-import { rolloutTargetsOf } from './podTargets.ts';
 import type { RateScope, StudyFaultKind, YearlyFault } from './yearlyRates.ts';
 
 /**

@@ -3,6 +3,7 @@
 import { masterByName } from '../../../models/sentinel/state.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { OTHER_NODES } from '../../domain/scenario/targets.ts';
+import { containerCrash, plannedFailover } from '../../simulation/faults/catalogue.ts';
 import { runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import { isStandIn } from '../../simulation/run/trialClients.ts';
 import {
@@ -14,7 +15,6 @@ import {
 } from '../../simulation/run/trialFaults.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { containerCrash, plannedFailover } from '../faults/catalogue.ts';
 
 export interface FollowUpRow {
   readonly name: string;

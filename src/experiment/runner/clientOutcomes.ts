@@ -8,11 +8,12 @@ import { hasKey, type RedisState, redisView } from '../../../models/redis/index.
 import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
+import { crash, type Fault, pause, powerOff } from '../../simulation/faults/catalogue.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { RECENT_ACK_US } from '../../simulation/run/clusterHealth.ts';
 import { gapsSoFar } from '../../simulation/run/idleTime.ts';
 import { processOf, runningRedis } from '../../simulation/run/nodeRoles.ts';
-import { crash, type Fault, pause, powerOff } from '../faults/catalogue.ts';
 import { machineWith } from '../faults/machines.ts';
 import {
   awaitsKeepAliveFailure,
@@ -21,7 +22,6 @@ import {
   lostWriteTimesUs,
   returnsToOldMaster,
 } from './clientProbes.ts';
-import { Experiment } from './experiment.ts';
 
 export interface ClientFault {
   /** The column heading in the client table. */

@@ -23,6 +23,7 @@ import { gapResolutionUs } from '../../domain/runResult/measureClient.ts';
 import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import type { Experiment } from '../../simulation/faults/experiment.ts';
 import {
   hasMasterFlag,
   hasStartingPod,
@@ -47,7 +48,6 @@ import {
   isRetransmitting,
   lostWriteTimesUs,
 } from './clientProbes.ts';
-import type { Experiment } from './experiment.ts';
 import { otherTimersUs, skipWait } from './longWaits.ts';
 import type { Outcome } from './outcome.ts';
 import { rdbOnlyServers } from './rdbSnapshots.ts';

@@ -6,6 +6,9 @@ import { type PreparedRun, prepareScenario } from '../../domain/scenario/prepare
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
+import { crash, type Fault, replicaPriority } from '../../simulation/faults/catalogue.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
+import { during } from '../../simulation/faults/schedule.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
@@ -13,10 +16,7 @@ import { currentMaster, runningRedis, runningSentinels } from '../../simulation/
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { crash, type Fault, replicaPriority } from '../faults/catalogue.ts';
 import { faultRunMs } from '../faults/podFaults.ts';
-import { during } from '../faults/schedule.ts';
-import { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 
 /** A crash of the first master at time zero, and its restart. The seed decides which replica is promoted. */

@@ -2,10 +2,10 @@
 
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize } from '../../util/memoize.ts';
 import type { FaultInjection } from '../faults/studyInjections.ts';
-import { Experiment } from './experiment.ts';
 import { DAY_US, FaultMeasurement, type MeasureOptions } from './faultMeasurement.ts';
 import { isNearLimit, type SampledOutcome } from './nearLimit.ts';
 import type { Outcome } from './outcome.ts';

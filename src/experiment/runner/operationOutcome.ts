@@ -10,6 +10,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { platformWorkMs, recoveryMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
+import type { Experiment } from '../../simulation/faults/experiment.ts';
 import {
   clusterStateOf,
   hasExtraMaster,
@@ -24,7 +25,6 @@ import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { spoiltLossOf } from './crashAfterOperation.ts';
-import type { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 
 export interface OperationFailure {

@@ -17,12 +17,12 @@ import {
 } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
+import { rolloutTargetsOf } from '../../simulation/faults/podTargets.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
-import { rolloutTargetsOf } from '../faults/podTargets.ts';
 import { withTestClients } from '../faults/testClients.ts';
-import { Experiment } from './experiment.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
 import {
   judgeOperation,

@@ -7,8 +7,8 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';
 import { outputLimitMegabytesOf } from '../../lint/repairs/replicationBuffers.ts';
 import { withFaults } from '../../load/faultOptions.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
-import { Experiment } from './experiment.ts';
 import { runUntilSteady } from './runUntilSteady.ts';
 
 type ResyncOutcome = 'done' | 'over-limit' | 'out-of-memory' | 'unfinished';

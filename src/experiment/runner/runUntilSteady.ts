@@ -1,8 +1,8 @@
+import type { Experiment } from '../../simulation/faults/experiment.ts';
 import { loopDetectorOf, resyncWaitOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../simulation/run/timeline.ts';
 import { SECOND_US } from '../../util/time.ts';
-import type { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 
 /** Runs to the end of the scenario, or until the cluster has fully recovered from its last action, or never will. */

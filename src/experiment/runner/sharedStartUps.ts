@@ -1,7 +1,7 @@
 /** Simulates the start-up of a cluster once for each seed, however many faults follow it. */
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import type { SimulationMode } from '../../simulation/run/cluster.ts';
-import { Experiment } from './experiment.ts';
 
 /** The number of start-ups that stay in memory. */
 const MAX_START_UPS = 24;

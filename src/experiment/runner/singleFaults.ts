@@ -13,6 +13,9 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import { longFaultMs, runLengthOf, toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
+import { RESTART_MS } from '../../simulation/faults/catalogue.ts';
+import { listSingleFaults, type SingleFault } from '../../simulation/faults/faultList.ts';
+import { during } from '../../simulation/faults/schedule.ts';
 import {
   configuredMastersOf,
   firstMaster,
@@ -21,10 +24,7 @@ import {
 } from '../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../util/sorted.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
-import { RESTART_MS } from '../faults/catalogue.ts';
-import { listSingleFaults, type SingleFault } from '../faults/faultList.ts';
 import { faultRunMs } from '../faults/podFaults.ts';
-import { during } from '../faults/schedule.ts';
 import {
   type FirstFailover,
   findFirstFailovers,

@@ -2,7 +2,7 @@
 
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { electionFaultsOf, forceSplitVote } from '../../experiment/runner/elections.ts';
+import { electionFaultsOf, forceSplitVote } from '../../simulation/faults/elections.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
 

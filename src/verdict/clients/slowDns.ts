@@ -8,8 +8,8 @@ import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deplo
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
-import { crash, dnsFailure } from '../../experiment/faults/catalogue.ts';
-import { Experiment } from '../../experiment/runner/experiment.ts';
+import { crash, dnsFailure } from '../../simulation/faults/catalogue.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';

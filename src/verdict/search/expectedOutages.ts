@@ -10,8 +10,8 @@ import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs, runLengthOf } from '../../domain/scenario/timeSpans.ts';
 import { REPAIR_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { monitorsOf } from '../../experiment/runner/elections.ts';
-import { Experiment } from '../../experiment/runner/experiment.ts';
+import { monitorsOf } from '../../simulation/faults/elections.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import {
   type ClientOutage,
   OUTAGE_CHECKS,

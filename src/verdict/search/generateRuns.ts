@@ -11,8 +11,8 @@ import { faultKindsFor } from '../../experiment/arbitraries/faultKinds.ts';
 import { runPlans } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withRandomFaults } from '../../experiment/arbitraries/randomRun.ts';
-import { monitorsOf } from '../../experiment/runner/elections.ts';
 import { caseAt, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
+import { monitorsOf } from '../../simulation/faults/elections.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 

@@ -13,7 +13,6 @@ import {
   type Requirement,
 } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
-import { Experiment } from '../../experiment/runner/experiment.ts';
 import { runUntilSteady } from '../../experiment/runner/runUntilSteady.ts';
 import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
 import {
@@ -22,6 +21,7 @@ import {
   singleFaultRun,
 } from '../../experiment/runner/singleFaults.ts';
 import { withScenario, withTimeline } from '../../experiment/shrinking/failingRun.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
 import {
   builtInChecksFor,
   dependsOnDuration,

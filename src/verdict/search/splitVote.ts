@@ -7,14 +7,14 @@ import { RUN_RULES } from '../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
-import type { ElectionCounts } from '../../experiment/runner/elections.ts';
+import type { ElectionCounts } from '../../simulation/faults/elections.ts';
 import {
   conditionsBetween,
   electionFaultsOf,
   forceSplitVote,
   monitorsOf,
   sampleElections,
-} from '../../experiment/runner/elections.ts';
+} from '../../simulation/faults/elections.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { memoize } from '../../util/memoize.ts';

@@ -21,10 +21,10 @@ import { readInjectedEntry } from '../../../src/domain/scenario/injectedEntry.ts
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
-import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { isHealthy } from '../../../src/simulation/run/clusterHealth.ts';
 import { firstMaster } from '../../../src/simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../../src/util/time.ts';

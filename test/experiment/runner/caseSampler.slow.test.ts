@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { listSingleFaults } from '../../../src/experiment/faults/faultList.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { listSingleFaults } from '../../../src/simulation/faults/faultList.ts';
 
 const { deployment } = prepare('examples/basic').scenario;
 const HARMLESS = { isNearLimit: false, promoted: [], downtimeMs: 0, hasLostWrites: false };

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { ALL_NODES } from '../../../src/domain/scenario/operations.ts';
-import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { judgeOperation } from '../../../src/experiment/runner/operationOutcome.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const sentinel = [

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { runUntilSteady } from '../../../src/experiment/runner/runUntilSteady.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { preparePods } from '../../platforms/kubernetes/podRuns.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

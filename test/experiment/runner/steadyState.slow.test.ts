@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
-import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { runUntilSteady } from '../../../src/experiment/runner/runUntilSteady.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { BUILT_IN_CHECKS, evaluateBuiltInChecks } from '../../../src/simulation/run/builtInChecks.ts';
 import { prepareTimeline } from '../../support/simulateTimeline.ts';
 

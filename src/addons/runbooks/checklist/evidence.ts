@@ -6,8 +6,8 @@
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { isolate } from '../../../experiment/faults/catalogue.ts';
-import { during } from '../../../experiment/faults/schedule.ts';
+import { isolate } from '../../../simulation/faults/catalogue.ts';
+import { during } from '../../../simulation/faults/schedule.ts';
 import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';

@@ -5,7 +5,7 @@
 import { below, bitsOf } from '../../../../models/random.ts';
 import { longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient } from '../../../domain/runResult/runDocument.ts';
-import { crash, type Fault, pause, wrongMasterauth } from '../../../experiment/faults/catalogue.ts';
+import { crash, type Fault, pause, wrongMasterauth } from '../../../simulation/faults/catalogue.ts';
 import { isHealthy } from '../../../simulation/run/clusterHealth.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import {

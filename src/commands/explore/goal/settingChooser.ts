@@ -1,8 +1,8 @@
 /** Chooses the settings of a goal on the probes: those that meet it with a margin, or else the nearest. */
 
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
-import { electionFaultsOf } from '../../../experiment/runner/elections.ts';
 import { FAILOVER_TIMEOUT_MS } from '../../../lint/repairs/table.ts';
+import { electionFaultsOf } from '../../../simulation/faults/elections.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { subjectOf } from '../../../verdict/search/recordedSearch.ts';
 import type { Check } from '../../../verdict/search/searchPlan.ts';

@@ -3,8 +3,8 @@
 import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { gapsOfAll, totalOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import * as faults from '../../../experiment/faults/catalogue.ts';
 import type { OutageCost } from '../../../lint/findingFault.ts';
+import * as faults from '../../../simulation/faults/catalogue.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import {
   beginAtMs,

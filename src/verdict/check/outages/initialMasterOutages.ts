@@ -1,7 +1,7 @@
 /** Outages of the initial master and of the Sentinels that monitor it. */
 
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
-import * as faults from '../../../experiment/faults/catalogue.ts';
+import * as faults from '../../../simulation/faults/catalogue.ts';
 import { formatExactMs, formatList, formatMs } from '../../../util/text/format.ts';
 import {
   afterRestartMs,

@@ -11,9 +11,9 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import type { ClientPlan, LibraryPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../../domain/scenario/timeSpans.ts';
-import { containerCrash, crash, type Fault, RESTART_MS } from '../../../experiment/faults/catalogue.ts';
-import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
 import type { OutageCost } from '../../../lint/findingFault.ts';
+import { containerCrash, crash, type Fault, RESTART_MS } from '../../../simulation/faults/catalogue.ts';
+import { beginAt, during, endAt } from '../../../simulation/faults/schedule.ts';
 import { formatExactMs, formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 
 /** The nodes and parameters that an outage is simulated with. */

@@ -7,9 +7,9 @@ import { hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
-import * as faults from '../../../experiment/faults/catalogue.ts';
 import { faultRunMs, POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
 import { ADVISED_MIN_READY_MS, isParallelStatefulSet } from '../../../lint/rules/rollingUpdateTooFast.ts';
+import * as faults from '../../../simulation/faults/catalogue.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
   beginAtMs,

@@ -8,7 +8,7 @@ import { ALL_NODES, type OperationName, platformOf } from '../../../domain/scena
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { platformWorkMs } from '../../../domain/scenario/timeSpans.ts';
-import * as faults from '../../../experiment/faults/catalogue.ts';
+import * as faults from '../../../simulation/faults/catalogue.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import {
   afterRestartMs,

@@ -31,8 +31,8 @@ import {
   pause,
   podDeletion,
   rollingUpdate,
-} from '../../../../experiment/faults/catalogue.ts';
-import { rolloutTargetsOf } from '../../../../experiment/faults/podTargets.ts';
+} from '../../../../simulation/faults/catalogue.ts';
+import { rolloutTargetsOf } from '../../../../simulation/faults/podTargets.ts';
 import { firstMaster, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 
 export interface FaultSpace {

@@ -3,8 +3,8 @@
 import type { MonitoredMaster } from '../../../../../models/sentinel/config.ts';
 import { servicePortOf } from '../../../../../models/tls.ts';
 import { type Deployment, nodeIn } from '../../../../domain/deployment/deployment.ts';
-import type { Experiment } from '../../../../experiment/runner/experiment.ts';
 import type { OperatorStep } from '../../../../experiment/runner/operationOutcome.ts';
+import type { Experiment } from '../../../../simulation/faults/experiment.ts';
 import { addressFor } from '../../../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { firstMaster, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';

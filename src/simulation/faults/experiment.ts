@@ -2,11 +2,11 @@
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
-import { applyAction } from '../../simulation/run/applyAction.ts';
-import type { SimulationMode } from '../../simulation/run/cluster.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
-import { resolveGroups } from '../../simulation/run/timeline.ts';
-import type { Fault } from '../faults/catalogue.ts';
+import { applyAction } from '../run/applyAction.ts';
+import type { SimulationMode } from '../run/cluster.ts';
+import { Simulation } from '../run/simulation.ts';
+import { resolveGroups } from '../run/timeline.ts';
+import type { Fault } from './catalogue.ts';
 
 /** Ends a run as soon as its outcome is known. Times are in µs after time zero. */
 export interface EarlyStop {

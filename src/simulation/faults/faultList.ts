@@ -3,7 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { certainSitesOf, placementOf } from '../../domain/deployment/placement.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
-import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { masterGroupsOf } from '../run/masterGroups.ts';
 import * as faults from './catalogue.ts';
 import { nodesByPod, rolloutTargetsOf } from './podTargets.ts';
 

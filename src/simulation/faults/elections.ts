@@ -13,15 +13,15 @@ import type { Action } from '../../domain/scenario/actionSyntax.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
-import { createCluster } from '../../simulation/run/cluster.ts';
-import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
-import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { maxOf } from '../../util/extremes.ts';
 import { SECOND_US } from '../../util/time.ts';
-import type { Fault } from '../faults/catalogue.ts';
-import { listSingleFaults } from '../faults/faultList.ts';
-import { beginAt } from '../faults/schedule.ts';
+import { createCluster } from '../run/cluster.ts';
+import type { MasterGroup } from '../run/masterGroups.ts';
+import { processOf } from '../run/nodeRoles.ts';
+import type { Fault } from './catalogue.ts';
 import { Experiment } from './experiment.ts';
+import { listSingleFaults } from './faultList.ts';
+import { beginAt } from './schedule.ts';
 
 /** A fault of a master, and the Sentinels that remain to vote. */
 export interface ElectionFault {
