@@ -12,15 +12,15 @@ export type { Action, Scenario, TimelineEntry } from './domain/scenario/scenario
 export type { KnownFailure, Verdict } from './domain/verdict/verdict.ts';
 export { type SimulationEvent, World } from './engine/world.ts';
 export type { WorldPlan } from './engine/worldPlan.ts';
-export type { ClusterEvent } from './library/clusterEvents.ts';
 export type { ConfiguredClusterRun } from './library/clusterRun.ts';
 export { type ClusterDefinition, type ConfiguredCluster, defineCluster } from './library/defineCluster.ts';
 export { loadDeployment, loadScenario, type PrepareOptions, parseScenario, prepare } from './library/load.ts';
 export type { RunEntry } from './library/runEntry.ts';
-export type { RunSummary } from './library/runSummary.ts';
-export type { RunView } from './library/runView.ts';
 export { type SimulationResult, simulate, TargetSimulation as Simulation } from './library/simulation.ts';
 export type { ClusterTarget } from './load/clusterTarget.ts';
 export { type Cluster, createCluster } from './simulation/run/cluster.ts';
+export type { ClusterEvent } from './simulation/view/clusterEvents.ts';
+export type { RunSummary } from './simulation/view/runSummary.ts';
+export type { RunView } from './simulation/view/runView.ts';
 export { type Diagnostic, formatDiagnostic, InputError } from './util/parsing/diagnostic.ts';
 export type { Duration } from './util/parsing/options.ts';

@@ -3,9 +3,9 @@
 import type { EventName } from '../../models/events.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { type ClusterEvent, EventReader, readSubscription } from '../../src/library/clusterEvents.ts';
-import { type RunSummary, summaryOf } from '../../src/library/runSummary.ts';
-import { RunView } from '../../src/library/runView.ts';
+import { type ClusterEvent, EventReader, readSubscription } from '../../src/simulation/view/clusterEvents.ts';
+import { type RunSummary, summaryOf } from '../../src/simulation/view/runSummary.ts';
+import { RunView } from '../../src/simulation/view/runView.ts';
 import {
   aBoolean,
   aFunction,

@@ -4,7 +4,7 @@ import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { type ClusterEvent, readSubscription } from '../../src/library/clusterEvents.ts';
+import { type ClusterEvent, readSubscription } from '../../src/simulation/view/clusterEvents.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { POD_SCRIPT_EVENTS } from '../definition/runPreconditions.ts';

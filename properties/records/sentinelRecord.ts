@@ -17,9 +17,9 @@ import type { SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { traitsOf } from '../../src/domain/deployment/versions/versions.ts';
 import { parseInstance, parseSwitch, parseVote } from '../../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import type { ClusterEvent } from '../../src/library/clusterEvents.ts';
 import { haveAddressesChanged, nodeAt } from '../../src/simulation/run/addressResolution.ts';
 import { hasContainer } from '../../src/simulation/run/scriptedNodes.ts';
+import type { ClusterEvent } from '../../src/simulation/view/clusterEvents.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { LinkRecord } from './linkRecord.ts';
 import {

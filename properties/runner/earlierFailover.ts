@@ -2,12 +2,12 @@
 
 import type { SentinelState } from '../../models/sentinel/index.ts';
 import type { ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
-import { RunView } from '../../src/library/runView.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../src/simulation/run/masterGroups.ts';
 import { runningSentinels } from '../../src/simulation/run/nodeRoles.ts';
 import { finalViews } from '../../src/simulation/run/nodeViews.ts';
+import { RunView } from '../../src/simulation/view/runView.ts';
 import { formatList } from '../../src/util/text/format.ts';
 
 const MAX_RECOVERY_MS = 300_000;

@@ -19,6 +19,10 @@ import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { judgeNextCrash } from '../simulation/run/nextCrash.ts';
 import { copyOfRun } from '../simulation/run/referenceRun.ts';
 import { Simulation, simulatorFor } from '../simulation/run/simulation.ts';
+import { type ClusterEvent, EventReader, readSubscription } from '../simulation/view/clusterEvents.ts';
+import { hasReadOnlyState, noteFiguresRead, noteStateRead } from '../simulation/view/failureMoment.ts';
+import { type ClusterRunSummary, type RunSummary, summaryOf } from '../simulation/view/runSummary.ts';
+import { RunView } from '../simulation/view/runView.ts';
 import { lazy, memoize } from '../util/memoize.ts';
 import {
   aBoolean,
@@ -31,14 +35,10 @@ import {
   warnOnce,
 } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
-import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import type { CoveredRun } from './coverage.ts';
-import { hasReadOnlyState, noteFiguresRead, noteStateRead } from './failureMoment.ts';
 import { assertCommandsAreSound, assertUnsentCommandsAreSound, watchInjected } from './injectedCommands.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
-import { type ClusterRunSummary, type RunSummary, summaryOf } from './runSummary.ts';
-import { RunView } from './runView.ts';
 import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
 import { MAX_ERROR_LINES } from './shortMessage.ts';
 import { startedRuns } from './startedRuns.ts';

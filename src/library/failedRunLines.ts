@@ -10,11 +10,11 @@ import { isRepair } from '../domain/runResult/actions/classifyActions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
+import { summaryOf } from '../simulation/view/runSummary.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { capitalizeWord, formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
 import { unequalSettingsOf, unequalSettingText } from './groupSettings.ts';
 import { mastersText } from './mastersText.ts';
-import { summaryOf } from './runSummary.ts';
 import { documentAfter, lostAfter, type SetUp, setUpOf } from './setUp.ts';
 
 interface FailureScope {

@@ -1,6 +1,7 @@
 /** What `waitFor` of a run and of `sentinelsim/testing` have in common. */
 import { recoveryMs } from '../domain/scenario/timeSpans.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
+import { type ClusterEvent, EVENT_NAMES } from '../simulation/view/clusterEvents.ts';
 import {
   aDuration,
   aFunction,
@@ -10,7 +11,6 @@ import {
   oneOf,
   warnIfMeantAsSeconds,
 } from '../util/parsing/options.ts';
-import { type ClusterEvent, EVENT_NAMES } from './clusterEvents.ts';
 
 /** How long to wait after the last timeline entry. */
 export function defaultWaitUs({ scenario }: Cluster): number {

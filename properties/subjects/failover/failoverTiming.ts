@@ -1,6 +1,6 @@
 /** Timing properties of a failover: how long each step may take, and how soon a step, a timeout or a retry may follow. */
 
-import type { ClusterEvent } from '../../../src/library/clusterEvents.ts';
+import type { ClusterEvent } from '../../../src/simulation/view/clusterEvents.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import type { MasterRecord, NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';

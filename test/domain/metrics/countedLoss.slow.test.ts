@@ -4,9 +4,9 @@ import { harmText } from '../../../src/diagnosis/harmText.ts';
 import { lostWritesClause, whoseLossText } from '../../../src/domain/metrics/countedLoss.ts';
 import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';
-import { summaryOf } from '../../../src/library/runSummary.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { summaryOf } from '../../../src/simulation/view/runSummary.ts';
 import { APP, prepareTimeline, simulateTimeline } from '../../support/simulateTimeline.ts';
 
 const client = (name, count, more = {}) => ({ name, acked: 900, gaps: [], lost: { count }, ...more });

@@ -5,14 +5,14 @@ import { groupsOf, NUMBERED_HOST } from '../../../domain/deployment/placement.ts
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../../../domain/scenario/injectedEntry.ts';
 import { mustBeAwaited } from '../../../library/awaitedCalls.ts';
-import { type ClusterEvent, readSubscription } from '../../../library/clusterEvents.ts';
 import type { ConfiguredClusterRun, WaitForOptions } from '../../../library/clusterRun.ts';
 import { markAsInjected } from '../../../library/injectedCommands.ts';
 import type { RunEntry } from '../../../library/runEntry.ts';
-import type { RunSummary } from '../../../library/runSummary.ts';
-import { RunView } from '../../../library/runView.ts';
 import { timelineValueOf } from '../../../library/timelineValue.ts';
 import { injectEntry } from '../../../simulation/run/injectEntry.ts';
+import { type ClusterEvent, readSubscription } from '../../../simulation/view/clusterEvents.ts';
+import type { RunSummary } from '../../../simulation/view/runSummary.ts';
+import { RunView } from '../../../simulation/view/runView.ts';
 import { durationUs } from '../../../util/parsing/options.ts';
 import { processWide } from '../../../util/processWide.ts';
 import { toMs } from '../../../util/time.ts';

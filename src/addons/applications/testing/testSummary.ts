@@ -4,7 +4,7 @@ import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
 import { summarizeLostWrites } from '../../../domain/runResult/lostWrites.ts';
 import { gapsOf, MIN_GAP_US } from '../../../domain/runResult/measureClient.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { type RunSummary, summaryOf } from '../../../library/runSummary.ts';
+import { type RunSummary, summaryOf } from '../../../simulation/view/runSummary.ts';
 import { maxOf } from '../../../util/extremes.ts';
 import { toMs } from '../../../util/time.ts';
 import type { ConnectionLog } from './runtime/connectionLog.ts';

@@ -3,8 +3,8 @@
 import { createStream, drawUint32, type RandomStream } from '../../../../../models/random.ts';
 import type { World } from '../../../../engine/world.ts';
 import { checkAtExit, forgottenCallAmong, type UnusedCalls } from '../../../../library/awaitedCalls.ts';
-import { EventReader } from '../../../../library/clusterEvents.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
+import { EventReader } from '../../../../simulation/view/clusterEvents.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
 import { ExternalWrites } from '../../external/externalWrites.ts';
 import { loadScriptEngine } from '../../scripting/luaEngine.ts';

@@ -1,11 +1,11 @@
 /** The events of a run with parsed payloads, in which node names replace addresses and IDs. */
-import { EVENTS, type EventName } from '../../models/events.ts';
-import { parseInstance, parseQuorum, parseSwitch, parseVote } from '../domain/runResult/eventPayloads.ts';
-import type { SimulationEvent } from '../engine/world.ts';
-import type { Cluster } from '../simulation/run/cluster.ts';
-import { createEventConverter } from '../simulation/run/eventRecorder.ts';
-import { nodeNamingOf } from '../simulation/run/lazyRunResult.ts';
-import { aFunction, listOf, oneOf } from '../util/parsing/options.ts';
+import { EVENTS, type EventName } from '../../../models/events.ts';
+import { parseInstance, parseQuorum, parseSwitch, parseVote } from '../../domain/runResult/eventPayloads.ts';
+import type { SimulationEvent } from '../../engine/world.ts';
+import { aFunction, listOf, oneOf } from '../../util/parsing/options.ts';
+import type { Cluster } from '../run/cluster.ts';
+import { createEventConverter } from '../run/eventRecorder.ts';
+import { nodeNamingOf } from '../run/lazyRunResult.ts';
 
 interface AboutMaster {
   /** The name under which Sentinel monitors the master, such as `mymaster`. */

@@ -1,12 +1,12 @@
 /** The figures of a run that tests assert on. */
 
-import { countElections } from '../domain/metrics/elections.ts';
-import { lostWritesOf, promotionsOf } from '../domain/metrics/runMetrics.ts';
-import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
-import { splitBrainMs } from '../domain/metrics/splitBrain.ts';
-import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../domain/runResult/runDocument.ts';
-import type { DowntimeBreakdown } from '../simulation/conditions/breakdown.ts';
+import { countElections } from '../../domain/metrics/elections.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { type Situation, situationsOf } from '../../domain/metrics/situations.ts';
+import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { DowntimeBreakdown } from '../conditions/breakdown.ts';
 
 /** An interface would not fit a `Record<string, unknown>`. */
 export type RunSummary = {

@@ -1,13 +1,13 @@
 /** The read-only view of a run, for a test that advances it and for `defineProperty`. */
 
-import { type RedisState, redisView } from '../../models/redis/index.ts';
-import { type SentinelState, sentinelViews } from '../../models/sentinel/index.ts';
-import type { FinalView } from '../domain/runResult/runDocument.ts';
-import type { Cluster } from '../simulation/run/cluster.ts';
-import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
-import { currentMaster, masterReportedBy, processOf } from '../simulation/run/nodeRoles.ts';
-import { detailedViewsOf, historyOf, masterOf } from '../simulation/run/nodeViews.ts';
-import { checkOptions, oneOf } from '../util/parsing/options.ts';
+import { type RedisState, redisView } from '../../../models/redis/index.ts';
+import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
+import type { FinalView } from '../../domain/runResult/runDocument.ts';
+import { checkOptions, oneOf } from '../../util/parsing/options.ts';
+import type { Cluster } from '../run/cluster.ts';
+import { masterGroupsOf } from '../run/masterGroups.ts';
+import { currentMaster, masterReportedBy, processOf } from '../run/nodeRoles.ts';
+import { detailedViewsOf, historyOf, masterOf } from '../run/nodeViews.ts';
 import { noteStateRead } from './failureMoment.ts';
 
 interface NodeView {
