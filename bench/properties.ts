@@ -4,10 +4,10 @@
  * checkers. Writes JSON to stdout.
  */
 import fc from 'fast-check';
-import { catalogue, evaluateRun, runOf } from '../properties/index.ts';
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/load/prepare.ts';
+import { catalogue, evaluateRun, runOf } from '../src/properties.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
 
 tuneV8ForManyRuns();

@@ -1,9 +1,9 @@
 /** Measures the share of random runs that reach each situation, and writes it beside the generators. Usage: `npm run situations`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { runOf } from '../../properties/runner/arbitraries.ts';
 import { SITUATION_NAMES, SITUATIONS, situationsOf } from '../../src/domain/metrics/situations.ts';
 import { defineCluster } from '../../src/library/defineCluster.ts';
+import { runOf } from '../../src/library/properties/arbitraries.ts';
 import { simulateLazily } from '../../src/simulation/run/simulate.ts';
 import { formatNumber } from '../../src/util/text/format.ts';
 

@@ -1,7 +1,7 @@
 /** The runs on which the properties are checked for every mutant. */
 
 import fc from 'fast-check';
-import { type ArbitraryRun, clusterOf } from '../../properties/index.ts';
+import { type ArbitraryRun, clusterOf } from '../../src/properties.ts';
 
 /** Runs as a user draws them. Each is drawn when it is needed, because that simulates the mutant too. */
 export function defaultRuns(count = 500): (() => ArbitraryRun)[] {

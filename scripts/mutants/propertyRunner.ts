@@ -4,10 +4,10 @@
  * the first to violate.
  */
 
-import type { ArbitraryRun } from '../../properties/index.ts';
-import { checkRun } from '../../properties/runner/checkRun.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
+import { checkRun } from '../../src/library/properties/checkRun.ts';
+import type { ArbitraryRun } from '../../src/properties.ts';
 import { defaultRuns } from './defaultRuns.ts';
 import { THROWS } from './outcome.ts';
 

@@ -1,8 +1,8 @@
 /** Ten false beliefs about the default cluster, each with the faults under which it is tested. */
 
 import type { EventName } from '../../models/events.ts';
-import { defineProperty, type PropertyDefinition, type RunConstraints } from '../../properties/index.ts';
 import { countResyncs } from '../../src/domain/metrics/resyncs.ts';
+import { defineProperty, type PropertyDefinition, type RunConstraints } from '../../src/properties.ts';
 
 type Check = PropertyDefinition['check'];
 

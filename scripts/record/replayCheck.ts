@@ -3,10 +3,10 @@
 import { EVENTS, type EventName } from '../../models/events.ts';
 import { defineProperty } from '../../properties/definition/defineProperty.ts';
 import type { CheckContext, CheckerVerdict, Property } from '../../properties/definition/property.ts';
-import { orViolation, withNamedErrors } from '../../properties/runner/checkErrors.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
+import { orViolation, withNamedErrors } from '../../src/library/properties/checkErrors.ts';
 import { createCluster } from '../../src/simulation/run/cluster.ts';
 import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
 

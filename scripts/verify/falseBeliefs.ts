@@ -3,8 +3,8 @@
  * Usage: `npx tsx scripts/verify/falseBeliefs.ts FOLDER [SEED]`
  */
 
-import { assertProperty, runOf } from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
+import { assertProperty, runOf } from '../../src/properties.ts';
 import { falseBeliefs } from '../record/falseBeliefs.ts';
 import { isRecordableNetwork } from '../record/unrecordable.ts';
 

@@ -6,7 +6,6 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { Command, CommanderError } from 'commander';
-import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
   integerParser,
   parseFirstSeed,
@@ -20,6 +19,7 @@ import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { reportLines } from '../../src/commands/test/report/reportLayout.ts';
 import { searchReport } from '../../src/commands/test/report/testReport.ts';
 import { faultKindsFor } from '../../src/experiment/arbitraries/faultKinds.ts';
+import { evaluateProperties } from '../../src/library/properties/evaluateProperties.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { EnvironmentError } from '../../src/util/environmentError.ts';
 import { assertWritableFolder } from '../../src/util/files/folders.ts';

@@ -4,7 +4,6 @@
  */
 
 import type { Property as CataloguedProperty } from '../../properties/definition/property.ts';
-import { subjectProperties, toSearchProperty } from '../../properties/runner/evaluateProperties.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { FAULT_NAMES } from '../domain/scenario/faultTable.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
@@ -26,6 +25,7 @@ import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
 import { collectRequirements, projectThresholdsOfTest } from '../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../experiment/runner/applications.ts';
 import { type PlanningOptions, singleFaultCases } from '../experiment/runner/singleFaults.ts';
+import { subjectProperties, toSearchProperty } from '../library/properties/evaluateProperties.ts';
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';

@@ -1,11 +1,11 @@
 /** How `test` and `check --fix` run the test. */
 
-import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../domain/scenario/workload.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
 import { isRefinement } from '../experiment/runner/singleFaults.ts';
+import { evaluateProperties } from '../library/properties/evaluateProperties.ts';
 import { LIMITS } from '../util/limits.ts';
 import type { SearchOptions } from '../verdict/search/search.ts';
 import type { SearchPlan } from '../verdict/search/searchPlan.ts';

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { uniqBy } from 'es-toolkit';
 import { expect, test } from 'vitest';
-import { evaluateProperties, subjectProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
   compareSurvive,
   compareTest,
@@ -16,6 +15,7 @@ import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitS
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { runUntilSteady } from '../../src/experiment/runner/runUntilSteady.ts';
 import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
+import { evaluateProperties, subjectProperties } from '../../src/library/properties/evaluateProperties.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { Experiment } from '../../src/simulation/faults/experiment.ts';
 import { lazy } from '../../src/util/memoize.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
 import { SITUATION_NAMES } from '../../src/domain/metrics/situations.ts';
 import { defineCluster } from '../../src/index.ts';
+import { assertProperty, runOf } from '../../src/properties.ts';
 
 function errorOf(options, faults, mustReach) {
   const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s', ...options });

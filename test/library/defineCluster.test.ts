@@ -2,9 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertProperty } from '../../properties/index.ts';
 import { defineCluster, parseScenario, simulate } from '../../src/index.ts';
 import { withFaults } from '../../src/load/faultOptions.ts';
+import { assertProperty } from '../../src/properties.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const basic = defineCluster({ downAfter: '2s' });

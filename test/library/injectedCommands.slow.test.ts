@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
 import { isWrongCommand } from '../../src/domain/runResult/actions/wrongCommands.ts';
 import { defineCluster, Simulation, simulate } from '../../src/index.ts';
+import { assertProperty, runOf } from '../../src/properties.ts';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
 
 const commands = (...lines) => lines.map((line) => ({ command: line.split(' ') }));

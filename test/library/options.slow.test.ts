@@ -1,7 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import * as properties from '../../properties/index.ts';
-import { clusterOf, evaluateRun, propertiesOf, runOf, violationOf } from '../../properties/index.ts';
 import {
   defineCluster,
   loadDeployment,
@@ -10,6 +8,8 @@ import {
   Simulation,
   simulate,
 } from '../../src/index.ts';
+import * as properties from '../../src/properties.ts';
+import { clusterOf, evaluateRun, propertiesOf, runOf, violationOf } from '../../src/properties.ts';
 import { explore, studyOf } from '../../src/study.ts';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { protocolPropertiesOf } from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
+import { protocolPropertiesOf } from '../../src/properties.ts';
 
 const TIMERS = { downAfter: '1s', failoverTimeout: '3s' };
 const entriesOf = (definition, constraints = {}) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkRun, defineProperty } from '../../properties/index.ts';
 import { defineCluster, parseScenario } from '../../src/index.ts';
+import { checkRun, defineProperty } from '../../src/properties.ts';
 
 test('server and sentinel show the state of running, paused and crashed nodes', () => {
   const run = defineCluster({ downAfter: '1s' }).start();

@@ -2,8 +2,8 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { assertProperty } from '../../properties/index.ts';
 import { defineCluster, loadScenario, parseScenario, simulate } from '../../src/index.ts';
+import { assertProperty } from '../../src/properties.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const failsOverWithout = (maxLost) =>

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertProperty } from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
 import { shortMessage } from '../../src/library/shortMessage.ts';
+import { assertProperty } from '../../src/properties.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 test('a message has at most 60 lines, with both ends of each part, and is whole if it fits', () => {

@@ -1,9 +1,9 @@
 /** No guess of ours calls a deployment broken, and none lets a broken one pass. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { propertiesOf } from '../../properties/index.ts';
 import { defineCluster, prepare, simulate } from '../../src/index.ts';
 import { loadDeployment } from '../../src/load/loadDeployment.ts';
+import { propertiesOf } from '../../src/properties.ts';
 import { unlessInputError } from '../../src/util/parsing/diagnostic.ts';
 import { project } from '../input/ansible/project.ts';
 import { CHART, PODS } from '../input/helm/chart.ts';

@@ -1,10 +1,10 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { propertiesOf } from '../../properties/index.ts';
 import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
+import { propertiesOf } from '../../src/properties.ts';
 import { checkDeployment } from '../../src/verdict/check/findings.ts';
 import { loadLintContext } from '../../src/verdict/check/loadLintContext.ts';
 import { verdictOfSearch } from '../../src/verdict/search/search.ts';

@@ -1,7 +1,7 @@
 /** A command suspends only what it invalidates. */
 import { expect, test } from 'vitest';
-import { catalogue, checkRun, defineProperty } from '../../properties/index.ts';
 import { defineCluster, parseScenario } from '../../src/index.ts';
+import { catalogue, checkRun, defineProperty } from '../../src/properties.ts';
 
 function verdictsAfter(command, properties = catalogue.filter(({ holds }) => holds)) {
   const run = defineCluster({ downAfter: '1s', failoverTimeout: '3s' }).start();

@@ -6,12 +6,12 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkRun } from '../../properties/runner/checkRun.ts';
-import { violationOf } from '../../properties/runner/protocolPropertiesOf.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { phasedRunOf } from '../../src/experiment/arbitraries/phases.ts';
 import { explainRun, whyNoFailover } from '../../src/explain/explain.ts';
+import { checkRun } from '../../src/library/properties/checkRun.ts';
+import { violationOf } from '../../src/library/properties/protocolPropertiesOf.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defineProperty, evaluateRun } from '../../properties/index.ts';
 import { prepare } from '../../src/index.ts';
+import { defineProperty, evaluateRun } from '../../src/properties.ts';
 
 const partition = prepare('example:basic', { fault: ['partition @master at 1s for 20s'] });
 const verdictOf = (check, fields = {}) =>

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkRun, defineProperty } from '../../properties/index.ts';
 import { PHASE_PRECONDITIONS } from '../../properties/subjects/recovery/phasePreconditions.ts';
 import { onRepairedPhase } from '../../properties/subjects/recovery/repairedPhase.ts';
 import { writesResume } from '../../properties/subjects/recovery/writesResume.ts';
 import { parseScenario } from '../../src/index.ts';
+import { checkRun, defineProperty } from '../../src/properties.ts';
 
 const FOLDER = 'test/properties/exceptions';
 const recorded = JSON.parse(readFileSync(`${FOLDER}/recordedGaps.json`, 'utf8'));

@@ -4,9 +4,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkRun } from '../../properties/runner/checkRun.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { defineCluster, parseScenario, prepare } from '../../src/index.ts';
+import { checkRun } from '../../src/library/properties/checkRun.ts';
 
 const FOLDER = 'test/properties/falsePositives';
 /** The first line of each file names the properties concerned and the seed that triggers the case. */

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { defineCluster } from '../../src/index.ts';
 import {
   around,
   assertProperty,
@@ -10,8 +11,7 @@ import {
   drawnClusters,
   endSetUp,
   recordEvents,
-} from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
+} from '../../src/properties.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const FILES = ['quorum', 'election', 'failoverTiming', 'minReplicas', 'replication'];

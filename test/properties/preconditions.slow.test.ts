@@ -1,8 +1,8 @@
 /** The reference prints the preconditions that a property declares, so a check must ask no other. */
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { catalogue, evaluateRun, runOf } from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
+import { catalogue, evaluateRun, runOf } from '../../src/properties.ts';
 
 test('each property asks only the preconditions that it declares', () => {
   const spies = [...new Set(catalogue.flatMap(({ preconditions = [] }) => preconditions))].flatMap((each) =>

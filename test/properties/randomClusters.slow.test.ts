@@ -1,6 +1,8 @@
 /** Checks the whole catalogue on random runs. `.ci/run release` searches further, with a new seed. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { convergenceMs } from '../../src/domain/scenario/timeSpans.ts';
+import { defineCluster } from '../../src/index.ts';
 import {
   assertProperty,
   catalogue,
@@ -8,9 +10,7 @@ import {
   evaluateRun,
   phasedClusterOf,
   runOf,
-} from '../../properties/index.ts';
-import { convergenceMs } from '../../src/domain/scenario/timeSpans.ts';
-import { defineCluster } from '../../src/index.ts';
+} from '../../src/properties.ts';
 
 const properties = catalogue.filter(({ holds }) => holds);
 

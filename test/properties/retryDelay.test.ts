@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkRun } from '../../properties/runner/checkRun.ts';
 import { retryDelay } from '../../properties/subjects/failover/failoverTiming.ts';
+import { checkRun } from '../../src/library/properties/checkRun.ts';
 import { parseScenario } from '../../src/load/loadScenario.ts';
 
 const SCENARIO = `

@@ -1,6 +1,5 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
 
-import { evaluateProperties, subjectProperties } from '../../../properties/runner/evaluateProperties.ts';
 import { type AlertRunResult, createAlertWorker } from '../../../src/addons/alerts/alertWorker.ts';
 import { buildFaultRuns } from '../../../src/addons/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../../src/addons/alerts/faults.ts';
@@ -31,6 +30,7 @@ import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { DAY_US, FaultMeasurement } from '../../../src/experiment/runner/faultMeasurement.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
+import { evaluateProperties, subjectProperties } from '../../../src/library/properties/evaluateProperties.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { Experiment } from '../../../src/simulation/faults/experiment.ts';
 import { builtInChecksFor } from '../../../src/simulation/run/builtInChecks.ts';

@@ -1,7 +1,7 @@
 /** Checks the property catalogue on a few runs, as an extra test against Stryker's mutants. */
 import { expect, test } from 'vitest';
-import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
+import { checkRun } from '../../../src/library/properties/checkRun.ts';
 import { defaultRuns } from '../defaultRuns.ts';
 
 const RUNS = 12;

@@ -8,7 +8,7 @@ export async function withNamedProperty(prepared: PreparedRun, result: RunResult
   const { catalogue } = await import('../../../properties/subjects/catalogue.ts');
   const property = catalogue.find(({ name }) => name === prepared.scenario.property);
   if (property === undefined) return null;
-  const { evaluateRun } = await import('../../../properties/runner/checkRun.ts');
+  const { evaluateRun } = await import('../../library/properties/checkRun.ts');
   const { document } = result;
   const { violation, witnessed } = evaluateRun(prepared, document.seed, [property]).judgements[0]!.verdict;
   const expectation =

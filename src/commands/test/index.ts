@@ -12,7 +12,7 @@ export const TEST: Command<TestRequest> = {
   flagsNeedingFiles: ({ watch }) => (watch ? 'tests with --watch' : null),
   scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),
   runCount: ({ time, runs = 0 }) => (time === undefined && runs <= 500 ? 'hundreds' : 'thousands'),
-  workerTask: async () => (await import('../../../properties/runner/evaluateProperties.ts')).createSearchTask,
+  workerTask: async () => (await import('../../library/properties/evaluateProperties.ts')).createSearchTask,
   flagOverrides: [
     QUIET,
     { flag: '--about', keeps: ['--property'] },

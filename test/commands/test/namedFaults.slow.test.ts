@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { propertiesOf } from '../../../properties/index.ts';
+import { propertiesOf } from '../../../src/properties.ts';
 import { runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { runWithoutFix } from '../../support/stages.ts';

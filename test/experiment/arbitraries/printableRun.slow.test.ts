@@ -1,10 +1,10 @@
 /** Tests the output that a fast-check user sees when a property fails. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clusterOf, propertiesOf, runOf } from '../../../properties/index.ts';
 import { defineCluster } from '../../../src/index.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { clusterOf, propertiesOf, runOf } from '../../../src/properties.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 

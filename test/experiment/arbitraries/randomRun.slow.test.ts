@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clusterOf, deploymentOf, phasedRunOf, runOf } from '../../../properties/index.ts';
 import { convergenceMs, entryEndUs, minDurationUs } from '../../../src/domain/scenario/timeSpans.ts';
 import { defineCluster, parseScenario, Simulation, simulate } from '../../../src/index.ts';
+import { clusterOf, deploymentOf, phasedRunOf, runOf } from '../../../src/properties.ts';
 
 const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
 const sample = <Value>(values: fc.Arbitrary<Value>, numRuns) => fc.sample(values, { seed: 1, numRuns });

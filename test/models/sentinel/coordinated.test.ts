@@ -1,12 +1,12 @@
 /** Valkey 9's failovers on 1 master, 2 replicas and 3 Sentinels. Except for 9.0.0, the outcomes are those of a real 9.1.0. */
 
 import { describe, expect, test } from 'vitest';
-import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { actionFixes } from '../../../src/diagnosis/fixes/actionFixes.ts';
 import { replay } from '../../../src/diagnosis/replay.ts';
 import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
 import { explainRun } from '../../../src/explain/explain.ts';
+import { checkRun } from '../../../src/library/properties/checkRun.ts';
 import {
   eventsNamed,
   finalViewOf,

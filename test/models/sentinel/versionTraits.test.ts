@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { catalogue, checkRun } from '../../../properties/index.ts';
 import { promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { catalogue, checkRun } from '../../../src/properties.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { prepareTimeline } from '../../support/simulateTimeline.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { failoverTimeMs, promotionsOf, runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { explainRun } from '../../../src/explain/explain.ts';
 import { stepSentence } from '../../../src/explain/explanation.ts';
+import { checkRun } from '../../../src/library/properties/checkRun.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';

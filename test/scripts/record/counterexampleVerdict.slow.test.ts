@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { defineProperty } from '../../../properties/index.ts';
 import { isCounterexample, verdictsOn } from '../../../scripts/record/counterexampleVerdict.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario, simulate } from '../../../src/index.ts';
+import { defineProperty } from '../../../src/properties.ts';
 
 const scenarioOf = (pause, rest = '') =>
   parseScenario(

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { propertiesOf } from '../../../properties/index.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
 import { defineCluster, prepare } from '../../../src/index.ts';
+import { propertiesOf } from '../../../src/properties.ts';
 import { judgeTest } from '../../support/judging.ts';
 
 const casesOf = (cluster) => singleFaultCases(withTestClients(cluster.prepared), 1, { turnsUnder: [] }).cases;

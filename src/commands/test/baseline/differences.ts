@@ -1,7 +1,6 @@
 /** The differences between two tests, in words: of checks, split votes and known failures. */
 
 import { uniqBy } from 'es-toolkit';
-import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { failedChecksOf } from '../../../diagnosis/repair/trials.ts';
@@ -20,6 +19,7 @@ import {
   RACE_SEED_OFFSETS,
   runOperations,
 } from '../../../experiment/runner/operationRuns.ts';
+import { evaluateProperties } from '../../../library/properties/evaluateProperties.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, withoutFullStop } from '../../../util/text/format.ts';

@@ -1,7 +1,6 @@
 /** The cause and the fix of what has become worse in the changed deployment itself. */
 
 import { resolve } from 'node:path';
-import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText, placeText } from '../../../cli/positionText.ts';
 import { causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
@@ -16,6 +15,7 @@ import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../../domain/verdict/propertyVerdict.ts';
 import { notSimulated } from '../../../explain/fixText.ts';
+import { evaluateProperties } from '../../../library/properties/evaluateProperties.ts';
 import { defectOf } from '../../../lint/runRules.ts';
 import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';

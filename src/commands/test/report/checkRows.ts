@@ -1,11 +1,11 @@
 /** The rows of the default screen of `sentinelsim test`: the worst figures, or the checks that fail. */
 
-import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
 import { losingClientsOf, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { evaluateProperties } from '../../../library/properties/evaluateProperties.ts';
 import { breakdownOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';

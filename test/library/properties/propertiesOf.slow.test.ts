@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { propertiesOf } from '../../properties/index.ts';
-import { defineCluster, parseScenario, prepare, simulate } from '../../src/index.ts';
-import { forAllFaults, withCluster } from '../../src/testing.ts';
+import { defineCluster, parseScenario, prepare, simulate } from '../../../src/index.ts';
+import { propertiesOf } from '../../../src/properties.ts';
+import { forAllFaults, withCluster } from '../../../src/testing.ts';
 
 const checkOnce = ({ property }) => fc.check(property, { numRuns: 1 });
 const cluster = defineCluster({ settings: { maxclients: 50 } });

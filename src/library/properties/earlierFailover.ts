@@ -1,14 +1,14 @@
 /** The failover in the set-up of a drawn case. */
 
-import type { SentinelState } from '../../models/sentinel/index.ts';
-import type { ConfiguredClusterRun } from '../../src/library/clusterRun.ts';
-import type { Cluster } from '../../src/simulation/run/cluster.ts';
-import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
-import type { MasterGroup } from '../../src/simulation/run/masterGroups.ts';
-import { runningSentinels } from '../../src/simulation/run/nodeRoles.ts';
-import { finalViews } from '../../src/simulation/run/nodeViews.ts';
-import { RunView } from '../../src/simulation/view/runView.ts';
-import { formatList } from '../../src/util/text/format.ts';
+import type { SentinelState } from '../../../models/sentinel/index.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
+import { healthProblemsOf } from '../../simulation/run/clusterHealth.ts';
+import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
+import { runningSentinels } from '../../simulation/run/nodeRoles.ts';
+import { finalViews } from '../../simulation/run/nodeViews.ts';
+import { RunView } from '../../simulation/view/runView.ts';
+import { formatList } from '../../util/text/format.ts';
+import type { ConfiguredClusterRun } from '../clusterRun.ts';
 
 const MAX_RECOVERY_MS = 300_000;
 

@@ -1,6 +1,6 @@
 /** Lets our fast-check 4 run a user's property of version 4 or 5. */
 import fc from 'fast-check';
-import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
+import type { FastCheckProperty } from '../fastCheckTypes.ts';
 import type { PredicateOutcome } from './drawnFailure.ts';
 
 /** Version 5 lacks the optional methods of `fc.IRawProperty`. */

@@ -1,13 +1,13 @@
 /** `assertProperty` for a predicate that returns a promise. */
 
 import fc from 'fast-check';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { withAsyncJudge } from '../../src/experiment/shrinking/asyncJudge.ts';
-import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
-import { mustBeAwaited } from '../../src/library/awaitedCalls.ts';
-import type { FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import { collectRuns } from '../../src/library/startedRuns.ts';
-import { checkOptions, expecting } from '../../src/util/parsing/options.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { withAsyncJudge } from '../../experiment/shrinking/asyncJudge.ts';
+import type { Failure } from '../../experiment/shrinking/failingRun.ts';
+import { checkOptions, expecting } from '../../util/parsing/options.ts';
+import { mustBeAwaited } from '../awaitedCalls.ts';
+import type { FastCheckProperty } from '../fastCheckTypes.ts';
+import { collectRuns } from '../startedRuns.ts';
 import { ASSERT_OPTIONS, type AssertOptions, type Evidence } from './assertOptions.ts';
 import type { DrawnFailure, PredicateOutcome } from './drawnFailure.ts';
 import { PredicateCheck } from './predicateCheck.ts';

@@ -1,20 +1,20 @@
 /** `fc.assert` with evidence: a property passes only if the runs have exercised it. */
 
 import fc from 'fast-check';
-import { situationsOf } from '../../src/domain/metrics/situations.ts';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { cachedJudge, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
-import { LENGTH_SAMPLE } from '../../src/experiment/shrinking/faultLengths.ts';
-import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
-import { explainRun } from '../../src/explain/explain.ts';
-import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import { sampleText } from '../../src/library/furtherRuns.ts';
-import { collectRuns } from '../../src/library/startedRuns.ts';
-import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
-import { checkOptions, expecting, listOf, oneOf } from '../../src/util/parsing/options.ts';
-import { escapeLine } from '../../src/util/text/escapes.ts';
-import type { Property } from '../definition/property.ts';
-import { catalogue } from '../subjects/catalogue.ts';
+import type { Property } from '../../../properties/definition/property.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
+import { situationsOf } from '../../domain/metrics/situations.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { cachedJudge, type Judge } from '../../experiment/shrinking/failingRun.ts';
+import { LENGTH_SAMPLE } from '../../experiment/shrinking/faultLengths.ts';
+import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
+import { explainRun } from '../../explain/explain.ts';
+import { checkOptions, expecting, listOf, oneOf } from '../../util/parsing/options.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import type { FastCheckArbitrary, FastCheckProperty } from '../fastCheckTypes.ts';
+import { sampleText } from '../furtherRuns.ts';
+import { collectRuns } from '../startedRuns.ts';
+import { warnOfKnownFailures } from '../warnOfKnownFailures.ts';
 import { ASSERT_OPTIONS, type AssertOptions, type Evidence } from './assertOptions.ts';
 import { isSkip, orViolation } from './checkErrors.ts';
 import { aProperty, checkRun, evaluateRun } from './checkRun.ts';

@@ -1,16 +1,16 @@
 /** Exposes the property catalogue as fast-check properties of one deployment. */
 
 import fc from 'fast-check';
-import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
-import type { DeploymentProperty } from '../../src/library/deploymentProperty.ts';
-import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
-import { lazy } from '../../src/util/memoize.ts';
-import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';
-import { gatherEvidence } from '../../src/verdict/evidence.ts';
-import type { Property } from '../definition/property.ts';
-import { catalogue } from '../subjects/catalogue.ts';
+import type { Property } from '../../../properties/definition/property.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
+import type { RunConstraints } from '../../experiment/arbitraries/clusters.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
+import { lazy } from '../../util/memoize.ts';
+import { expecting, isRecord, warnOnce } from '../../util/parsing/options.ts';
+import { gatherEvidence } from '../../verdict/evidence.ts';
+import type { DeploymentProperty } from '../deploymentProperty.ts';
 import { runOf } from './arbitraries.ts';
 import { evaluateRun } from './checkRun.ts';
 import { type PooledRun, RunPool, SEARCHED_RUNS } from './runPool.ts';

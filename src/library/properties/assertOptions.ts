@@ -1,6 +1,6 @@
 /** The options and the result of `assertProperty` and `assertAsyncProperty`. */
 
-import { SITUATION_NAMES, type Situation } from '../../src/domain/metrics/situations.ts';
+import { SITUATION_NAMES, type Situation } from '../../domain/metrics/situations.ts';
 import {
   aBoolean,
   aString,
@@ -9,7 +9,7 @@ import {
   listOf,
   type OptionChecks,
   oneOf,
-} from '../../src/util/parsing/options.ts';
+} from '../../util/parsing/options.ts';
 
 export interface AssertOptions {
   /** Default: random. `fc.configureGlobal` sets the default only with fast-check 4. */

@@ -3,13 +3,13 @@
  * import them.
  */
 
-import type { Deployment } from '../../src/domain/deployment/deployment.ts';
-import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
-import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../../src/verdict/search/searchPlan.ts';
-import { createSearchTaskHandler } from '../../src/verdict/search/searchTasks.ts';
-import { SUBJECT_PROPERTIES } from '../../src/verdict/search/subjectFigures.ts';
-import type { Property } from '../definition/property.ts';
-import { catalogue } from '../subjects/catalogue.ts';
+import type { Property } from '../../../properties/definition/property.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { knownViolationOf } from '../../domain/deployment/versions/versions.ts';
+import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../../verdict/search/searchPlan.ts';
+import { createSearchTaskHandler } from '../../verdict/search/searchTasks.ts';
+import { SUBJECT_PROPERTIES } from '../../verdict/search/subjectFigures.ts';
 import { CheckerSet } from './checkRun.ts';
 
 function withoutProbes(property: Property): Property {

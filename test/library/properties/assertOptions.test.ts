@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertProperty } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
+import { defineCluster } from '../../../src/index.ts';
+import { assertProperty } from '../../../src/properties.ts';
 
 const numbers = fc.noBias(fc.nat(1000));
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { assertProperty, checkRun, defineProperty, runOf, violationOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
+import { defineCluster } from '../../../src/index.ts';
+import { assertProperty, checkRun, defineProperty, runOf, violationOf } from '../../../src/properties.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'check-errors-'));
 afterAll(() => rmSync(folder, { recursive: true }));

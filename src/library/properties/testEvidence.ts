@@ -1,9 +1,9 @@
 /** What the cases of one check have shown, and whether that is enough for a pass. */
 
 import type fc from 'fast-check';
-import { SituationCoverage } from '../../src/library/coverage.ts';
-import { nextRunOf, sampleText, withNextRun } from '../../src/library/furtherRuns.ts';
-import { MAX_ERROR_LINES, shortMessage } from '../../src/library/shortMessage.ts';
+import { SituationCoverage } from '../coverage.ts';
+import { nextRunOf, sampleText, withNextRun } from '../furtherRuns.ts';
+import { MAX_ERROR_LINES, shortMessage } from '../shortMessage.ts';
 import { type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
 import { ShareCheck } from './shareCheck.ts';
 

@@ -1,9 +1,9 @@
-import type { ClusterDefinition } from '../../src/library/defineCluster.ts';
-import { deploymentPropertiesOf } from '../../src/library/deploymentProperties.ts';
-import type { DeploymentProperty } from '../../src/library/deploymentProperty.ts';
-import { withAllowed } from '../../src/library/withAllowed.ts';
-import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
-import { aString, checkOptions, listOf } from '../../src/util/parsing/options.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
+import { aString, checkOptions, listOf } from '../../util/parsing/options.ts';
+import type { ClusterDefinition } from '../defineCluster.ts';
+import { deploymentPropertiesOf } from '../deploymentProperties.ts';
+import type { DeploymentProperty } from '../deploymentProperty.ts';
+import { withAllowed } from '../withAllowed.ts';
 import { evaluateProperties, subjectProperties } from './evaluateProperties.ts';
 
 /**

@@ -1,36 +1,31 @@
 /** Shrinks and saves the failing runs of `assertProperty`. */
 
-import { sha256 } from '../../models/acl/sha256.ts';
-import { timelineEntryText } from '../../src/domain/runResult/actions/timelineEntryText.ts';
-import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { withoutPasswordsOf } from '../../domain/secrets/testErrors.ts';
 import {
   type ArbitraryRun,
   originOfDrawnRun,
   printableRun,
   scenarioText,
-} from '../../src/experiment/arbitraries/printableRun.ts';
-import { PendingVerdict } from '../../src/experiment/shrinking/asyncJudge.ts';
-import {
-  cachedJudge,
-  type Failure,
-  type Judge,
-  timelineOf,
-} from '../../src/experiment/shrinking/failingRun.ts';
-import { longestFaultsOf } from '../../src/experiment/shrinking/faultLengths.ts';
-import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
-import { shrinkCounterexample } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
-import { failsWithoutFaults, type ShrinkOptions } from '../../src/experiment/shrinking/simplestRun.ts';
+} from '../../experiment/arbitraries/printableRun.ts';
+import { PendingVerdict } from '../../experiment/shrinking/asyncJudge.ts';
+import { cachedJudge, type Failure, type Judge, timelineOf } from '../../experiment/shrinking/failingRun.ts';
+import { longestFaultsOf } from '../../experiment/shrinking/faultLengths.ts';
+import { otherSeedsText, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
+import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
+import { failsWithoutFaults, type ShrinkOptions } from '../../experiment/shrinking/simplestRun.ts';
 import {
   type CounterexampleMetadata,
   counterexampleText,
   slug,
-} from '../../src/input/scenarioWriter/counterexampleFile.ts';
-import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
-import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
-import { failedRunLines } from '../../src/library/failedRunLines.ts';
-import { escapeLine } from '../../src/util/text/escapes.ts';
-import { formatMs } from '../../src/util/text/format.ts';
-import { shellCommand } from '../../src/util/text/shellCommand.ts';
+} from '../../input/scenarioWriter/counterexampleFile.ts';
+import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
+import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import { formatMs } from '../../util/text/format.ts';
+import { shellCommand } from '../../util/text/shellCommand.ts';
+import { failedRunLines } from '../failedRunLines.ts';
 
 /** A longer file mostly lists the nodes. */
 const MAX_PRINTED_LINES = 40;

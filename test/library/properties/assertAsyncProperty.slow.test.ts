@@ -4,10 +4,10 @@ import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
-import { assertAsyncProperty, assertProperty, runOf } from '../../properties/index.ts';
-import { defineCluster, simulate } from '../../src/index.ts';
-import { forAllFaults, withCluster } from '../../src/testing.ts';
-import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { defineCluster, simulate } from '../../../src/index.ts';
+import { assertAsyncProperty, assertProperty, runOf } from '../../../src/properties.ts';
+import { forAllFaults, withCluster } from '../../../src/testing.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
 

@@ -1,19 +1,24 @@
 /** Runs one simulation with property checkers attached and collects their verdicts. */
 
-import type { EventName } from '../../models/events.ts';
-import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
-import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
-import type { KnownFailure } from '../../src/domain/verdict/verdict.ts';
-import type { SimulationEvent } from '../../src/engine/world.ts';
-import { notCheckedIn } from '../../src/library/notCheckedIn.ts';
-import { readRunArguments } from '../../src/library/simulation.ts';
-import type { ClusterTarget } from '../../src/load/clusterTarget.ts';
-import { Experiment } from '../../src/simulation/faults/experiment.ts';
-import type { RunResult } from '../../src/simulation/run/simulate.ts';
-import type { Simulation } from '../../src/simulation/run/simulation.ts';
-import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';
-import { InterferenceTracker } from '../definition/interferenceTracker.ts';
-import type { CheckContext, Checker, CheckerVerdict, Property } from '../definition/property.ts';
+import type { EventName } from '../../../models/events.ts';
+import { InterferenceTracker } from '../../../properties/definition/interferenceTracker.ts';
+import type {
+  CheckContext,
+  Checker,
+  CheckerVerdict,
+  Property,
+} from '../../../properties/definition/property.ts';
+import { knownViolationOf } from '../../domain/deployment/versions/versions.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { SimulationEvent } from '../../engine/world.ts';
+import type { ClusterTarget } from '../../load/clusterTarget.ts';
+import { Experiment } from '../../simulation/faults/experiment.ts';
+import type { RunResult } from '../../simulation/run/simulate.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { expecting, isRecord, listOf } from '../../util/parsing/options.ts';
+import { notCheckedIn } from '../notCheckedIn.ts';
+import { readRunArguments } from '../simulation.ts';
 import { withNamedErrors } from './checkErrors.ts';
 import { createGuardedChecker } from './guardedChecker.ts';
 

@@ -1,8 +1,8 @@
 /** Tells an exception in a property's own code from a violation, and names the property. */
 
 import fc from 'fast-check';
-import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
-import type { CheckContext, Checker, Property } from '../definition/property.ts';
+import type { CheckContext, Checker, Property } from '../../../properties/definition/property.ts';
+import type { Failure } from '../../experiment/shrinking/failingRun.ts';
 
 /** A failed `expect` or `node:assert` in a check. */
 export interface ThrownViolation extends Failure {

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
-import { assertAsyncProperty, assertProperty, defineProperty, runOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
-import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { defineCluster } from '../../../src/index.ts';
+import { assertAsyncProperty, assertProperty, defineProperty, runOf } from '../../../src/properties.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const numbers = fc.integer({ min: 0, max: 9999 });
 /** The failing values are at one end of the range, which fast-check prefers. */

@@ -1,27 +1,19 @@
 /** Draws the cases of a test of the protocol's guarantees, and sets up their clusters. */
 
 import fc from 'fast-check';
-import { machineOf } from '../../src/domain/deployment/addressResolution.ts';
-import type { Deployment } from '../../src/domain/deployment/deployment.ts';
-import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { type ConfiguredClusterRun, endSetUp } from '../../src/library/clusterRun.ts';
-import {
-  type ClusterDefinition,
-  type ConfiguredCluster,
-  defineCluster,
-} from '../../src/library/defineCluster.ts';
-import type { Arbitrary, FastCheckArbitrary } from '../../src/library/fastCheckTypes.ts';
-import {
-  type GroupSettingName,
-  unequalSettingsOf,
-  unequalSettingText,
-} from '../../src/library/groupSettings.ts';
-import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
-import { masterGroupOf } from '../../src/simulation/run/masterGroups.ts';
-import { memoizeText } from '../../src/util/memoize.ts';
-import { warnOnce } from '../../src/util/parsing/options.ts';
-import { noStartScript } from '../records/preconditions.ts';
+import { noStartScript } from '../../../properties/records/preconditions.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { RunConstraints } from '../../experiment/arbitraries/clusters.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
+import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
+import { memoizeText } from '../../util/memoize.ts';
+import { warnOnce } from '../../util/parsing/options.ts';
+import { type ConfiguredClusterRun, endSetUp } from '../clusterRun.ts';
+import { type ClusterDefinition, type ConfiguredCluster, defineCluster } from '../defineCluster.ts';
+import type { Arbitrary, FastCheckArbitrary } from '../fastCheckTypes.ts';
+import { type GroupSettingName, unequalSettingsOf, unequalSettingText } from '../groupSettings.ts';
 import { runOf } from './arbitraries.ts';
 import { anySettings, between, type ClusterSettings, definitionOf, settingsOf } from './clusterSettings.ts';
 import { failOver } from './earlierFailover.ts';

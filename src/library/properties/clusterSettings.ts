@@ -1,9 +1,9 @@
 /** The settings over which the protocol's guarantees are tested: drawn, or those of a deployment. */
 
 import fc from 'fast-check';
-import type { ClusterDefinition, ConfiguredCluster } from '../../src/library/defineCluster.ts';
-import type { Arbitrary } from '../../src/library/fastCheckTypes.ts';
-import { type GroupSettingName, nodeValuesOf } from '../../src/library/groupSettings.ts';
+import type { ClusterDefinition, ConfiguredCluster } from '../defineCluster.ts';
+import type { Arbitrary } from '../fastCheckTypes.ts';
+import { type GroupSettingName, nodeValuesOf } from '../groupSettings.ts';
 
 export interface ClusterSettings {
   readonly sentinels: number;

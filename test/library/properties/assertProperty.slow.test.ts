@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertProperty, catalogue, checkRun, defineProperty, runOf } from '../../properties/index.ts';
-import { SITUATIONS } from '../../src/domain/metrics/situations.ts';
-import { defineCluster, prepare, simulate } from '../../src/index.ts';
-import { runCli } from '../support/cli.ts';
-import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { SITUATIONS } from '../../../src/domain/metrics/situations.ts';
+import { defineCluster, prepare, simulate } from '../../../src/index.ts';
+import { assertProperty, catalogue, checkRun, defineProperty, runOf } from '../../../src/properties.ts';
+import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
 const quorum = defineProperty({

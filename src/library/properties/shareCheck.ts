@@ -6,9 +6,9 @@ import {
   compareShare,
   SHARE_CONFIDENCE,
   shareIntervalOf,
-} from '../../src/domain/metrics/shareTest.ts';
-import { DEFAULT_RUNS, DEFAULT_SKIPS_PER_RUN, MAX_FURTHER_RUNS } from '../../src/library/furtherRuns.ts';
-import { formatNumber, pluralize } from '../../src/util/text/format.ts';
+} from '../../domain/metrics/shareTest.ts';
+import { formatNumber, pluralize } from '../../util/text/format.ts';
+import { DEFAULT_RUNS, DEFAULT_SKIPS_PER_RUN, MAX_FURTHER_RUNS } from '../furtherRuns.ts';
 import { type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
 
 /** The default `maxRuns` expects this many of the rarer outcome. That mostly decides at half or twice its rate. */

@@ -1,7 +1,13 @@
 /** Restricts a checker to the part of a run in which its property's precondition holds. */
-import type { Simulation } from '../../src/simulation/run/simulation.ts';
-import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from '../definition/property.ts';
-import { eventsThatEnd, preconditionEndUs } from '../definition/runPreconditions.ts';
+
+import {
+  type CheckContext,
+  type Checker,
+  NOOP_CHECKER,
+  type Property,
+} from '../../../properties/definition/property.ts';
+import { eventsThatEnd, preconditionEndUs } from '../../../properties/definition/runPreconditions.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 
 /**
  * Creates the property's checker, wrapped so that it receives no events, periodic checks or callbacks once

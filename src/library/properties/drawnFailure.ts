@@ -5,14 +5,14 @@ import {
   type ArbitraryRun,
   isDrawnRun,
   originOfDrawnRun,
-} from '../../src/experiment/arbitraries/printableRun.ts';
-import type { Failure, Judge } from '../../src/experiment/shrinking/failingRun.ts';
-import { failureSiteOf } from '../../src/experiment/shrinking/failureSite.ts';
-import { LENGTH_SAMPLE } from '../../src/experiment/shrinking/faultLengths.ts';
-import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
-import { failedRunLines } from '../../src/library/failedRunLines.ts';
-import { lazy } from '../../src/util/memoize.ts';
-import { escapeLine } from '../../src/util/text/escapes.ts';
+} from '../../experiment/arbitraries/printableRun.ts';
+import type { Failure, Judge } from '../../experiment/shrinking/failingRun.ts';
+import { failureSiteOf } from '../../experiment/shrinking/failureSite.ts';
+import { LENGTH_SAMPLE } from '../../experiment/shrinking/faultLengths.ts';
+import { otherSeedsText, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
+import { lazy } from '../../util/memoize.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import { failedRunLines } from '../failedRunLines.ts';
 import { isCheckError, isSkip } from './checkErrors.ts';
 import { shrinkAndSave } from './saveCounterexample.ts';
 

@@ -1,10 +1,10 @@
 /** The random runs that the entries of one `protocolPropertiesOf` share. */
 import fc from 'fast-check';
-import { bitsOf } from '../../models/random.ts';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
-import { lazy } from '../../src/util/memoize.ts';
-import type { CheckerVerdict, Property } from '../definition/property.ts';
+import { bitsOf } from '../../../models/random.ts';
+import type { CheckerVerdict, Property } from '../../../properties/definition/property.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { lazy } from '../../util/memoize.ts';
+import { warnOfKnownFailures } from '../warnOfKnownFailures.ts';
 import { evaluateRun } from './checkRun.ts';
 
 export interface PooledRun {

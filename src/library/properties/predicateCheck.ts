@@ -1,14 +1,14 @@
 /** The check of a user's predicate, synchronous or not: the evidence that its runs give, and the report on its failure. */
 
 import fc from 'fast-check';
-import { sha256 } from '../../models/acl/sha256.ts';
-import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { withoutPasswordsOf } from '../../src/domain/secrets/testErrors.ts';
-import { isDrawnRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import { failureSiteOf } from '../../src/experiment/shrinking/failureSite.ts';
-import { DEFAULT_RUN_FOLDER } from '../../src/input/scenarioWriter/runFolder.ts';
-import { failedRunLines } from '../../src/library/failedRunLines.ts';
-import type { StartedRuns } from '../../src/library/startedRuns.ts';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { withoutPasswordsOf } from '../../domain/secrets/testErrors.ts';
+import { isDrawnRun } from '../../experiment/arbitraries/printableRun.ts';
+import { failureSiteOf } from '../../experiment/shrinking/failureSite.ts';
+import { DEFAULT_RUN_FOLDER } from '../../input/scenarioWriter/runFolder.ts';
+import { failedRunLines } from '../failedRunLines.ts';
+import type { StartedRuns } from '../startedRuns.ts';
 import type { AssertOptions } from './assertOptions.ts';
 import { isCheckError, isSkip } from './checkErrors.ts';
 import { type DrawnFailure, drawnFailureOf, errorOf, type PredicateOutcome } from './drawnFailure.ts';

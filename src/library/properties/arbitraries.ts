@@ -1,25 +1,23 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
 
-import type { Deployment } from '../../src/domain/deployment/deployment.ts';
-import { parseServerName } from '../../src/domain/deployment/versions/serverVersion.ts';
-import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
-import { RANDOM_WINDOW_MS } from '../../src/domain/scenario/timeSpans.ts';
-import * as clusters from '../../src/experiment/arbitraries/clusters.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
+import * as clusters from '../../experiment/arbitraries/clusters.ts';
 import {
   FAULT_GROUPS,
   FAULT_KINDS,
   POD_KINDS,
   withoutGroups,
-} from '../../src/experiment/arbitraries/faultKinds.ts';
-import * as timelines from '../../src/experiment/arbitraries/faultTimelines.ts';
-import * as phases from '../../src/experiment/arbitraries/phases.ts';
-import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import type * as topologies from '../../src/experiment/arbitraries/topologies.ts';
-import * as variations from '../../src/experiment/arbitraries/variations.ts';
-import type { Arbitrary } from '../../src/library/fastCheckTypes.ts';
-import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
-import { type ClusterTarget, loadTarget } from '../../src/load/clusterTarget.ts';
+} from '../../experiment/arbitraries/faultKinds.ts';
+import * as timelines from '../../experiment/arbitraries/faultTimelines.ts';
+import * as phases from '../../experiment/arbitraries/phases.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import type * as topologies from '../../experiment/arbitraries/topologies.ts';
+import * as variations from '../../experiment/arbitraries/variations.ts';
+import { type ClusterTarget, loadTarget } from '../../load/clusterTarget.ts';
 import {
   aBoolean,
   aWholeNumber,
@@ -31,8 +29,10 @@ import {
   oneOf,
   type ValueCheck,
   warnOnce,
-} from '../../src/util/parsing/options.ts';
-import { gatherEvidence } from '../../src/verdict/evidence.ts';
+} from '../../util/parsing/options.ts';
+import { gatherEvidence } from '../../verdict/evidence.ts';
+import type { Arbitrary } from '../fastCheckTypes.ts';
+import { warnOfKnownFailures } from '../warnOfKnownFailures.ts';
 
 const KNOWN_KINDS = [...FAULT_KINDS, ...POD_KINDS, ...Object.keys(FAULT_GROUPS)];
 const COUNTS = {
