@@ -8,7 +8,7 @@ import { formatList } from '../../../src/util/text/format.ts';
 export const CLI_REFERENCE_FILE = new URL('../../../docs/reference/commands.md', import.meta.url);
 
 /** An option that this many commands define in the same words is listed once. */
-const MIN_SHARING_COMMANDS = 3;
+const MIN_SHARING_COMMANDS = 2;
 
 const INTRODUCTION = `# Command-line reference
 
@@ -27,6 +27,10 @@ const EXIT_STATUSES = [
   ['70', 'sentinelsim hit an internal error.'],
   ['130', 'Ctrl-C interrupted the runs.'],
 ];
+
+/** The help of a command with this line adds nothing to the table of exit statuses. */
+const USUAL_EXIT_STATUS =
+  'Exit status: 0 PASS; 1 WARN, FAIL or INCONCLUSIVE; 2 invalid input; 70 internal error.';
 
 const code = (text: string) => `\`${text}\``;
 
@@ -81,7 +85,9 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
       [...argumentRows, ...options.map(({ row }) => row).filter((row) => !isShared(row))],
     ),
     shared.length === 0 ? '' : `[Shared options](#shared-options): ${formatList(shared)}.`,
-    ...helpParagraphs(command).filter((paragraph) => paragraph.startsWith('Exit status')),
+    ...helpParagraphs(command).filter(
+      (paragraph) => paragraph.startsWith('Exit status') && paragraph !== USUAL_EXIT_STATUS,
+    ),
   ];
 }
 

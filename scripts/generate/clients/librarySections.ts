@@ -1,4 +1,5 @@
 /** The sections of docs/reference/clients.md that show the recommended options of each library and framework. */
+import { difference } from 'es-toolkit';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isSameOptions, libraryLabel, planOfUsed } from '../../../src/domain/clients/libraryChoice.ts';
 import type { LibraryOptionValues } from '../../../src/domain/clients/libraryProfile.ts';
@@ -63,20 +64,15 @@ function section(title: string, lead: string, plan: LibraryPlan, after = ''): st
   const { language, snippet, caution = '' } = formOf(plan);
   const options = advisedFor(plan);
   const hasAdvice = Object.keys(options).length > 0;
-  const costs = optionPathsOf(options).flatMap((path) => PROFILES[library]!.costs[path] ?? []);
+  const costsOf = (advised: LibraryOptionValues) =>
+    optionPathsOf(advised).flatMap((path) => PROFILES[library]!.costs[path] ?? []);
+  // A framework's section follows its library's, which has the costs of the same options.
+  const stated = plan.framework === undefined ? [] : costsOf(advisedFor(planOfUsed({ library })));
   return [
     `### ${title}`,
     hasAdvice ? lead : `${lead} The defaults are fine.`,
     hasAdvice ? `\`\`\`${language}\n${snippet(options, version)}\n\`\`\`` : '',
-    // A framework's section follows its library's, which has the costs of the same options.
-    [
-      ...(plan.framework !== undefined && isSameOptions(options, advisedFor({ like: plan.like, options }))
-        ? []
-        : costs),
-      after,
-    ]
-      .join(' ')
-      .trim(),
+    [...difference(costsOf(options), stated), after].join(' ').trim(),
     caution,
   ]
     .filter((part) => part !== '')

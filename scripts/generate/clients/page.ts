@@ -2,6 +2,7 @@
  * Renders docs/reference/clients.md. Every figure in it comes from simulations, recordings or the scenario definitions.
  */
 
+import { groupBy } from 'es-toolkit';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { libraryLabel } from '../../../src/domain/clients/libraryChoice.ts';
 import { adviceFor } from '../../../src/domain/clients/optionFixes.ts';
@@ -95,17 +96,13 @@ function rowsOf(results: FaultResults, name: string, configuration: Configuratio
   });
   const { library } = configuration;
   const isTrusted = library.framework === undefined || adviceFor(library).evidence === 'recorded';
-  return isTrusted && real.some((cell) => cell !== '')
-    ? [
-        [name, 'recorded', ...simulated],
-        ['*real*', '', ...real],
-      ]
-    : [[name, 'read from source', ...simulated]];
+  const isRecorded = isTrusted && real.some((cell) => cell !== '');
+  return [[name, ...simulated], ...(isRecorded ? [['*real*', ...real]] : [])];
 }
 
 function faultTable(results: FaultResults): string {
   return tableOf(
-    ['client', 'basis', ...FAULT_NAMES.map((fault) => FAULTS[fault].title)],
+    ['client', ...FAULT_NAMES.map((fault) => FAULTS[fault].title)],
     SUBJECTS.flatMap((subject) => [
       ...rowsOf(results, linkOf(subject), subject.defaults),
       ...(subject.tuned === null ? [] : rowsOf(results, 'tuned', subject.tuned)),
@@ -115,11 +112,13 @@ function faultTable(results: FaultResults): string {
 
 // --- The effect of min-replicas-to-write ------------------------------------------------------------------------
 
-/** One row per library. The figures without the setting are in the main table. */
+/** One row for the libraries with the same outcomes. The figures without the setting are in the main table. */
 function minReplicasTable(results: MinReplicasResults): string {
-  const rows = SUBJECTS.map(({ defaults }) => [
-    libraryLabel(defaults.library),
-    ...MIN_REPLICAS_FAULTS.map((fault) => outcomeText(results[fault].outcomes.get(defaults.client)!)),
+  const cellsOf = ({ defaults }: Subject) =>
+    MIN_REPLICAS_FAULTS.map((fault) => outcomeText(results[fault].outcomes.get(defaults.client)!));
+  const rows = Object.values(groupBy(SUBJECTS, (subject) => cellsOf(subject).join())).map((subjects) => [
+    subjects.map(({ defaults }) => libraryLabel(defaults.library)).join(', '),
+    ...cellsOf(subjects[0]!),
   ]);
   return tableOf(['client', ...MIN_REPLICAS_FAULTS.map((fault) => FAULTS[fault].title)], rows);
 }
@@ -149,8 +148,8 @@ ${introduction(results)}
 
 ## Write downtime and lost writes
 
-A **bold** outage is over three times as long as the failover. The row "tuned" has the recommended options. "Recorded" means that the real library ran with these options against
-real Redis, and the *real* row has its medians. "Read from source" means that the model was written from the library's source, without such a run.
+A **bold** outage is over three times as long as the failover. The row "tuned" has the recommended options. A *real* row has the medians of the real library with the same options, recorded against
+real Redis. Where it is missing, the model was read from the library's source.
 
 ${faultTable(results)}
 
@@ -206,7 +205,7 @@ ${minReplicasTable(minReplicasResults)}
 ## Method
 
 One master, two replicas and three Sentinels on separate hosts; quorum 2, \`down-after-milliseconds\` ${downAfterSec * 1000}, \`failover-timeout\` ${failoverTimeoutSec * 1000}.
-Each client writes every ${formatExactMs(writeMs)}, one request at a time. Figures are medians of ${SEEDS} seeds, or ranges where they differ widely. Half of the seeds load the client's CPU heavily,
+Each client writes every ${formatExactMs(writeMs)}, one request at a time. Figures are medians of ${SEEDS} seeds, or ranges where they differ widely. Half of the seeds load the client's CPU by up to 60 %, and the others by 84 to 94 %,
 which causes node-redis's downtime in a planned failover. Real lost writes are scaled to this write rate.
 
 ${faults.join('\n')}

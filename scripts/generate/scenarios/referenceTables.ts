@@ -143,6 +143,9 @@ function extensionTable(): string {
   );
 }
 
+/** An action with such a value needs no example. */
+const PLAIN_VALUES = ['target', 'target or `true`'];
+
 /** One row for each kind of entry in the list `section`. */
 function entryTable(section: string, title: string, examples: Readonly<Record<string, string>>): string {
   const entries = mappingsOf(ROOT.properties![section]!);
@@ -150,7 +153,13 @@ function entryTable(section: string, title: string, examples: Readonly<Record<st
     const { properties } = entries.find((entry) => entry.required!.includes(name))!;
     const value = properties![name]!;
     const undo = 'for' in properties! ? ' Accepts `for`.' : '';
-    return [code(name), typeText(value), descriptionOf(name, value) + undo, code(example)];
+    const type = typeText(value);
+    return [
+      code(name),
+      type,
+      descriptionOf(name, value) + undo,
+      PLAIN_VALUES.includes(type) ? '' : code(example),
+    ];
   });
   return table([title, 'value', 'meaning', 'example'], rows);
 }

@@ -25,7 +25,7 @@ export function accuracySections(
     agreement: agreementText(included),
     'excluded agreement': agreementText(excluded),
     conformance: `\n${summaryTable(included, seeds)}`,
-    'excluded conformance': `\n| scenarios | kind | reason |\n|---|---|---|\n${reasons.join('')}\n${summaryTable(excluded, seeds)}`,
+    'excluded conformance': `\n| scenarios | kind | reason |\n|---|---|---|\n${reasons.join('')}`,
   };
 }
 

@@ -14,28 +14,14 @@ const HEAD = `| scenario | recordings | first switch, recorded | simulated | cli
  * share of measures that agree. The last row has the totals.
  */
 export function summaryTable(comparisons: readonly ScenarioComparison[], seeds: number): string {
-  const lines = comparisons.flatMap(rowsOf).map(formatRow);
+  const lines = comparisons.map(formatRow);
   const all = comparisons.flatMap(({ measures }) => measures);
   const runs = comparisons.reduce((sum, { recordings }) => sum + recordings, 0);
   const total = `| **all**, ${seeds} seeds each | ${runs} |${'  |'.repeat(6)} ${all.length} | **${formatAgreement(all)}** |\n`;
   return `${HEAD}${lines.join('')}${total}`;
 }
 
-type Row = Pick<ScenarioComparison, 'name' | 'recordings' | 'measures'>;
-
-/** Returns one row per scenario, or one per client if only clients were recorded. */
-function rowsOf(comparison: ScenarioComparison): Row[] {
-  const { name, recordings, measures } = comparison;
-  if (measures.some(({ subject }) => subject.kind !== 'client')) return [comparison];
-  const clients = new Set(measures.map(({ subject }) => subject.name));
-  return [...clients].map((client) => ({
-    name: `${name}: ${client}`,
-    recordings,
-    measures: measures.filter(({ subject }) => subject.name === client),
-  }));
-}
-
-function formatRow({ name, recordings, measures }: Row): string {
+function formatRow({ name, recordings, measures }: ScenarioComparison): string {
   const client = measures.find(({ subject }) => subject.kind === 'client')?.subject.name ?? '';
   const cells = [
     ...medianCells(measures, '+switch-master', 'first', formatSeconds),
