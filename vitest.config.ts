@@ -52,7 +52,7 @@ const { TEST_TIMES_FILE } = process.env;
 const TIER = {
   // The tests that users copy import the package by its name.
   alias: {
-    'sentinelsim/properties': `${import.meta.dirname}/properties/index.ts`,
+    'sentinelsim/properties': `${import.meta.dirname}/src/properties.ts`,
     sentinelsim: `${import.meta.dirname}/src/index.ts`,
   },
   setupFiles: ['test/support/setup.ts'],

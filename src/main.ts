@@ -7,7 +7,7 @@ import { createContext, Script } from 'node:vm';
 import { ALERTS } from './addons/alerts/index.ts';
 import { SERVE } from './addons/applications/serve/index.ts';
 import { COMPARE } from './addons/compare/index.ts';
-import { IMPORT, loadIncidentReader, SNAPSHOT } from './addons/incidents/index.ts';
+import { IMPORT, loadExplainLogs, loadIncidentReader, SNAPSHOT } from './addons/incidents/index.ts';
 import { REHEARSE, SHELL } from './addons/runbooks/index.ts';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
@@ -20,7 +20,7 @@ import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
 import { CHECK } from './commands/check/index.ts';
 import { explainWith } from './commands/explain/index.ts';
 import { EXPLORE, WORKER } from './commands/explore/index.ts';
-import { LAB } from './commands/lab/index.ts';
+import { labWith } from './commands/lab/index.ts';
 import { RUN } from './commands/run/index.ts';
 import { SURVIVE } from './commands/survive/index.ts';
 import { TEST } from './commands/test/index.ts';
@@ -29,13 +29,15 @@ import { allowInterruptions } from './util/interruptibly.ts';
 import { isInputError } from './util/parsing/diagnostic.ts';
 import { onIgnoredFlags } from './util/parsing/ignoredFlags.ts';
 
+const LAB = labWith(loadExplainLogs);
+
 /** The table of commands, in the order of `--help`. */
 export const COMMANDS: readonly Command[] = [
   RUN,
   CHECK,
   TEST,
   EXPLORE,
-  explainWith(loadIncidentReader),
+  explainWith(loadIncidentReader, LAB.run),
   LAB,
   SURVIVE,
   ALERTS,

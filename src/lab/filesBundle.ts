@@ -14,7 +14,7 @@ import { sentinelsimCommand } from '../util/text/shellCommand.ts';
 import { createLabInput } from './createLabInput.ts';
 import { embedScenario, runResultJson } from './embeddedScenario.ts';
 import type { LabInput } from './labInput.ts';
-import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
+import { type ExplainLogs, isRunDocument, loadDocumentInput } from './runResultInput.ts';
 import { missingPaths, mount } from './shims/fs.ts';
 import { missingScriptOf } from './shims/lazyBundle.ts';
 
@@ -87,11 +87,11 @@ function failureText(message: string, paths: readonly string[]): string {
  * Loads a lab input from file contents keyed by path. Returns an error message if that fails.
  * @throws MissingScriptError if it needs the shell for start scripts.
  */
-export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string {
+export function read(files: ReadonlyMap<string, Uint8Array>, explainLogs: ExplainLogs): LabInput | string {
   mount(files);
   try {
     const target = targetPathOf([...files.keys()]);
-    if (isRunDocument(target)) return loadDocumentInput(target, null);
+    if (isRunDocument(target)) return loadDocumentInput(target, null, { explainLogs });
     const { scenario, ...prepared } = prepare(target);
     // A deployment is named after its folder, which single files lack.
     return createLabInput({ ...prepared, scenario: { ...scenario, name: scenario.name || 'project' } });

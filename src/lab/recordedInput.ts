@@ -1,10 +1,8 @@
 /** Makes a lab input of a run that can only be displayed. */
 
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
-import { diagnose } from '../explain/incidents/diagnose.ts';
-import { isImported } from '../explain/incidents/logs/logView.ts';
-import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
 import type { RecordedInput } from './labInput.ts';
+import type { ExplainedRecording } from './runView.ts';
 
 const RECORDED_RUN_INTRO =
   'This run is shown as it was recorded, so you cannot edit it. The recording contains events, but not the messages between nodes or their state between events.';
@@ -18,17 +16,16 @@ export function outlineOf(events: RunDocument['events']): string {
 }
 
 /** Leaves out the embedded scenario, which is not simulated and may hold secrets. `reason` has whole sentences. */
-export function recordedInputOf({ played: _, ...recording }: ExplainableRun, reason = ''): RecordedInput {
+export function recordedInputOf({ played: _, ...recording }: ExplainedRecording, reason = ''): RecordedInput {
   const { scenario, source, clients } = recording;
   const sourceNote = source === '' ? '' : ` Source: ${source}.`;
   const clientsNote = clients.length > 0 ? '' : ' It has no client data.';
-  const told = isImported(recording) ? { ...recording, explanation: diagnose(recording) } : recording;
   return {
     title: scenario === '' ? 'Recorded run' : scenario,
     ask: `${reason} ${RECORDED_RUN_INTRO}${clientsNote}${sourceNote}`.trimStart(),
     prediction: null,
     prepared: null,
-    told,
+    told: recording,
     seed: recording.seed ?? 0,
     view: null,
     at: null,

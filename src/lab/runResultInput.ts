@@ -6,6 +6,7 @@
 import type { LoadOptions } from '../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { workloadOf } from '../domain/scenario/workload.ts';
+import type { Explanation } from '../explain/explanation.ts';
 import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
 import { readRunDocument } from '../input/runResults/readRunDocument.ts';
 import { isInputError } from '../util/parsing/diagnostic.ts';
@@ -25,7 +26,11 @@ export function isRunDocument(path: string): boolean {
   return /\.(json|jsonl|ndjson)$/i.test(path);
 }
 
+/** Null if the run was not imported from logs. An add-on supplies it. */
+export type ExplainLogs = (run: ExplainableRun) => Explanation | null;
+
 interface DocumentOptions {
+  readonly explainLogs?: ExplainLogs;
   /** Simulates the embedded scenario, to find damage before the page does. */
   readonly replay?: (input: SimulatedInput) => ExplainableRun['events'];
   /** The values of `--set` and `--change` that the result leaves out. */
@@ -77,7 +82,10 @@ function inputWithoutScripts(
 
 function labInputOf(run: ExplainableRun, file: string, options: DocumentOptions): LabInput {
   const prepared = embeddedScenarioOf(run);
-  if (prepared === null) return recordedInputOf(run);
+  if (prepared === null) {
+    const explanation = options.explainLogs?.(run);
+    return recordedInputOf({ ...run, ...(explanation && { explanation }) });
+  }
   if (Number.isNaN(workloadOf(prepared.scenario).events)) throw new TypeError('a time is not a number');
   if (omittedScriptsOf(prepared) !== undefined) return inputWithoutScripts(run, prepared, file, options);
   const input = createLabInput(prepared, run.seed ?? 1);

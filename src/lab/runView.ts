@@ -88,7 +88,7 @@ export function analyzeRun(
 }
 
 /** Imported logs come with their explanation, because the page does not have the code that explains them. */
-type ExplainedRecording = ExplainableRun & { readonly explanation?: Explanation };
+export type ExplainedRecording = ExplainableRun & { readonly explanation?: Explanation };
 
 /** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
 export function recordedRunView(recording: ExplainedRecording): TracedAnalysis {

@@ -1,7 +1,7 @@
 /** Imports and explains logs that are given as text. */
 
 import { importLogs } from '../../src/addons/incidents/logs/importLogs.ts';
-import { diagnose } from '../../src/explain/incidents/diagnose.ts';
+import { explainLogs } from '../../src/explain/incidents/diagnose.ts';
 import { explainableRun, runDocumentSchema } from '../../src/input/runResults/explainableRun.ts';
 
 /** `files` maps a file name to its text. */
@@ -14,5 +14,5 @@ export function importTexts(files: Readonly<Record<string, string>>) {
 /** The result goes through JSON, as it does between `import` and `explain`. */
 export function explainTexts(files: Readonly<Record<string, string>>) {
   const stored = JSON.parse(JSON.stringify(importTexts(files).document));
-  return diagnose(explainableRun(runDocumentSchema.parse(stored)));
+  return explainLogs(explainableRun(runDocumentSchema.parse(stored)));
 }

@@ -275,11 +275,14 @@ export async function buildLab(folder: string): Promise<void> {
     );
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
-    entryPoints: [`${PAGE_FOLDER}/files.ts`],
+    entryPoints: ['src/labFiles.ts'],
     globalName: 'files',
     plugins: [nodeShims],
   });
-  writeFileSync(`${folder}/files.js`, `globalThis.sentinelsimFiles = function () {${files}return files};\n`);
+  writeFileSync(
+    `${folder}/files.js`,
+    `globalThis.sentinelsimFiles = function () {${files}return files.support};\n`,
+  );
   // Without an input in start.js, the lab opens on its start page.
   writeFileSync(`${folder}/start.js`, '');
   writeFileSync(

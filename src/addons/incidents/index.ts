@@ -1,10 +1,14 @@
 import type { Command } from '../../cli/command.ts';
 import type { IncidentReader } from '../../commands/explain/incidentReader.ts';
+import type { ExplainLogs } from '../../lab/runResultInput.ts';
 import { type ImportRequest, registerImport } from './import/arguments.ts';
 import { registerSnapshot, type SnapshotRequest } from './snapshot/arguments.ts';
 
 export const loadIncidentReader = async (): Promise<IncidentReader> =>
   (await import('./explain/reader.ts')).INCIDENT_READER;
+
+export const loadExplainLogs = async (): Promise<ExplainLogs> =>
+  (await import('../../explain/incidents/diagnose.ts')).explainLogs;
 
 export const SNAPSHOT: Command<SnapshotRequest> = {
   name: 'snapshot',

@@ -27,7 +27,7 @@ import {
   withSharedThresholds,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
-import { diagnose } from '../../explain/incidents/diagnose.ts';
+import { explainDocument } from '../../explain/explain.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
 import { withFurtherChanges } from '../../load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
@@ -51,18 +51,24 @@ import { thresholdLines } from './report/thresholdLines.ts';
 
 const DEFAULT_SEED = 1;
 
+/** Runs the command `lab`. */
+export type OpenLab = (
+  request: Omit<ExplainRequest, 'command' | 'lab'> & { readonly command: 'lab'; readonly port: number },
+  host: CommandHost,
+) => Promise<number>;
+
 export async function explainCommand(
   request: ExplainRequest,
   host: CommandHost,
   incidents: IncidentReader,
+  openLab: OpenLab,
 ): Promise<number> {
   const { labTarget, fault, hasFailed } = explainTarget(request, host.output, incidents);
   const status = exitStatusOf(hasFailed ? 'FAIL' : null, request);
   const { lab, ...options } = request;
   if (!lab || labTarget === null) return status;
-  const { labCommand } = await import('../lab/command.ts');
   return (
-    (await labCommand(
+    (await openLab(
       { ...options, ...(fault && { fault }), target: labTarget, command: 'lab', port: 0 },
       host,
     )) || status
@@ -93,7 +99,7 @@ export function explainTarget(
     // The text report says this in its footer.
     if (json && runCount > 1) printToStderr(output, `${target} contains ${of} runs. This is the first.`);
     printExplanation(
-      diagnose(run),
+      incidents.explainLogs(run) ?? explainDocument(run),
       { runCount, ineffectiveActions: run.ineffectiveActions, failures: run.failures },
       request,
       output,

@@ -2,6 +2,7 @@
 import type { CommandHost } from '../../cli/command.ts';
 import type { readStream } from '../../cli/readStream.ts';
 import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
+import type { ExplainLogs } from '../../lab/runResultInput.ts';
 import type { ExplainRequest } from './arguments.ts';
 
 export interface ExplainOutcome {
@@ -22,6 +23,7 @@ export interface ReadIncident {
 }
 
 export interface IncidentReader {
+  readonly explainLogs: ExplainLogs;
   isIncidentFile(path: string): boolean;
   incidentFilesIn(folder: string, depth?: number): string[];
   /** The targets may be any mix of evidence and deployments. `streams` has those that are pipes. */

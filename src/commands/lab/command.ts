@@ -20,7 +20,7 @@ import { loadLesson } from '../../lab/lesson.ts';
 import { exportLab } from '../../lab/report/exportLab.ts';
 import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
 import { serveLab } from '../../lab/report/serveLab.ts';
-import { isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
+import { type ExplainLogs, isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
 import { inputWithSecrets, sharedInput } from '../../lab/sharedInput.ts';
 import { hasDeploymentFiles } from '../../load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
@@ -69,6 +69,7 @@ function exportNote(inputs: readonly PageInput[], shared: readonly PageInput[], 
 export async function labCommand(
   request: LabRequest,
   { labFolder, output, interrupted }: CommandHost,
+  explainLogs: ExplainLogs,
 ): Promise<number> {
   const { at, seed, ...forCourse } = request;
   const { port, export: file } = request;
@@ -77,10 +78,13 @@ export async function labCommand(
   const target = request.target ?? (isDefault ? null : EXAMPLE);
   const lessons = target === null || request.file !== undefined ? [] : courseIn(target, output);
   if (lessons.length > 0) reportRunFlags(request, 'on a folder of lessons');
-  const load = (path: string) => ({ ...loadInput(path, request, output), ...(at !== undefined && { at }) });
+  const load = (path: string) => ({
+    ...loadInput(path, request, output, explainLogs),
+    ...(at !== undefined && { at }),
+  });
   const inputs =
     lessons.length > 0
-      ? loadCourse(lessons, (path) => loadInput(path, forCourse, output))
+      ? loadCourse(lessons, (path) => loadInput(path, forCourse, output, explainLogs))
       : target === null
         ? []
         : [load(target)];
@@ -102,9 +106,10 @@ export async function labCommand(
 }
 
 /** Loads Markdown as a lesson and JSON as a run result. Any other target is loaded as `run` loads it. */
-function loadInput(target: string, request: LabRequest, output: Output): PageInput {
+function loadInput(target: string, request: LabRequest, output: Output, explainLogs: ExplainLogs): PageInput {
   if (isRunDocument(target)) {
     const input = loadDocumentInput(target, request.seed ?? null, {
+      explainLogs,
       given: request,
       replay: ({ prepared, seed }) => {
         announceLongWork(output, [prepared.scenario], 1);

@@ -4,7 +4,7 @@ import type { BareAnswer, LiveState } from '../../domain/liveState/liveState.ts'
 import { shownMessage } from '../../domain/secrets/shownMessage.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { evidenceOfDocument } from '../evidence.ts';
-import { explainDocument, explanationWith } from '../explain.ts';
+import { explanationWith } from '../explain.ts';
 import type { Explanation, Finding, ReplyCoverage } from '../explanation.ts';
 import { rankFindings } from '../ranking.ts';
 import { causeFindings } from './causes/causeFindings.ts';
@@ -42,9 +42,9 @@ export interface IncidentEvidence {
   readonly ruleFindings?: readonly RuleFinding[] | undefined;
 }
 
-/** Separate from `explainDocument`, because the reasoning about logs would not fit the size budget of the lab's page. */
-export function diagnose(run: ExplainableRun): Explanation {
-  if (!isImported(run)) return explainDocument(run);
+/** Explains a stored run result. Null if it was not imported from logs. */
+export function explainLogs(run: ExplainableRun): Explanation | null {
+  if (!isImported(run)) return null;
   if (run.logs === undefined) return diagnoseIncident({ run });
   // Releases up to 0.12.0 stored the lines whole.
   const lines = run.logs.lines.map((line) => ({ ...line, text: shownMessage(line.text) }));

@@ -1,6 +1,7 @@
 /** Reads the targets of `explain` that come from a real cluster. */
 import { UsageError } from '../../../cli/usageError.ts';
 import type { IncidentReader, PipedText, ReadIncident } from '../../../commands/explain/incidentReader.ts';
+import { explainLogs } from '../../../explain/incidents/diagnose.ts';
 import { readSnapshot } from '../../../input/snapshot/snapshotFile.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import { isStream } from '../../../util/parsing/streamPaths.ts';
@@ -54,6 +55,7 @@ function readFiles(paths: readonly string[], deployment?: string): ReadIncident 
 }
 
 export const INCIDENT_READER: IncidentReader = {
+  explainLogs,
   isIncidentFile,
   incidentFilesIn,
   readTargets: (targets, streams) => incidentOf(readEvidence(targets, streams)),

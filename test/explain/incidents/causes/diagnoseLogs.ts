@@ -3,7 +3,7 @@
 import { importWithOptions } from '../../../../src/addons/incidents/import/importWithOptions.ts';
 import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import type { PreparedRun } from '../../../../src/domain/scenario/preparedRun.ts';
-import { diagnose } from '../../../../src/explain/incidents/diagnose.ts';
+import { explainLogs } from '../../../../src/explain/incidents/diagnose.ts';
 import { explainableRun, runDocumentSchema } from '../../../../src/input/runResults/explainableRun.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 
@@ -12,7 +12,7 @@ export type Logs = Readonly<Record<string, string>>;
 export function causeFindingsOf(logs: Logs, names: Readonly<Record<string, string>> = {}) {
   const files = Object.entries(logs).map(([node, text]) => ({ path: `${node}.log`, text }));
   const { document } = importWithOptions(files, { name: new Map(Object.entries(names)) }).imported;
-  return diagnose(explainableRun(runDocumentSchema.parse(document))).findings.filter(
+  return explainLogs(explainableRun(runDocumentSchema.parse(document))).findings.filter(
     ({ kind }) => kind === 'cause',
   );
 }
