@@ -1,7 +1,7 @@
 /** Imports and explains logs that are given as text. */
 
+import { explainLogs } from '../../src/addons/incidents/analysis/diagnose.ts';
 import { importLogs } from '../../src/addons/incidents/logs/importLogs.ts';
-import { explainLogs } from '../../src/explain/incidents/diagnose.ts';
 import { explainableRun, runDocumentSchema } from '../../src/input/runResults/explainableRun.ts';
 
 /** `files` maps a file name to its text. */

@@ -1,9 +1,9 @@
 /** Formats the known causes and their signatures for docs/reference/causes.md. */
 
+import { LOG_SIGNATURES } from '../../../src/addons/incidents/analysis/causes/matchSignatures.ts';
 import { CAUSES_BY_TOPIC } from '../../../src/domain/causes/allCauses.ts';
 import { type Cause, withNames } from '../../../src/domain/causes/cause.ts';
 import { SYMPTOMS } from '../../../src/domain/causes/symptoms.ts';
-import { LOG_SIGNATURES } from '../../../src/explain/incidents/causes/matchSignatures.ts';
 import { capitalize } from '../../../src/util/text/format.ts';
 
 const MARKER = '<!-- generated: causes -->';

@@ -8,7 +8,7 @@ export const loadIncidentReader = async (): Promise<IncidentReader> =>
   (await import('./explain/reader.ts')).INCIDENT_READER;
 
 export const loadExplainLogs = async (): Promise<ExplainLogs> =>
-  (await import('../../explain/incidents/diagnose.ts')).explainLogs;
+  (await import('./analysis/diagnose.ts')).explainLogs;
 
 export const SNAPSHOT: Command<SnapshotRequest> = {
   name: 'snapshot',

@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import type { LiveSnapshot } from '../../domain/liveState/snapshot.ts';
-import { adviceText } from '../../explain/incidents/diagnosis/advice.ts';
-import { shortList } from '../../explain/incidents/diagnosis/notes.ts';
-import { pointText } from '../../explain/incidents/diagnosis/requests.ts';
-import type { StateFinding } from '../../explain/incidents/liveState/stateFinding.ts';
-import { stateFindings } from '../../explain/incidents/liveState/stateFindings.ts';
+import { adviceText } from '../../explain/replies/diagnosis/advice.ts';
+import { shortList } from '../../explain/replies/diagnosis/notes.ts';
+import { pointText } from '../../explain/replies/diagnosis/requests.ts';
+import type { StateFinding } from '../../explain/replies/liveState/stateFinding.ts';
+import { stateFindings } from '../../explain/replies/liveState/stateFindings.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
 import type { LintContext } from '../../lint/lintContext.ts';
 import type { Hit, LintRule } from '../../lint/rule.ts';

@@ -1,7 +1,7 @@
 /** The findings of `check` for a deployment that was named next to the evidence of an incident. */
 
 import { resolve } from 'node:path';
-import type { RuleFinding } from '../../../explain/incidents/diagnosis/fact.ts';
+import type { RuleFinding } from '../../../explain/replies/diagnosis/fact.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { withFileOverrides } from '../../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../../../verdict/check/findings.ts';

@@ -1,11 +1,11 @@
 /** Reads the targets of `explain` that come from a real cluster. */
 import { UsageError } from '../../../cli/usageError.ts';
 import type { IncidentReader, PipedText, ReadIncident } from '../../../commands/explain/incidentReader.ts';
-import { explainLogs } from '../../../explain/incidents/diagnose.ts';
 import { readSnapshot } from '../../../input/snapshot/snapshotFile.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import { isStream } from '../../../util/parsing/streamPaths.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { explainLogs } from '../analysis/diagnose.ts';
 import { readLogFiles } from '../logs/readFiles.ts';
 import { explainIncident, type GatheredEvidence } from './command.ts';
 import { deploymentFindings } from './deploymentFindings.ts';

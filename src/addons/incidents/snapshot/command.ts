@@ -4,9 +4,9 @@ import type { CommandHost } from '../../../cli/command.ts';
 import { printText, printToStderr } from '../../../cli/printing.ts';
 import { snapshotNameOf, takeSnapshot } from '../../../cli/takeSnapshot.ts';
 import { explanationJson } from '../../../commands/explain/report/explanationJson.ts';
-import { diagnoseIncident } from '../../../explain/incidents/diagnose.ts';
 import { assertSnapshotDestination, writeSnapshotFolder } from '../../../input/snapshot/snapshotFolder.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
+import { diagnoseIncident } from '../analysis/diagnose.ts';
 import type { SnapshotRequest } from './arguments.ts';
 import { snapshotScreen } from './report/snapshotScreen.ts';
 

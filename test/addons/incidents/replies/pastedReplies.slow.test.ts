@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { viewFacts } from '../../../../src/addons/incidents/analysis/diagnosis/viewFacts.ts';
 import { looksLikeReplies, separateReplies } from '../../../../src/addons/incidents/replies/pastedReplies.ts';
-import { replyFacts } from '../../../../src/explain/incidents/diagnosis/replyFacts.ts';
-import { viewFacts } from '../../../../src/explain/incidents/diagnosis/viewFacts.ts';
-import { stateFindings } from '../../../../src/explain/incidents/liveState/stateFindings.ts';
+import { replyFacts } from '../../../../src/explain/replies/diagnosis/replyFacts.ts';
+import { stateFindings } from '../../../../src/explain/replies/liveState/stateFindings.ts';
 import { hasProgram } from '../../../support/programs.ts';
 import {
   type RealCluster,
