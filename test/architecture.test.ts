@@ -10,7 +10,6 @@ const LAYERS = [
   'src/commands',
   'src/lab',
   'src/cli',
-  'properties',
   'src/library',
   'src/diagnosis',
   'src/verdict',
@@ -20,6 +19,7 @@ const LAYERS = [
   'src/lint',
   'src/input',
   'src/platforms',
+  'properties',
   'src/simulation',
   'src/domain',
   'src/engine',
@@ -95,11 +95,14 @@ test('no import goes to a higher layer', () => {
   expect(imports.filter(({ from, to }) => layerOf(from) > layerOf(to)).map(asText)).toEqual([]);
 });
 
-test('the core imports no platform and no reader', () => {
+test('the core imports only itself, and the properties only the core', () => {
   const core = /^(models|src\/(util|engine|domain|simulation))\//;
   const fromCore = imports.filter(({ from }) => core.test(from));
+  const fromProperties = imports.filter(
+    ({ from, to }) => from.startsWith('properties/') && !to.startsWith('properties/'),
+  );
   expect(fromCore.length).toBeGreaterThan(1000);
-  expect(fromCore.filter(({ to }) => !core.test(to)).map(asText)).toEqual([]);
+  expect([...fromCore, ...fromProperties].filter(({ to }) => !core.test(to)).map(asText)).toEqual([]);
 });
 
 test('sibling folders form no import cycle', () => {
@@ -161,9 +164,9 @@ const commandOf = (file) => /^src\/commands\/([^/]+)\//.exec(file)?.[1];
 
 const addonOf = (file) => /^src\/addons\/([^/]+)\//.exec(file)?.[1];
 
-test('only the table of commands and the entry point of testing import an add-on', () => {
+test('only entry points import an add-on', () => {
   const entering = imports.filter(({ from, to }) => addonOf(to) && addonOf(from) !== addonOf(to));
-  expect(new Set(entering.map(({ from }) => from))).toEqual(new Set(['src/main.ts', 'src/testing.ts']));
+  expect(entering.filter(({ from }) => layerOf(from) >= 0).map(asText)).toEqual([]);
   // An index.ts loads its command's code on demand.
   const fromTable = entering.filter(({ from }) => from === 'src/main.ts');
   expect(fromTable.filter(({ to }) => !to.endsWith('/index.ts')).map(asText)).toEqual([]);
@@ -191,11 +194,11 @@ test('besides add-ons, only main.ts, worker.ts and the study entry point import 
   expect(new Set(entering.map(({ to }) => commandOf(to)))).toEqual(new Set(foldersIn('src/commands')));
 });
 
-test('a command imports no other command, except that explain opens lab', () => {
-  const pairs = imports
-    .filter(({ from, to }) => commandOf(from) && commandOf(to) && commandOf(from) !== commandOf(to))
-    .map(({ from, to }) => `${commandOf(from)} imports ${commandOf(to)}`);
-  expect(pairs).toEqual(['explain imports lab']);
+test('a command imports no other command', () => {
+  const crossing = imports.filter(
+    ({ from, to }) => commandOf(from) && commandOf(to) && commandOf(from) !== commandOf(to),
+  );
+  expect(crossing.map(asText)).toEqual([]);
 });
 
 test('only cli, a command.ts and a report/ print, or lay text out for a terminal', () => {

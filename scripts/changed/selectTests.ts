@@ -27,6 +27,7 @@ const OTHER_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^test\/deployments\//, 'test/load/deploymentFixtures.slow.test.ts'],
   [/^docs\/|^[^/]+\.md$|\/README\.md$/, 'test/docs'],
   [/^src\/(lint\/edit|lint\/repairs|diagnosis\/remedies)\//, 'test/diagnosis/repair'],
+  [/^src\/labFiles\.ts$/, 'test/lab'],
   [/^src\/(main|start|worker)\.ts$/, 'test/cli'],
   [/^src\/[^/]+$|^[^/]+\.schema\.json$|^action\.yml$/, 'test/compatibility'],
   [/^scripts\/build\/|^package(-lock)?\.json$/, 'test/package'],

@@ -15,7 +15,7 @@ const REPLAYED = ['diagnosis/fixes/', 'commands/test/baseline/rollout/'];
 
 const EXCEPTIONS = [
   // These tell what a fault, a client or a Sentinel does.
-  'explain/incidents/logs/observedFailover.ts: with SENTINEL FAILOVER',
+  'addons/incidents/analysis/logs/observedFailover.ts: with SENTINEL FAILOVER',
   'domain/causes/clientCauses.ts: run CLIENT KILL',
   'domain/scenario/faultSyntax.ts: Send `SENTINEL FAILOVER',
   'experiment/faults/yearlyRates.ts: with SENTINEL FAILOVER',

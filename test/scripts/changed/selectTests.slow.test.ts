@@ -12,7 +12,7 @@ const pathsFor = (...files) => selectTests(files, tree).choices.map(({ path }) =
 test.each([
   ['src/commands/run/report/new.ts', ['test/commands/run/report']],
   ['src/cli/newFolder/deeper/new.ts', ['test/cli']],
-  ['properties/runner/new.ts', ['test/properties']],
+  ['properties/records/new.ts', ['test/properties']],
   ['models/sentinel/new.ts', ['test/conformance']],
   ['src/engine/new.ts', ['test/conformance']],
   ['src/simulation/run/new.ts', ['test/simulation/run', 'test/conformance']],

@@ -11,7 +11,7 @@ import { causeFindingsOf, causesIn, simulateWithLogs } from './diagnoseLogs.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.CAUSE_SEEDS ?? 1) }, (_, index) => index + 1);
 const scenarioOf = (id: string) => `examples/causes/${id}.yaml`;
-const REAL_LOGS = 'test/explain/incidents/causes/realLogs';
+const REAL_LOGS = 'test/addons/incidents/analysis/causes/realLogs';
 const realLogs = readdirSync(REAL_LOGS).flatMap((version) =>
   readdirSync(`${REAL_LOGS}/${version}`).map((file) => ({ version, file, id: file.split('.')[0]! })),
 );

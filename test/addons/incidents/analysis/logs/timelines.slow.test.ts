@@ -17,7 +17,7 @@ const FIXTURES = 'test/addons/incidents/logs/fixtures';
 const RECORDED = [
   ...groupBy(logsIn(FIXTURES), (path) => path.split('/')[4]).values(),
   ...groupBy(
-    logsIn('test/explain/incidents/causes/realLogs'),
+    logsIn('test/addons/incidents/analysis/causes/realLogs'),
     (path) => dirname(path) + basename(path).split('.')[0],
   ).values(),
 ].map(read);
