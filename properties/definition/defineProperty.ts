@@ -171,7 +171,10 @@ function createChecker(
       const limitUs: number = Math.round(1000 * limitMs);
       const marginUs = sign * (limitUs - us);
       if (seen.closest === null || marginUs < seen.closest.marginUs)
-        seen.closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
+        seen.closest = {
+          marginUs,
+          observed: { bound: limitUs / 1000, tightest: us / 1000, ...(sign < 0 && { isMinimum: true }) },
+        };
       if (marginUs >= 0) seen.witnessed = true;
       else
         assert(

@@ -13,6 +13,8 @@ export interface TimingObservation {
   readonly bound: number;
   /** The observation that came closest to the limit, or exceeded it the most. */
   readonly tightest: number;
+  /** Set if the limit is a lower bound. */
+  readonly isMinimum?: true;
 }
 
 export interface CheckerVerdict {

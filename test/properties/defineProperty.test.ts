@@ -30,6 +30,14 @@ test('handlers run at their times', () => {
   expect(seen).toEqual([500, 1, 21, true]);
 });
 
+test('the closest value says whether its limit is a lower bound', () => {
+  expect(verdictOf(({ assertAtMost }) => assertAtMost(4, 5, 'late')).observed).toEqual({
+    bound: 5,
+    tightest: 4,
+  });
+  expect(verdictOf(({ assertAtLeast }) => assertAtLeast(6, 5, 'early')).observed.isMinimum).toBe(true);
+});
+
 test.each([Infinity, Number.NaN])('%d meets no upper limit', (value) => {
   expect(verdictOf(({ assertAtMost }) => assertAtMost(value, 5, 'too long')).violation).toContain('too long');
 });

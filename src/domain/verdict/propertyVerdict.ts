@@ -21,6 +21,7 @@ export interface PropertyVerdict {
   readonly observed?: {
     readonly bound: number;
     readonly tightest: number;
+    readonly isMinimum?: true;
   };
   /** The measured value, used to compute percentiles and to find the worst run. */
   readonly value?: number;

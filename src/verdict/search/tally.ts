@@ -56,10 +56,8 @@ interface ClosestToLimit {
   readonly index: number;
   readonly boundMs: number;
   readonly observedMs: number;
-  /**
-   * The margin between the duration that a timing property measured and its limit. It is an absolute value,
-   * because some limits are lower bounds.
-   */
+  readonly isMinimum: boolean;
+  /** The distance between the measured duration and its limit. */
   readonly roomMs: number;
 }
 
@@ -202,9 +200,15 @@ function addVerdict(tally: CheckTally, run: RunOutcome, verdict: PropertyVerdict
 
 function closestToLimitOf(
   index: number,
-  { bound, tightest }: NonNullable<PropertyVerdict['observed']>,
+  { bound, tightest, isMinimum }: NonNullable<PropertyVerdict['observed']>,
 ): ClosestToLimit {
-  return { index, boundMs: bound, observedMs: tightest, roomMs: Math.abs(bound - tightest) };
+  return {
+    index,
+    boundMs: bound,
+    observedMs: tightest,
+    isMinimum: isMinimum === true,
+    roomMs: Math.abs(bound - tightest),
+  };
 }
 
 function pickBetter<T>(current: T | null, candidate: T | null, isBetter: (a: T, b: T) => boolean): T | null {

@@ -46,8 +46,9 @@ function detailTexts({ tally, atPercentile, ...finding }: SearchFinding, seed: n
   if (violations > 0)
     parts.push(`failed in ${formatNumber(violations)}, first with seed ${seed + first!.index}`);
   if (tightest !== null) {
-    const { observedMs, boundMs, index } = tightest;
-    parts.push(`${formatMs(observedMs)} of ${formatExactMs(Math.round(boundMs))} (seed ${seed + index})`);
+    const { observedMs, boundMs, isMinimum, index } = tightest;
+    const limit = `${isMinimum ? 'at least ' : ''}${formatExactMs(Math.round(boundMs))}`;
+    parts.push(`${formatMs(observedMs)} of ${limit} (seed ${seed + index})`);
   }
   const { worst, check } = finding;
   if (atPercentile === null && worst !== null && check.requirement !== null) {

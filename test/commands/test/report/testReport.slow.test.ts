@@ -114,6 +114,12 @@ function report(
 }
 
 describe('terminal report', () => {
+  it('names a lower bound as one', () => {
+    const tightest = { index: 4, boundMs: 5000, observedMs: 6000, isMinimum: true, roomMs: 1000 };
+    const finding = passedFinding('history-is-kept', { tally: { ...tally, tightest } });
+    expect(report([finding], [])).toContain('6.00 s of at least 5 s');
+  });
+
   it('ends with the command to continue if all properties hold', () => {
     const tightest = { index: 4, boundMs: 8100, observedMs: 5098.2, roomMs: 3001.8 };
     const text = report(
