@@ -1,8 +1,7 @@
 /** Loads `files.js` on demand, because the code that reads and writes files is as large as the page itself. */
 
 import { missingScriptOf } from '../shims/lazyBundle.ts';
-import type { FileSupport } from './files.ts';
-import { loadCode, loadFileSupportFactory } from './loadScript.ts';
+import { type FileSupport, loadCode, loadFileSupportFactory } from './loadScript.ts';
 import { whileLoading } from './store.ts';
 
 let fileSupport: Promise<FileSupport> | null = null;

@@ -15,5 +15,3 @@ export const fileSupportWith = (explainLogs: ExplainLogs) => ({
   contentsOf,
   serveLayoutTests,
 });
-
-export type FileSupport = ReturnType<typeof fileSupportWith>;

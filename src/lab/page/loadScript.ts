@@ -1,5 +1,3 @@
-import type { FileSupport } from './files.ts';
-
 /** In an exported page or a report, the lab's other scripts are in the global `sentinelsimScripts`. */
 const embedded = globalThis as unknown as { readonly sentinelsimScripts?: Readonly<Record<string, string>> };
 
@@ -39,6 +37,8 @@ export async function loadCode(file: string): Promise<string> {
   await loadScript(file);
   return (globalThis as unknown as { sentinelsimScript: string }).sentinelsimScript;
 }
+
+export type FileSupport = ReturnType<typeof import('./files.ts').fileSupportWith>;
 
 /** `files.js` is one function without free variables, so a worker can start from its source text. */
 export async function loadFileSupportFactory(): Promise<() => FileSupport> {
