@@ -7,6 +7,7 @@ import { SOCKET_BUFFER_BYTES } from '../../../models/network/throughput.ts';
 import type { Replica } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { onMessage } from '../../records/messages.ts';
+import { sameClock } from '../../records/preconditions.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
 
@@ -92,11 +93,14 @@ const SOFT_LIMIT_SLACK_SEC = 3;
 
 function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
   const seen = new Map<Replica, { bytes: number; limits: string; overSoftSec: number }>();
-  // Start again after an action, which may have changed the clock.
+  /** The last check before each connection. The timer of its soft limit began later. */
+  const absentMs = new WeakMap<Replica, number>();
+  // Start again after an action, which may have changed the limits in between.
   scope.afterAction(() => seen.clear());
   scope.everySecond(() => {
     const state = stateOf(server);
     for (const replica of state?.replicas ?? []) {
+      if (!absentMs.has(replica)) absentMs.set(replica, server.nowMs - 1000);
       const [last, bytes] = [seen.get(replica), bytesOf(replica.buffer) - SOCKET_BUFFER_BYTES];
       seen.delete(replica);
       if (bytes <= 0) continue;
@@ -109,7 +113,8 @@ function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
       );
       const limits = `${maxBytes} ${softBytes} ${softSeconds}`;
       const hasGrown = last?.limits === limits && bytes > last.bytes;
-      const overSoftSec = hasGrown && softBytes > 0 && last.bytes > softBytes ? last.overSoftSec + 1 : 0;
+      const isSoftTimed = softBytes > 0 && sameClock.sinceMs(server) < absentMs.get(replica)!;
+      const overSoftSec = hasGrown && isSoftTimed && last.bytes > softBytes ? last.overSoftSec + 1 : 0;
       seen.set(replica, { bytes, limits, overSoftSec });
       if (hasGrown)
         scope.assert(
@@ -123,6 +128,7 @@ function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
 export const outputBufferWithinLimit = defineProperty({
   name: 'output-buffer-within-limit',
   statement: 'The output buffer of a connected replica never stays above client-output-buffer-limit.',
+  preconditions: [sameClock],
   parameters: ['client-output-buffer-limit', 'repl-backlog-size'],
   formula:
     'buffer without the kernel’s 4 MB < hard limit (since Redis 7.0 at least repl-backlog-size), and above the soft limit for at most its seconds + 3',
