@@ -27,10 +27,10 @@ export type UnusedCalls = Set<UnusedCall>;
 
 /** While V8 optimises a function in the background, it keeps the objects alive that this function has seen. */
 function collectUnreachableResults(): void {
+  // The flag stays on, because all threads share it.
   setFlagsFromString('--allow-natives-syntax');
   // The first call waits for the compilers. The second waits until their finished jobs are freed, also in the background.
   runInNewContext('%FinalizeOptimization(); %FinalizeOptimization()');
-  setFlagsFromString('--no-allow-natives-syntax');
   collectGarbage();
 }
 
