@@ -1,4 +1,5 @@
 /** Reads one run result from a file. */
+import { shownMessage } from '../../domain/secrets/shownMessage.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { type ExplainableRun, explainableRun, runDocumentSchema } from './explainableRun.ts';
 import { type JsonRecord, readJsonRecords } from './jsonRecords.ts';
@@ -28,7 +29,15 @@ export function readRunDocument(
     problems,
   );
   throwIfErrors(problems);
-  return { run: explainableRun(parsed!.document), of: records.length, at: parsed!.record.at };
+  const run = withShownLogLines(explainableRun(parsed!.document));
+  return { run, of: records.length, at: parsed!.record.at };
+}
+
+/** Releases up to 0.12.0 stored the lines of imported logs whole. */
+function withShownLogLines(run: ExplainableRun): ExplainableRun {
+  if (run.logs === undefined) return run;
+  const lines = run.logs.lines.map((line) => ({ ...line, text: shownMessage(line.text) }));
+  return { ...run, logs: { ...run.logs, lines } };
 }
 
 function addNoSuchSeed(

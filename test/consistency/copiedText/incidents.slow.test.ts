@@ -1,7 +1,9 @@
 /** With a marker at any position of a log or a paste, nothing that `import` or `explain` prints or writes has it. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
@@ -189,10 +191,11 @@ test.for([
   }
 });
 
-test('an incident of an earlier release is explained without the text that it has stored', async () => {
+test('an incident of an earlier release is explained and shown without the text that it has stored', async () => {
   const cwd = writeFiles({ 'a.log': SERVER.join('\n') });
   const { out: stored } = await runCli(['import', 'a.log', '--json'], { cwd });
   const old = writeFiles({ 'run.json': stored.replace('"text":"…"', '"text":"qvz"') });
   const { out } = await runCli(['explain', 'run.json', '--verbose'], { cwd: old });
   expect(out).toContain(`logs an unknown message at a.log:${SERVER.length}`);
+  expect(JSON.stringify(loadDocumentInput(`${old}/run.json`, null))).not.toContain('qvz');
 });

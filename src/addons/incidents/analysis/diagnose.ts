@@ -1,7 +1,6 @@
 /** Explains an incident of a real cluster from all its evidence: logs, replies and configuration. */
 
 import type { BareAnswer, LiveState } from '../../../domain/liveState/liveState.ts';
-import { shownMessage } from '../../../domain/secrets/shownMessage.ts';
 import { evidenceOfDocument } from '../../../explain/evidence.ts';
 import { explanationWith } from '../../../explain/explain.ts';
 import type { Explanation, Finding, ReplyCoverage } from '../../../explain/explanation.ts';
@@ -44,11 +43,7 @@ export interface IncidentEvidence {
 
 /** Explains a stored run result. Null if it was not imported from logs. */
 export function explainLogs(run: ExplainableRun): Explanation | null {
-  if (!isImported(run)) return null;
-  if (run.logs === undefined) return diagnoseIncident({ run });
-  // Releases up to 0.12.0 stored the lines whole.
-  const lines = run.logs.lines.map((line) => ({ ...line, text: shownMessage(line.text) }));
-  return diagnoseIncident({ run: { ...run, logs: { ...run.logs, lines } } });
+  return isImported(run) ? diagnoseIncident({ run }) : null;
 }
 
 function replyCoverageOf(states: readonly LiveState[]): ReplyCoverage {
