@@ -93,19 +93,20 @@ const SOFT_LIMIT_SLACK_SEC = 3;
 
 function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
   const seen = new Map<Replica, { bytes: number; limits: string; overSoftSec: number }>();
-  /** The last check before each connection. The timer of its soft limit began later. */
-  const absentMs = new WeakMap<Replica, number>();
+  /** The last check at which each replica was absent or below the soft limit. The timer of that limit began later. */
+  const belowSoftMs = new WeakMap<Replica, number>();
   // Start again after an action, which may have changed the limits in between.
   scope.afterAction(() => seen.clear());
   scope.everySecond(() => {
     const state = stateOf(server);
     for (const replica of state?.replicas ?? []) {
-      if (!absentMs.has(replica)) absentMs.set(replica, server.nowMs - 1000);
       const [last, bytes] = [seen.get(replica), bytesOf(replica.buffer) - SOCKET_BUFFER_BYTES];
-      seen.delete(replica);
-      if (bytes <= 0) continue;
       const { config, traits } = state!;
       const { hardBytes, softBytes: soft, softSeconds } = config.outputBufferLimits.replica;
+      if (bytes + SOCKET_BUFFER_BYTES < soft) belowSoftMs.set(replica, server.nowMs);
+      else if (!belowSoftMs.has(replica)) belowSoftMs.set(replica, server.nowMs - 1000);
+      seen.delete(replica);
+      if (bytes <= 0) continue;
       const softBytes = soft && Math.max(soft, traits.raisesSoftLimit ? config.replBacklogSizeBytes : 0);
       const maxBytes = Math.max(
         hardBytes || Infinity,
@@ -113,7 +114,7 @@ function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
       );
       const limits = `${maxBytes} ${softBytes} ${softSeconds}`;
       const hasGrown = last?.limits === limits && bytes > last.bytes;
-      const isSoftTimed = softBytes > 0 && sameClock.sinceMs(server) < absentMs.get(replica)!;
+      const isSoftTimed = softBytes > 0 && sameClock.sinceMs(server) < belowSoftMs.get(replica)!;
       const overSoftSec = hasGrown && isSoftTimed && last.bytes > softBytes ? last.overSoftSec + 1 : 0;
       seen.set(replica, { bytes, limits, overSoftSec });
       if (hasGrown)
