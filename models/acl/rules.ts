@@ -65,6 +65,11 @@ const SUBCOMMANDS: Readonly<Record<string, string>> = {
   xinfo: 'consumers groups stream',
 };
 
+export function isSubcommand(name: string, sub: string): boolean {
+  const known = lookUp(SUBCOMMANDS, name);
+  return known !== undefined && (sub === 'help' || known.split(/\s+/).includes(sub));
+}
+
 /** Whether the server has what a rule names; any first argument may follow a command without subcommands. */
 function isKnown(sign: string, target: string, { knows, predates }: AclContext): boolean {
   if (target.startsWith('@')) return knows(target) ?? isCategory(target.slice(1));
@@ -74,9 +79,8 @@ function isKnown(sign: string, target: string, { knows, predates }: AclContext):
   // Before 7.0 no command has subcommands.
   if (predates('7.0')) return sign === '+';
   if (rest.length > 0) return false;
-  const known = lookUp(SUBCOMMANDS, name);
-  if (known === undefined || sub === '') return knows(target) ?? sign === '+';
-  return knows(target) ?? (sub === 'help' || known.split(/\s+/).includes(sub));
+  if (lookUp(SUBCOMMANDS, name) === undefined || sub === '') return knows(target) ?? sign === '+';
+  return knows(target) ?? isSubcommand(name, sub);
 }
 
 function setCommand(before: Permissions, rule: string): RuleResult<Permissions> {

@@ -1,5 +1,6 @@
 /** Removes the values that a config or a client accepts without parsing them. No run depends on them. */
 
+import { isSubcommand, joinSelectors } from '../../../models/acl/rules.ts';
 import type { User } from '../../../models/acl/user.ts';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
@@ -8,6 +9,7 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { isShownValue, OMITTED } from '../../util/text/shownWords.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
+import { supportsName } from '../deployment/versions/versionSupport.ts';
 import { isRedisWord } from '../shown/commandSyntax.ts';
 import { shownSetting } from '../shown/shownSetting.ts';
 
@@ -32,17 +34,27 @@ function storedDirective([name, value]: [string, string]): [string, string][] {
   return LATER_KEYWORDS.includes(value.toLowerCase()) || isShownValue(value) ? [[name, value]] : [];
 }
 
-/** A rule such as `+select|0` takes any word for the first argument, and before Redis 7.0 so does every command. */
+function isKnownArgument(command: string, argument: string): boolean {
+  if (isRedisWord(argument) || /^\d{1,3}$/.test(argument) || isSubcommand(command, argument)) return true;
+  return supportsName(undefined, 'acl', `${command}|${argument}`) !== null;
+}
+
+/** A rule such as `+select|0` takes any text for the first argument, and before Redis 7.0 so does every command. */
 function storedRule(rule: string): string {
-  if (!/^[(+-]/.test(rule)) return rule;
-  const stored = (word: string): string => (isRedisWord(word) || /^\d{1,3}$/.test(word) ? word : 'omitted');
-  return rule.replace(/(?<=(?:^|[ (])[+-][\w.-]+\|)[^\s)]+/g, stored);
+  const [, sign, command = '', argument, closing] = /^(\(?[+-])([^|]*)\|(?!\)$)(.+?)(\)?)$/s.exec(rule) ?? [];
+  if (argument === undefined || isKnownArgument(command.toLowerCase(), argument.toLowerCase())) return rule;
+  return `${sign}${command}|omitted${closing}`;
+}
+
+/** One word for each rule of a selector. A selector that is never closed has no effect, and may hold any text. */
+function singleRulesOf(rules: readonly string[]): string[] {
+  return joinSelectors(rules, true).flatMap(({ rule }) => (rule.startsWith('(') ? rule.split(/\s+/) : rule));
 }
 
 export function usersWithoutFreeText(users: readonly User[]): User[] {
   return users.map((user) => ({
     ...user,
-    rules: user.rules.map(storedRule),
+    rules: singleRulesOf(user.rules).map(storedRule),
     permissions: user.permissions.map((each) => ({ ...each, commands: each.commands.map(storedRule) })),
   }));
 }
