@@ -11,20 +11,15 @@ const HEADINGS = {
   serving: 'While the master serves',
 };
 
-function rowOf({ name, text, settings = [], timers = [] }) {
-  const names = [...timers.map((each) => each.name), ...settings].map((each) => `\`${each}\``);
-  return `| \`${name}\` | ${text} | ${names.join(', ')} |`;
-}
-
 test('the manual lists the conditions for a write', () => {
   const page = readFileSync(PAGE, 'utf8');
   const [old] = /(?<=## The conditions\n\n).*/s.exec(page);
   const lines = Object.entries(WRITE_CONDITIONS).flatMap(([group, rows]) => [
     `### ${HEADINGS[group]}`,
     '',
-    '| name | a write waits because | settings |',
-    '|---|---|---|',
-    ...rows.map(rowOf),
+    '| name | a write waits because |',
+    '|---|---|',
+    ...rows.map(({ name, text }) => `| \`${name}\` | ${text} |`),
     '',
   ]);
   expectGoldenFile(PAGE, page.replace(old, lines.join('\n')));

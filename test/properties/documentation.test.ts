@@ -28,7 +28,6 @@ const declared = new Map(catalogue.flatMap(preconditionsOf).map(({ name, text })
 
 const violated = catalogue.filter(({ holds }) => !holds);
 const stepChecks = catalogue.filter((property) => property.holds && !guarantees.includes(property));
-const tabulated = new Set([...guarantees, ...violated].flatMap(preconditionsOf).map(({ name }) => name));
 
 const CATALOGUE_TABLES = [
   '## Guarantees',
@@ -49,11 +48,7 @@ const CATALOGUE_TABLES = [
   '',
   '## Preconditions',
   '',
-  'Where a precondition is false, that node, step or run is not checked. It then does not count as exercised.',
-  '',
-  '| Precondition | Meaning |',
-  '|---|---|',
-  ...[...declared].filter(([name]) => tabulated.has(name)).map(([name, text]) => `| ${name} | ${text} |`),
+  'Where a precondition is false, that node, step or run is not checked. It then does not count as exercised. `--about` defines each precondition of a property.',
   '',
   'A property of your own can name one of these as its `precondition`:',
   '',

@@ -47,6 +47,8 @@ function listedOptions(command: Command): Option[] {
 
 /** The flags and the description, with the choices and the default. */
 function optionRow(command: Command, option: Option): string[] {
+  if (option.long === '--verbose')
+    return [code(option.flags), 'also show the details that the report leaves out'];
   return [code(option.flags), command.createHelp().optionDescription(option)];
 }
 
@@ -70,8 +72,7 @@ function builtInTargets(commands: readonly Command[]): string {
 }
 
 function commandSection(command: Command, isShared: (row: readonly string[]) => boolean): string[] {
-  const options = listedOptions(command).map((option) => ({ option, row: optionRow(command, option) }));
-  const shared = options.filter(({ row }) => isShared(row)).map(({ option }) => code(option.long!));
+  const optionRows = listedOptions(command).map((option) => optionRow(command, option));
   const argumentRows = command.registeredArguments.map((argument) => [
     code(argument.name()),
     command.createHelp().argumentDescription(argument),
@@ -82,9 +83,8 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
     textBlock(`sentinelsim ${command.name()} ${command.usage()}`),
     table(
       ['Argument or option', 'Meaning'],
-      [...argumentRows, ...options.map(({ row }) => row).filter((row) => !isShared(row))],
+      [...argumentRows, ...optionRows.filter((row) => !isShared(row))],
     ),
-    shared.length === 0 ? '' : `[Shared options](#shared-options): ${formatList(shared)}.`,
     ...helpParagraphs(command).filter(
       (paragraph) => paragraph.startsWith('Exit status') && paragraph !== USUAL_EXIT_STATUS,
     ),
@@ -114,6 +114,7 @@ export function cliReference(): string {
     '## Exit status',
     table(['Status', 'Meaning'], EXIT_STATUSES),
     '## Shared options',
+    'These options mean the same in several commands. The `--help` of a command says which of them it takes.',
     table(['Option', 'Meaning'], sharedRows),
     '`--file`, `--set` and `--hosts` apply to a deployment. A scenario sets them under its `deployment` key ([Scenario files](scenarios.md)).',
     '## Targets, settings, faults and thresholds',

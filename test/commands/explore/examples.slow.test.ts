@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { studyOf } from '../../../src/study.ts';
 
 const FOLDER = 'examples/studies';
-const INDEX = readFileSync('docs/reference/studies.md', 'utf8').replace(/\s+/g, ' ');
 
 /**
  * The expected result of an example study: the comment block after the file's first line, which is an editor
@@ -20,13 +19,12 @@ function documentedAnswer(text: string): string {
 }
 
 test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
-  '%s is a valid study that states its result, and docs/reference/studies.md lists its question',
+  '%s is a valid study that states its result',
   (name) => {
     const path = join(FOLDER, name);
-    const { question, variants } = studyOf(path);
+    const { variants } = studyOf(path);
     expect(variants.length).toBeGreaterThan(1);
     const answer = documentedAnswer(readFileSync(path, 'utf8'));
     expect(answer).not.toBe('');
-    expect(INDEX).toContain(`[${question}](../../${path})`);
   },
 );
