@@ -9,6 +9,7 @@ import { getDirectives } from '../../../models/redis/config/directives.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
 import { LIMITING_SETTINGS } from '../../../src/domain/deployment/config/limitingSettings.ts';
+import { type MasterGroup, masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import type { Precondition } from '../../definition/precondition.ts';
 import type { LiveServer, RepairedPhase, Voter } from './repairedPhase.ts';
 
@@ -124,6 +125,21 @@ export const nodesKnown: PhasePrecondition = {
     ),
 };
 
+/** A server gets there by taking the address of another group's. Sentinel never forgets it, so both groups go on reconfiguring it. */
+const separateGroups: PhasePrecondition = {
+  name: 'separate-groups',
+  text: 'No Sentinel watches a server of this group under the name of another, or the reverse.',
+  holds({ cluster, group, voters }) {
+    const watchesForeignServer = (owner: MasterGroup, watcher: MasterGroup): boolean =>
+      voters
+        .flatMap((voter) => voter.serversOf(watcher.name))
+        .some((server) => owner.servers.includes(server) && !watcher.servers.includes(server));
+    return masterGroupsOf(cluster.scenario.deployment)
+      .filter(({ name }) => name !== group.name)
+      .every((other) => !watchesForeignServer(group, other) && !watchesForeignServer(other, group));
+  },
+};
+
 export const noConflictingLeaders: PhasePrecondition = {
   name: 'no-conflicting-leaders',
   text: 'Overlapping failovers have not left two masters with one configuration epoch (S-HELLO-10), and no leader waits for a promoted replica that has failed (S-RECONF-8), or for its hostname to resolve (S-SWITCH-4).',
@@ -164,6 +180,7 @@ export const PHASE_PRECONDITIONS: readonly PhasePrecondition[] = [
   roomForWrites,
   commandsUndone,
   nodesKnown,
+  separateGroups,
   noConflictingLeaders,
   resolvedSwitch,
   noSplitVote,

@@ -39,6 +39,8 @@ export interface Voter {
    * True if another node has taken an address that the Sentinel resolved for a hostname, and still watches.
    */
   readonly hasReusedAddress: boolean;
+  /** The servers that the Sentinel watches under a master's name. */
+  serversOf(masterName: string): string[];
   entriesOf(node: string): Instance[];
   /** How long the Sentinel has marked the entry as down. 0 if it does not. */
   downForMs(entry: Instance): number;
@@ -80,6 +82,10 @@ function voterOf(cluster: Cluster, { name, machine, state: ownState }: Process, 
     master,
     announced: namedNodeOf(promoted ?? master),
     hasReusedAddress: entries.some((entry) => watchedNodeOf(entry) !== namedNodeOf(entry)),
+    serversOf(otherName) {
+      const other = masterByName(state, otherName);
+      return other === null ? [] : instancesOf(state, [other.id, ...other.replicaIds]).map(watchedNodeOf);
+    },
     entriesOf: (node) => entries.filter((entry) => watchedNodeOf(entry) === node),
     downForMs: ({ flags, sDownSinceUs }) => ((flags & S_DOWN) === 0 ? 0 : (wallUs - sDownSinceUs) / 1000),
   };
