@@ -178,9 +178,9 @@ function checkPings(scope: PropertyScope, server: ServerRecord): void {
   let [pingMs, interruptedMs] = [NEVER, 0];
   onMessage(scope, server.index, 'sent', ['stream'], ({ items }, _, atMs) => {
     if (!items.some(({ command }) => command.kind === 'PING') || atMs === pingMs) return;
-    // A PING that is sent with other items has waited in the output buffer.
-    if (items.length > 1) interruptedMs = Math.max(interruptedMs, atMs);
     const { config } = stateOf(server)!;
+    // A PING that is sent with other items has waited in the output buffer. A replica only relays its master's.
+    if (items.length > 1 || config.replicaof !== null) interruptedMs = Math.max(interruptedMs, atMs);
     if (Math.max(interruptedMs, steadyNode.sinceMs(server)) < pingMs)
       scope.assertAtLeast(
         atMs - pingMs,
