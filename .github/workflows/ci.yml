@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ (matrix.group == 'sweeps' || startsWith(matrix.group, 'laws')) && 60 || 30 }}
+    timeout-minutes: ${{ matrix.group == 'quick' && 30 || 60 }}
     strategy:
       fail-fast: false
       matrix:
