@@ -2,6 +2,7 @@
 
 import type { ClusterEvent } from '../../../src/simulation/view/clusterEvents.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
+import type { LinkRecord } from '../../records/linkRecord.ts';
 import type { MasterRecord, NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
@@ -140,7 +141,7 @@ export const promotedSoon = defineProperty({
     // Another leader, or an operator, may point the selected replica at a different one.
     let interruptedMs = NEVER;
     const demotedMs = new Map<string, number>();
-    const delayedInfoMs = new Map<string, number>();
+    const delayedInfoMs = new Map<LinkRecord, number>();
     scope.on('role-changed', ({ node, role, atMs }) => role === 'replica' && demotedMs.set(node, atMs));
     sentinels.always(({ sentinel, master: { step, selected, config, request } }) => {
       if (step.value === null) return;
@@ -161,8 +162,8 @@ export const promotedSoon = defineProperty({
       if (step.value === '+selected-slave' && isOpen(link.subscription) && link.subscribedMs < step.sinceMs)
         sentinels.assertNotOverdue(sentinel, step.sinceMs, 0, 'send REPLICAOF NO ONE');
       // After the clock jumps back, the next INFO waits until the clock is past the last one.
-      if (sameClock.sinceMs(sentinel) >= link.infoMs) delayedInfoMs.set(sentinel.node, scope.nowMs());
-      const isDelayed = (delayedInfoMs.get(sentinel.node) ?? NEVER) >= step.sinceMs;
+      if (sameClock.sinceMs(sentinel) >= link.infoMs) delayedInfoMs.set(link, scope.nowMs());
+      const isDelayed = (delayedInfoMs.get(link) ?? NEVER) >= step.sinceMs;
       if (step.value !== '+failover-state-wait-promotion' || isDelayed) return;
       const limitMs =
         FAST_INFO_PERIOD_MS + TICK_MS + 2 * network.roundTripMs(sentinel.machine, replica.machine);

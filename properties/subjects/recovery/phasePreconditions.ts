@@ -9,6 +9,7 @@ import { getDirectives } from '../../../models/redis/config/directives.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
 import { LIMITING_SETTINGS } from '../../../src/domain/deployment/config/limitingSettings.ts';
+import { haveAddressesChanged } from '../../../src/simulation/run/addressResolution.ts';
 import { type MasterGroup, masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import type { Precondition } from '../../definition/precondition.ts';
 import type { LiveServer, RepairedPhase, Voter } from './repairedPhase.ts';
@@ -112,31 +113,31 @@ export const commandsUndone: PhasePrecondition = {
     (hasConfiguredSettings(phase) && phase.servers.every(({ state }) => state.failover.phase === 'none')),
 };
 
+/** Sentinel never forgets a server that took the address of another group's, so both groups go on reconfiguring it. */
+function hasMixedGroups({ cluster, group, voters }: RepairedPhase): boolean {
+  if (!haveAddressesChanged(cluster)) return false;
+  const watchesForeignServer = (owner: MasterGroup, watcher: MasterGroup): boolean =>
+    voters
+      .flatMap((voter) => voter.serversOf(watcher.name))
+      .some((server) => owner.servers.includes(server) && !watcher.servers.includes(server));
+  return masterGroupsOf(cluster.scenario.deployment).some(
+    (other) => watchesForeignServer(group, other) || watchesForeignServer(other, group),
+  );
+}
+
 export const nodesKnown: PhasePrecondition = {
   name: 'nodes-known',
-  text: 'No Sentinel lacks a node of the set because of SENTINEL RESET or REMOVE, a name that stopped resolving, a full disk, or an address that another node has taken.',
-  holds: ({ history, voters, servers }) =>
-    voters.every(
+  text: 'No Sentinel lacks a node of the set because of SENTINEL RESET or REMOVE, a name that stopped resolving, a full disk, or an address that another node has taken. No such address has mixed the servers of two groups.',
+  holds(phase) {
+    const { history, voters, servers } = phase;
+    if (hasMixedGroups(phase)) return false;
+    return voters.every(
       ({ name, master, hasReusedAddress, entriesOf }) =>
         !hasReusedAddress &&
         (!history.mayHaveLostEntries ||
           (2 * voters.length > master.sentinelIds.length + 1 &&
             [...voters, ...servers].every((node) => node.name === name || entriesOf(node.name).length > 0))),
-    ),
-};
-
-/** A server gets there by taking the address of another group's. Sentinel never forgets it, so both groups go on reconfiguring it. */
-const separateGroups: PhasePrecondition = {
-  name: 'separate-groups',
-  text: 'No Sentinel watches a server of this group under the name of another, or the reverse.',
-  holds({ cluster, group, voters }) {
-    const watchesForeignServer = (owner: MasterGroup, watcher: MasterGroup): boolean =>
-      voters
-        .flatMap((voter) => voter.serversOf(watcher.name))
-        .some((server) => owner.servers.includes(server) && !watcher.servers.includes(server));
-    return masterGroupsOf(cluster.scenario.deployment)
-      .filter(({ name }) => name !== group.name)
-      .every((other) => !watchesForeignServer(group, other) && !watchesForeignServer(other, group));
+    );
   },
 };
 
@@ -180,7 +181,6 @@ export const PHASE_PRECONDITIONS: readonly PhasePrecondition[] = [
   roomForWrites,
   commandsUndone,
   nodesKnown,
-  separateGroups,
   noConflictingLeaders,
   resolvedSwitch,
   noSplitVote,

@@ -103,11 +103,11 @@ function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
       const [last, bytes] = [seen.get(replica), bytesOf(replica.buffer) - SOCKET_BUFFER_BYTES];
       const { config, traits } = state!;
       const { hardBytes, softBytes: soft, softSeconds } = config.outputBufferLimits.replica;
-      if (bytes + SOCKET_BUFFER_BYTES < soft) belowSoftMs.set(replica, server.nowMs);
+      const softBytes = soft && Math.max(soft, traits.raisesSoftLimit ? config.replBacklogSizeBytes : 0);
+      if (bytes + SOCKET_BUFFER_BYTES < softBytes) belowSoftMs.set(replica, server.nowMs);
       else if (!belowSoftMs.has(replica)) belowSoftMs.set(replica, server.nowMs - 1000);
       seen.delete(replica);
       if (bytes <= 0) continue;
-      const softBytes = soft && Math.max(soft, traits.raisesSoftLimit ? config.replBacklogSizeBytes : 0);
       const maxBytes = Math.max(
         hardBytes || Infinity,
         traits.copiesStreamPerReplica ? 0 : config.replBacklogSizeBytes,
