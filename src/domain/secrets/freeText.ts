@@ -9,7 +9,7 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { isShownValue, OMITTED } from '../../util/text/shownWords.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
-import { supportsName } from '../deployment/versions/versionSupport.ts';
+import { isListedAclName } from '../deployment/versions/versionSupport.ts';
 import { isRedisWord } from '../shown/commandSyntax.ts';
 import { shownSetting } from '../shown/shownSetting.ts';
 
@@ -36,7 +36,7 @@ function storedDirective([name, value]: [string, string]): [string, string][] {
 
 function isKnownArgument(command: string, argument: string): boolean {
   if (isRedisWord(argument) || /^\d{1,3}$/.test(argument) || isSubcommand(command, argument)) return true;
-  return supportsName(undefined, 'acl', `${command}|${argument}`) !== null;
+  return isListedAclName(`${command}|${argument}`);
 }
 
 /** A rule such as `+select|0` takes any text for the first argument, and before Redis 7.0 so does every command. */
@@ -46,15 +46,19 @@ function storedRule(rule: string): string {
   return `${sign}${command}|omitted${closing}`;
 }
 
-/** One word for each rule of a selector. A selector that is never closed has no effect, and may hold any text. */
-function singleRulesOf(rules: readonly string[]): string[] {
-  return joinSelectors(rules, true).flatMap(({ rule }) => (rule.startsWith('(') ? rule.split(/\s+/) : rule));
+/** Drops a selector that is never closed: it has no effect, and may hold any text. */
+function storedRules(words: readonly string[]): string[] {
+  return joinSelectors(words, true).flatMap(({ rule, word }) => {
+    if (!rule.startsWith('(')) return storedRule(rule);
+    const selector: string = rule.replace(/\S+/g, storedRule);
+    return words[word] === rule ? selector : selector.split(' ');
+  });
 }
 
 export function usersWithoutFreeText(users: readonly User[]): User[] {
   return users.map((user) => ({
     ...user,
-    rules: singleRulesOf(user.rules).map(storedRule),
+    rules: storedRules(user.rules),
     permissions: user.permissions.map((each) => ({ ...each, commands: each.commands.map(storedRule) })),
   }));
 }

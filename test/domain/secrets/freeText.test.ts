@@ -31,9 +31,13 @@ test('a stored user has no free text, and its rules give its permissions', () =>
   fc.assert(cases, { numRuns: 2000 });
 });
 
-test.each(['+hotkeys|start', '+client|setinfo', '-CONFIG|SET', '+select|15'])(
+test.each(['+hotkeys|start', '+client|setinfo', '-CONFIG|SET', '+select|15', '(+get ~a(b) +set)'])(
   '%s is stored as it is',
   (rule) => {
     expect(storedOf({ rules: [rule], permissions: [] }).rules).toEqual([rule]);
   },
 );
+
+test("the argument of a module's command is not stored", () => {
+  expect(storedOf({ rules: ['+json.get|qvz'], permissions: [] }).rules).toEqual(['+json.get|omitted']);
+});

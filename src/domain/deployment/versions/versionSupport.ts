@@ -128,3 +128,6 @@ const VALKEY_ALIASES: Readonly<Record<string, string>> = {
 export function toRedisDirectiveName(word: string): string {
   return lookUp(VALKEY_ALIASES, word) ?? word;
 }
+
+/** Whether the table of versions has this command, subcommand or category of ACL rules. */
+export const isListedAclName = (word: string): boolean => TABLES.acl.has(word);
