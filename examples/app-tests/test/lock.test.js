@@ -47,13 +47,14 @@ test.each(SEEDS)('limit: a master that restarts empty forgets a confirmed lock (
           await cluster.sleep('14s');
         }),
       );
-    hold('a');
+    const first = hold('a');
     // Too quick for a failover, so the replicas copy the empty master.
     cluster.inject({ at: '1s', crash: 'redis-1' });
     cluster.inject({ at: '2s', start: 'redis-1' });
     await cluster.sleep('12s');
-    hold('b');
+    const second = hold('b');
     await cluster.sleep('1s');
     expect(holders).toEqual(['a', 'b']);
+    await Promise.all([first, second]);
   }),
 );
