@@ -2,8 +2,10 @@
 
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { shownAction } from '../../src/domain/runResult/shownRecords.ts';
+import { changedRunOf } from '../../src/lab/changedRun.ts';
+import { lessonKey, positionOf, workOf } from '../../src/lab/page/work.ts';
 import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
 import { decodeShareLink, encodeShareLink } from '../../src/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -92,6 +94,56 @@ test('a run result of 0.12.0 with zones and a command that is not simulated give
   const { prepared, seed } = loadDocumentInput(file, null);
   expect(prepared.scenario.deployment.kubernetes.zones).toMatchObject({ count: 3 });
   expect(simulate(prepared, seed).document.events).toEqual(stored(file).events);
+});
+
+describe('stored by 0.13.0, which leaves out scripts', () => {
+  const file = (name) => join(FIXTURES, '0.13.0', name);
+  const { events } = stored(file('run.json'));
+  const replay = ({ prepared, seed }) => simulate(prepared, seed).document.events;
+
+  function copyWithoutDeployment(name) {
+    const copy = join(temporaryFolder(), name);
+    cpSync(file(name), copy);
+    return copy;
+  }
+
+  test('a scenario that refers to its deployment gives the stored events', async () => {
+    const run = await json(['run', file('saved/counterexample-downtime-within-1s.yaml')], 1);
+    expect(run.events).toEqual(events);
+  });
+
+  test('a run result is simulated again beside its deployment, and is a recording elsewhere', () => {
+    expect(replay(loadDocumentInput(file('run.json'), null, { replay }))).toEqual(events);
+    const recorded = loadDocumentInput(copyWithoutDeployment('run.json'), null, { replay });
+    expect(recorded).toMatchObject({ prepared: null, told: { events } });
+  });
+
+  test('a run result with secrets is simulated again without its deployment', () => {
+    const copy = copyWithoutDeployment('run-with-secrets.json');
+    expect(replay(loadDocumentInput(copy, null, { replay }))).toEqual(events);
+  });
+
+  test('imported logs are explained', async () => {
+    const { findings } = await json(['explain', file('incident.json')]);
+    expect(findings.find(({ kind }) => kind === 'failover').until).toBe(1300);
+  });
+
+  test("a link and the browser's storage have a student's answer and edit", async () => {
+    const items = JSON.parse(readFileSync(file('localStorage.json'), 'utf8'));
+    vi.stubGlobal('localStorage', { getItem: (key) => items[key] ?? null });
+    onTestFinished(() => {
+      vi.unstubAllGlobals();
+    });
+    const lesson = await decodeShareLink(readFileSync(file('lesson.link'), 'utf8').trim());
+    const work = workOf(lessonKey(lesson));
+    expect(lesson).toMatchObject({ quizChoice: 0, stepIndex: 1, changes: work.edits });
+    expect(work).toMatchObject({ isDone: true, choice: 'They promote a replica' });
+    expect(positionOf(lessonKey(lesson))).toMatchObject({ stepIndex: 1 });
+    const { prepared, seed } = changedRunOf(lesson, work.edits);
+    const { gaps } = simulate(prepared, seed).document.clients[0];
+    expect(gaps).toHaveLength(1);
+    expect(gaps[0][1] - gaps[0][0]).toBeLessThan(3000);
+  });
 });
 
 describe('stored by d069b8ea only', () => {
