@@ -1,8 +1,8 @@
 /**
  * Compares recordings of real clusters with the simulation: `tsx scripts/measure/conformance.ts [seeds]
  * [scenario...]`. Prints every difference; `--all` also prints the measures that agree. `--summary` prints
- * the figures and tables of the docs, and `--write` updates them there. Exits with 1 if a scenario agrees on
- * less than 97 % of its measures, or all together on less than 98 %.
+ * the figures and tables of the docs, with a row for every scenario, and `--write` updates them there.
+ * Exits with 1 if a scenario agrees on less than 97 % of its measures, or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/addons/compare/compareRuns.ts';
@@ -41,11 +41,12 @@ const comparisons = names.map((name) => {
 const all = comparisons.flatMap(({ measures }) => measures);
 const agreeing = all.filter(({ agreement }) => agreement.agrees);
 if (wantsTable) {
-  const sections = accuracySections(comparisons, seeds);
   if (flags.has('--summary')) {
+    const sections = accuracySections(comparisons, seeds, names);
     for (const [name, text] of Object.entries(sections)) process.stdout.write(`${name}: ${text}\n`);
   }
   if (flags.has('--write')) {
+    const sections = accuracySections(comparisons, seeds);
     for (const page of ACCURACY_PAGES)
       writeFileSync(page, withSections(readFileSync(page, 'utf8'), sections));
   }

@@ -5,6 +5,16 @@ import { formatAgreement, summaryTable } from './summaryTable.ts';
 
 export const ACCURACY_PAGES = ['docs/accuracy.md', 'docs/contributing/conformance.md'];
 
+/** The scenarios that have a row in the manual. */
+const BASIC_FAULTS = [
+  'manual-failover',
+  'master-kill',
+  'master-pause-long',
+  'master-reboot-quick',
+  'min-replicas-2',
+  'partition-master-with-client',
+];
+
 function agreementText(comparisons: readonly ScenarioComparison[]): string {
   const measures = comparisons.flatMap((each) => each.measures);
   const recordings = comparisons.reduce((sum, each) => sum + each.recordings, 0);
@@ -15,6 +25,7 @@ function agreementText(comparisons: readonly ScenarioComparison[]): string {
 export function accuracySections(
   comparisons: readonly ScenarioComparison[],
   seeds: number,
+  shown: readonly string[] = BASIC_FAULTS,
 ): Record<string, string> {
   const included = comparisons.filter(({ name }) => !isExcluded(name));
   const excluded = comparisons.filter(({ name }) => isExcluded(name));
@@ -24,7 +35,7 @@ export function accuracySections(
   return {
     agreement: agreementText(included),
     'excluded agreement': agreementText(excluded),
-    conformance: `\n${summaryTable(included, seeds)}`,
+    conformance: `\n${summaryTable(included, seeds, shown)}`,
     'excluded conformance': `\n| scenarios | kind | reason |\n|---|---|---|\n${reasons.join('')}`,
   };
 }

@@ -10,11 +10,15 @@ const HEAD = `| scenario | recordings | first switch, recorded | simulated | cli
 `;
 
 /**
- * Returns the Markdown table: per scenario, the medians of switch time, client gap and lost writes, and the
- * share of measures that agree. The last row has the totals.
+ * Returns the Markdown table: per shown scenario, the medians of switch time, client gap and lost writes, and the
+ * share of measures that agree. The last row has the totals of all scenarios.
  */
-export function summaryTable(comparisons: readonly ScenarioComparison[], seeds: number): string {
-  const lines = comparisons.map(formatRow);
+export function summaryTable(
+  comparisons: readonly ScenarioComparison[],
+  seeds: number,
+  shown: readonly string[],
+): string {
+  const lines = comparisons.filter(({ name }) => shown.includes(name)).map(formatRow);
   const all = comparisons.flatMap(({ measures }) => measures);
   const runs = comparisons.reduce((sum, { recordings }) => sum + recordings, 0);
   const total = `| **all**, ${seeds} seeds each | ${runs} |${'  |'.repeat(6)} ${all.length} | **${formatAgreement(all)}** |\n`;
