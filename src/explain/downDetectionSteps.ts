@@ -8,9 +8,11 @@ import { parseInstance, parseQuorum } from '../domain/runResult/eventPayloads.ts
 import type { RunAction, RunEvent } from '../domain/runResult/runDocument.ts';
 import { isRepeatedTilt } from '../domain/runResult/stateSpans.ts';
 import { isPodAction } from '../domain/scenario/actionTable.ts';
+import { groupBy } from '../util/sorted.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../util/text/format.ts';
 import { unreachableText } from './electionSteps.ts';
-import { concernsNode, downAfterOf, eventsIn, type RunEvidence, viewAt } from './evidence.ts';
+import { actionMentions } from './eventContext.ts';
+import { downAfterOf, eventsIn, type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step, stepForNodes, withImportance } from './explanation.ts';
 import {
   agreeingSentinels,
@@ -50,7 +52,7 @@ export function actionsOn(evidence: RunEvidence, node: string, from: number, to:
       action.t >= from &&
       action.t <= to &&
       (isFault(action) || isRepair(action)) &&
-      (concernsNode(action, node) || (action.do === 'heal' && action.args.length === 0)),
+      (actionMentions(action, node) || (action.do === 'heal' && action.args.length === 0)),
   );
 }
 
@@ -64,12 +66,12 @@ export function otherNodeSteps(evidence: RunEvidence, host: string, from: number
   const actionSteps = evidence.document.actions.flatMap((action) => {
     const isClockJump = action.do === 'clock';
     if (action.t > to || !(isFault(action) || isRepair(action) || isClockJump)) return [];
-    if (concernsNode(action, host) && (action.t >= from || action.pods !== undefined)) return [];
+    if (actionMentions(action, host) && (action.t >= from || action.pods !== undefined)) return [];
     const matters = (node: string) =>
       action.t >= from ||
       (isClockJump ? action.t >= from - TILT_PERIOD_MS : isFaultActive(evidence, action, node, from));
     return others
-      .filter((node) => concernsNode(action, node) && matters(node))
+      .filter((node) => actionMentions(action, node) && matters(node))
       .map((node) => actionStep(action, node));
   });
   return withImportance('medium', [...actionSteps, ...tiltSteps(evidence, from, to)]);
@@ -175,11 +177,7 @@ function odownStep(evidence: RunEvidence, event: RunEvent): Step {
  * step.
  */
 export function noQuorumSteps(evidence: RunEvidence, observations: readonly SentinelObservation[]): Step[] {
-  const byReason = new Map<string, SentinelObservation[]>();
-  for (const observation of observations) {
-    const reason = noQuorumReason(evidence, observation);
-    byReason.set(reason, [...(byReason.get(reason) ?? []), observation]);
-  }
+  const byReason = groupBy(observations, (observation) => noQuorumReason(evidence, observation));
   return [...byReason].map(([because, group]) => {
     const { t, view, node } = group[0]!;
     const agree = agreeingSentinels(view, node).length;

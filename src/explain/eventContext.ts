@@ -5,6 +5,7 @@ import { majority } from '../../models/sentinel/quorum.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../domain/deployment/deployment.ts';
 import { parseInstance, parseVote } from '../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
+import { groupBy } from '../util/sorted.ts';
 import { type NodeLabels, nodeLabelsOf } from './nodeLabels.ts';
 
 /** Everything that the description of an event can look up besides the event itself. */
@@ -17,12 +18,7 @@ export interface EventContext {
 }
 
 export function createEventContext(document: RunDocument, deployment: Deployment | undefined): EventContext {
-  const byEvent = new Map<string, RunEvent[]>();
-  for (const event of document.events) {
-    const known = byEvent.get(event.event);
-    if (known === undefined) byEvent.set(event.event, [event]);
-    else known.push(event);
-  }
+  const byEvent = groupBy(document.events, ({ event }) => event);
   return { document, deployment, nodeLabels: nodeLabelsOf(document, deployment), byEvent };
 }
 
@@ -71,7 +67,7 @@ export function findRedisNode(context: EventContext, node: string): RedisNode | 
   return context.deployment?.redis.find((candidate) => candidate.name === node);
 }
 
-/** Returns the number of Sentinels that voted for the candidate in the epoch. */
+/** Returns the number of Sentinels that voted for the candidate in the epoch. Fewer votes may have reached it. */
 export function votesFor(context: EventContext, candidate: string, epoch: number): number {
   const voters = new Set<string>();
   for (const event of eventsOf(context, '+vote-for-leader')) {

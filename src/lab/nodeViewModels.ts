@@ -2,6 +2,7 @@
 
 import type { ClientSnapshot, SentinelSnapshot, ServerSnapshot } from '../explain/trace/nodeSnapshots.ts';
 import type { Trace, Track } from '../explain/trace/recordTrace.ts';
+import { firstIndex } from '../util/sorted.ts';
 import { formatRoughTime } from '../util/text/format.ts';
 
 export type Tone = 'plain' | 'good' | 'bad';
@@ -44,14 +45,8 @@ export function trackEntryAt<Snapshot>(
   track: Track<Snapshot>,
   t: number,
 ): { readonly t: number; readonly snapshot: Snapshot } {
-  let low = 0;
-  let high = track.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (track[middle]!.t <= t) low = middle;
-    else high = middle - 1;
-  }
-  return track[low]!;
+  const next = firstIndex(track, (entry) => entry.t > t);
+  return track[Math.max(0, next - 1)]!;
 }
 
 /** The state of a node or client. Null for a Sentinel that is down, undefined for one without a master. */

@@ -12,6 +12,7 @@ import { isSentinelCommand } from '../platforms/containers/serverCommandLine.ts'
 import { fileStart, type Problems } from '../util/parsing/problems.ts';
 import { pathKind, readText, readVerbatim } from '../util/parsing/readFiles.ts';
 import { child, entriesOf } from '../util/parsing/yamlTree.ts';
+import { groupBy } from '../util/sorted.ts';
 import { formatList } from '../util/text/format.ts';
 import { shownKey } from '../util/text/shownWords.ts';
 import { findRedisCliHealthCheck } from './healthChecks.ts';
@@ -105,11 +106,10 @@ function isSentinelConfig(source: string): boolean {
 
 /** Finds config files that are mounted into a container whose server is started without them. */
 export function findUnreadConfigFiles({ origins }: ComposeContext): readonly Hit[] {
-  const byContainer = new Map<string, NodeOrigin[]>();
-  for (const origin of startedServers(origins)) {
-    const name = `${origin.instance.machine ?? ''}:${origin.instance.name}`;
-    byContainer.set(name, [...(byContainer.get(name) ?? []), origin]);
-  }
+  const byContainer = groupBy(
+    startedServers(origins),
+    ({ instance }) => `${instance.machine ?? ''}:${instance.name}`,
+  );
   const hits = [...byContainer.values()].flatMap((all) => {
     const [first] = all as [NodeOrigin];
     const { instance } = first;

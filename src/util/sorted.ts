@@ -1,7 +1,7 @@
 /** Searches and groups lists that are sorted by time. */
 
 /** The index of the first item for which `isReached` holds, or the length. It must hold for all later items. */
-export function firstIndex<Item>(items: readonly Item[], isReached: (item: Item) => boolean): number {
+export function firstIndex<Item>(items: ArrayLike<Item>, isReached: (item: Item) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -1,6 +1,8 @@
 /**
  * Summarizes many runs of one scenario: which alerts fire, in what share of the runs, and from when to when.
  */
+
+import { groupBy } from '../../util/sorted.ts';
 import type { FiredAlert } from './firings.ts';
 
 /** Minimum, median and maximum, in seconds after time zero. */
@@ -25,11 +27,7 @@ function minMedianMaxOf(times: readonly number[]): MinMedianMax {
 
 /** Returns one summary per alert and node, sorted by alert name and then by node. */
 export function summarizeAlertTimes(runs: readonly (readonly FiredAlert[])[]): AlertTimes[] {
-  const byAlert = new Map<string, FiredAlert[]>();
-  for (const fired of runs.flat()) {
-    const key = `${fired.alert}\n${fired.node ?? ''}`;
-    byAlert.set(key, [...(byAlert.get(key) ?? []), fired]);
-  }
+  const byAlert = groupBy(runs.flat(), ({ alert, node }) => `${alert}\n${node ?? ''}`);
   const keys = [...byAlert.keys()].sort();
   return keys.map((key) => {
     const all = byAlert.get(key)!;

@@ -91,15 +91,11 @@ export function nameFailures(
   topology: Topology,
 ): NamedFailures[] {
   if (topology.deployment.kubernetes !== undefined) return namePodFailures(failures, all, topology);
-  const byRole = new Map<string, ComponentFailure[]>();
   const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
   const weight = (failure: ComponentFailure) =>
     4 * failure.parts.length + 2 * Number(hasLink(failure)) + Number(!isMachineFailure(failure));
   const simplestFirst = [...minimal].sort((a, b) => weight(a) - weight(b));
-  for (const failure of simplestFirst) {
-    const role = roleNameOf(failure, topology);
-    byRole.set(role, [...(byRole.get(role) ?? []), failure]);
-  }
+  const byRole = groupBy(simplestFirst, (failure) => roleNameOf(failure, topology));
   return [...byRole].flatMap(([role, members]) => {
     const sameRole = all.filter((failure) => roleNameOf(failure, topology) === role);
     const hasMode = (form?: FailureMode) => (failure: ComponentFailure) =>

@@ -1,6 +1,7 @@
 /** Groups failures with the same behavior into the rows of the survival table, most severe first. */
 
 import { maxOf, minOf } from '../../util/extremes.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { nameFailures } from './failureNames.ts';
 import type { ComponentFailure, NamedFailures, Topology } from './failures.ts';
 import {
@@ -115,16 +116,12 @@ function bySeverity(one: SurvivalRow, other: SurvivalRow): number {
 }
 
 export function groupIntoRows(results: readonly FailureResult[], topology: Topology): SurvivalRow[] {
-  const groups = new Map<string, FailureResult[]>();
   const fatal = results.filter(({ failure, summary }) => failure.parts.length === 1 && !isSurvived(summary));
   // If one part of a double failure is not survived even alone, the double failure goes into the row of that
   // part.
   const fatalPartOf = ({ failure: { parts, form } }: FailureResult) =>
     fatal.find(({ failure }) => failure.form === form && parts.includes(failure.parts[0]!));
-  for (const each of results) {
-    const behavior = behaviorKey(fatalPartOf(each) ?? each);
-    groups.set(behavior, [...(groups.get(behavior) ?? []), each]);
-  }
+  const groups = groupBy(results, (each) => behaviorKey(fatalPartOf(each) ?? each));
   const allFailures = results.map(({ failure }) => failure);
   return [...groups.values()]
     .map((members): SurvivalRow => {

@@ -1,5 +1,6 @@
 /** Derives from events the periods in which a Sentinel marks a node as down (SDOWN, ODOWN) or is in TILT. */
 import { EVENTS } from '../../../models/events.ts';
+import { memoize } from '../../util/memoize.ts';
 import { type InstancePayload, parseInstance, parseSwitch } from './eventPayloads.ts';
 import type { RunEvent } from './runDocument.ts';
 
@@ -103,19 +104,12 @@ export interface DownSpan extends Pick<InstancePayload, 'type' | 'host' | 'maste
   readonly until: number | null;
 }
 
-const downSpanCache = new WeakMap<readonly RunEvent[], readonly DownSpan[]>();
-
 /** Returns the SDOWN and ODOWN periods of a run. The result is cached per event array. */
-export function downSpans(events: readonly RunEvent[]): readonly DownSpan[] {
-  let spans = downSpanCache.get(events);
-  if (spans === undefined) {
-    spans = stateSpansOf(events)
-      .filter(({ began }) => began.event !== '+tilt')
-      .map(downSpan);
-    downSpanCache.set(events, spans);
-  }
-  return spans;
-}
+export const downSpans = memoize((events: readonly RunEvent[]): readonly DownSpan[] =>
+  stateSpansOf(events)
+    .filter(({ began }) => began.event !== '+tilt')
+    .map(downSpan),
+);
 
 function downSpan({ began, ended }: StateSpan<RunEvent>): DownSpan {
   const { type, host, master } = parseInstance(began.message);

@@ -2,6 +2,8 @@
  * Stores the messages of a run in typed-array columns, so that thousands of them pass cheaply from a web
  * worker to the browser UI.
  */
+
+import { firstIndex } from '../../util/sorted.ts';
 import { toMs } from '../../util/time.ts';
 import type { Exchange } from './exchangeLog.ts';
 import { MESSAGE_KINDS, messageKindOf } from './messageKinds.ts';
@@ -86,12 +88,5 @@ function newMasterHellos(rows: readonly Exchange[]): Set<Exchange> {
 }
 
 export function firstRowFrom(sentAt: Float64Array, t: number): number {
-  let low = 0;
-  let high = sentAt.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sentAt[middle]! < t) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(sentAt, (at) => at >= t);
 }

@@ -3,6 +3,7 @@
 import { sortBy, union } from 'es-toolkit';
 import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
+import { pairsOf } from '../../../util/combinations.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { asLowerBound, formatDowntime } from '../../../util/text/format.ts';
 import type { RunOutcome } from '../../../verdict/search/tally.ts';
@@ -98,9 +99,7 @@ export function movedPartSentences(judged: readonly Judged[]): string[] {
     }))
     .sort((a, b) => totalMsOf(a) - totalMsOf(b));
   const names = [...new Set(variants.flatMap(({ settings }) => settings.map(({ name }) => name)))];
-  const all = variants.flatMap((shorter, index) =>
-    variants.slice(index + 1).map((longer): Pair => [shorter, longer]),
-  );
+  const all = pairsOf(variants);
   // Only variants that differ in one setting show what that setting does.
   const comparable = all.filter((pair) => differingSettingsOf(pair, names).length <= 1);
   const unused = names.filter((name) => {

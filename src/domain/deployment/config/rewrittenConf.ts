@@ -5,6 +5,7 @@
 
 import { allDirectives, canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { memoizeText } from '../../../util/memoize.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import type { RedisNode, SentinelNode } from '../deployment.ts';
 import { toRedisDirectiveName } from '../versions/versionSupport.ts';
 import { splitWords } from './confFile.ts';
@@ -23,8 +24,7 @@ const directiveOf = memoizeText((line): string => {
 
 /** @param isOutdated whether an old line of this directive goes if no new line replaces it */
 function rewrite(text: string, lines: readonly string[], isOutdated: (directive: string) => boolean): string {
-  const pending = new Map<string, string[]>();
-  for (const line of lines) pending.set(directiveOf(line), [...(pending.get(directiveOf(line)) ?? []), line]);
+  const pending = groupBy(lines, directiveOf);
   const kept = text
     .replace(/\n$/, '')
     .split('\n')

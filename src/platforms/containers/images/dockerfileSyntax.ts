@@ -1,5 +1,6 @@
 /** Parses Dockerfile syntax: instructions with their positions, words, variables and here-documents. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { parseJsonOrNull } from '../../../util/parsing/jsonOrNull.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 
@@ -119,12 +120,8 @@ export function parseDockerfile(text: string, at: Position): readonly Dockerfile
 /** Parses the exec form, `["a", "b"]`. Null if the text is in shell form. */
 export function parseExecForm(text: string): readonly string[] | null {
   if (!text.startsWith('[')) return null;
-  try {
-    const words: unknown = JSON.parse(text);
-    return Array.isArray(words) && words.every((word) => typeof word === 'string') ? words : null;
-  } catch {
-    return null;
-  }
+  const words = parseJsonOrNull(text);
+  return Array.isArray(words) && words.every((word) => typeof word === 'string') ? words : null;
 }
 
 type BuildVariables = ReadonlyMap<string, string>;

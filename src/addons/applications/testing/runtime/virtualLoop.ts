@@ -4,6 +4,7 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { World } from '../../../../engine/world.ts';
+import { firstIndex } from '../../../../util/sorted.ts';
 import { real, runInScope } from './realTimers.ts';
 
 export interface VirtualTimer {
@@ -69,13 +70,8 @@ export class VirtualLoop {
   /** Timers that are due at the same instant fire in the order in which they were added. */
   addTimer(timer: VirtualTimer): void {
     if (this.#state === 'stopped') return;
-    let [low, high] = [0, this.#timers.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#timers[middle]!.dueUs > timer.dueUs) low = middle + 1;
-      else high = middle;
-    }
-    this.#timers.splice(low, 0, timer);
+    const index = firstIndex(this.#timers, ({ dueUs }) => dueUs <= timer.dueUs);
+    this.#timers.splice(index, 0, timer);
   }
 
   after(delayUs: number, fire: () => void, isCancelled = () => false): void {

@@ -2,6 +2,7 @@
 
 import { quantile } from '../../../../domain/metrics/quantile.ts';
 import type { YearFigure } from '../../../../experiment/runner/outcome.ts';
+import { pairsOf } from '../../../../util/combinations.ts';
 import type { AxisUnit } from '../../../../util/html/axis.ts';
 import { formatYearlyValue } from '../../../../util/text/formatEstimates.ts';
 import type { Answer, Estimate, StudyRequirement, VariantAnswer } from '../../shared/studyResult.ts';
@@ -127,10 +128,7 @@ export function requirementFor({ requirements }: Answer, metric: ChartMetric): S
  * trade-off.
  */
 export function findTradeOffMetrics(answer: Answer, reference: VariantAnswer): MetricPair | null {
-  const pairs = METRICS.flatMap((xMetric, index) =>
-    METRICS.slice(index + 1).map((yMetric): MetricPair => [xMetric, yMetric]),
-  );
-  const ranked = pairs
+  const ranked = pairsOf(METRICS)
     .map((pair) => ({
       pair,
       weight:
