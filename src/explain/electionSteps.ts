@@ -5,6 +5,7 @@ import { parseVote } from '../domain/runResult/eventPayloads.ts';
 import { isForced } from '../domain/runResult/failovers.ts';
 import type { RunEvent, RunFailover } from '../domain/runResult/runDocument.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../util/text/format.ts';
+import { votesFor } from './eventContext.ts';
 import { failoverTimeoutOf, quorumOf, type RunEvidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 import { type MasterView, unreachablePeersOf } from './masterView.ts';
@@ -102,7 +103,7 @@ export function electedStep(evidence: RunEvidence, failover: RunFailover): Step 
     });
   }
   if (view === undefined) {
-    const voteCount = countLoggedVotes(evidence, failover);
+    const voteCount = votesFor(evidence.context, failover.leader, failover.epoch);
     return step(electedAt, leader, `is elected leader in epoch ${epoch}`, {
       because: voteCount === 0 ? '' : `the log shows ${pluralize(voteCount, 'vote')} for it`,
       rule: 'S-ELECT-2',
@@ -120,18 +121,6 @@ export function electedStep(evidence: RunEvidence, failover: RunFailover): Step 
       numbers: { epoch, ...voteNumbers(view) },
     },
   );
-}
-
-/**
- * Returns the number of Sentinels that logged a vote for the leader. Fewer votes may have reached the leader.
- */
-function countLoggedVotes(evidence: RunEvidence, { leader, epoch }: RunFailover): number {
-  const voters = new Set<string>();
-  for (const event of evidence.context.byEvent.get('+vote-for-leader') ?? []) {
-    const vote = parseVote(event.message);
-    if (vote.candidate === leader && vote.epoch === epoch) voters.add(event.node);
-  }
-  return voters.size;
 }
 
 /**
@@ -184,7 +173,7 @@ export function unreachableText(names: readonly string[]): string {
 }
 
 function notElectedFromLog(evidence: RunEvidence, failover: RunFailover): Step {
-  const voteCount = countLoggedVotes(evidence, failover);
+  const voteCount = votesFor(evidence.context, failover.leader, failover.epoch);
   const sentinels = evidence.context.nodeLabels.sentinels.length;
   const quorum = quorumOf(evidence, failover.master);
   const timeout = failoverTimeoutOf(evidence, failover.master);

@@ -2,7 +2,7 @@
 
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { parseInstance, parseQuorum, parseSwitch } from '../domain/runResult/eventPayloads.ts';
-import type { RunAction, RunEvent } from '../domain/runResult/runDocument.ts';
+import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../domain/scenario/runConditions.ts';
 import type { ExplainableRun } from '../input/runResults/explainableRun.ts';
@@ -155,8 +155,4 @@ export function eventsIn(
   to: number,
 ): RunEvent[] {
   return document.events.filter(({ t, event }) => t >= from && t <= to && names.has(event));
-}
-
-export function concernsNode(action: RunAction, node: string): boolean {
-  return action.args.flat().includes(node);
 }

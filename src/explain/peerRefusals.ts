@@ -3,7 +3,8 @@ import type { SentinelNode } from '../domain/deployment/deployment.ts';
 import { isFault } from '../domain/runResult/actions/classifyActions.ts';
 import { peerRefusal } from '../lint/aclRights.ts';
 import { formatList } from '../util/text/format.ts';
-import { concernsNode, type RunEvidence } from './evidence.ts';
+import { actionMentions } from './eventContext.ts';
+import type { RunEvidence } from './evidence.ts';
 
 /** The Sentinels of the deployment. Empty if a command in the run may have changed their users or passwords. */
 function sentinelsAsConfigured({ context, document }: RunEvidence): readonly SentinelNode[] {
@@ -28,7 +29,7 @@ export function peerRefusalsOf(evidence: RunEvidence, node: string, peers: reado
       .filter(
         ({ name }) =>
           peers.includes(name) &&
-          !evidence.document.actions.some((action) => isFault(action) && concernsNode(action, name)),
+          !evidence.document.actions.some((action) => isFault(action) && actionMentions(action, name)),
       )
       .filter((peer) => asker !== undefined && peerRefusal(asker, peer) === kind)
       .map(({ name }) => name);

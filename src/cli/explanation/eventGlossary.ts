@@ -1,6 +1,6 @@
 /** The event glossary: what each event means, for readers who do not know Sentinel. */
 import { EVENT_TOPICS, EVENTS, isEventName } from '../../../models/events.ts';
-import { wrap } from '../../util/text/wrap.ts';
+import { withLabelColumn, wrap } from '../../util/text/wrap.ts';
 
 /** One-line description of an event. Empty for an unknown event. */
 export function eventDescription(event: string): string {
@@ -36,8 +36,6 @@ export function glossaryText(
 function formatRows(events: readonly string[], width: number): string[] {
   const nameWidth = Math.max(...events.map((event) => event.length)) + 4;
   return events.flatMap((event) =>
-    wrap(eventDescription(event), width - nameWidth).map(
-      (line, index) => `${(index === 0 ? `  ${event}` : '').padEnd(nameWidth)}${line}`,
-    ),
+    withLabelColumn(`  ${event}`, wrap(eventDescription(event), width - nameWidth), nameWidth),
   );
 }

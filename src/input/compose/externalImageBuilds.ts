@@ -5,7 +5,8 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import type { BuildConfig } from '../../platforms/containers/images/buildConfig.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
+import { pathKind, readText } from '../../util/parsing/readFiles.ts';
+import { listSubfolders } from './nearbyComposeFiles.ts';
 import { splitCommandLine } from './parser/commandLine.ts';
 import { resolveComposePath } from './parser/paths.ts';
 import {
@@ -127,10 +128,7 @@ function findBuildByFolderName(folder: string, image: string, depth = 0): BuildC
   // The folder `redis/sentinel` also matches the image `redis-sentinel`.
   const matchesName = (path: string) =>
     basename(path) === shortName || `${basename(dirname(resolve(path)))}-${basename(path)}` === shortName;
-  const folders = listFolder(folder)
-    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
-    .map((name) => join(folder, name))
-    .filter((path) => pathKind(path) === 'folder');
+  const folders = listSubfolders(folder);
   const context = folders.find((path) => matchesName(path) && pathKind(join(path, 'Dockerfile')) === 'file');
   if (context !== undefined) {
     const file = join(context, 'Dockerfile');

@@ -9,6 +9,7 @@ import type { NodeDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
 import { HOST_NETWORK } from './serviceInstances.ts';
+import { hostnamesOf } from './unrelatedServices.ts';
 
 export const isBridged = ({ instance }: NodeOrigin): boolean => instance.sharesWith !== HOST_NETWORK;
 
@@ -25,10 +26,7 @@ export function mastersOf({ node }: NodeDraft): readonly { readonly host: string
 
 /** False for a project that is a cluster by itself, or that names its master as only its own containers can. */
 export function mayBeOneHost({ nodes: { redis, sentinels, origins } }: ComposeDeployment): boolean {
-  const local = [...origins.values()].flatMap(({ instance: { names, addresses } }) => [
-    ...names,
-    ...[...addresses.values()].map(({ address }) => address),
-  ]);
+  const local = [...origins.values()].flatMap(({ instance }) => hostnamesOf(instance));
   const masters = [...redis, ...sentinels].flatMap(mastersOf);
   return !(redis.length > 1 && sentinels.length > 1) && !masters.some(({ host }) => local.includes(host));
 }

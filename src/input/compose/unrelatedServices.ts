@@ -30,7 +30,7 @@ function setupTextOf(service: ComposeService): string {
   return [...serviceArgs(service), ...environment.values(), ...inline, ...texts].join('\n');
 }
 
-function hostnamesOf({ names, addresses }: ServiceInstance): readonly string[] {
+export function hostnamesOf({ names, addresses }: ServiceInstance): readonly string[] {
   return [...names, ...[...addresses.values()].map(({ address }) => address)];
 }
 

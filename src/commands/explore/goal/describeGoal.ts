@@ -3,6 +3,7 @@
 import { uniqBy } from 'es-toolkit';
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { fittingWording } from '../../../cli/screen.ts';
+import { costSentences } from '../../../cli/testAdvice.ts';
 import { repairCostsOf } from '../../../diagnosis/repair/repairCosts.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
@@ -265,9 +266,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     checks: end === 'firm' ? checksOf(result) : [],
     conflict: end === 'firm' ? result.conflict.map(({ name }) => name) : [],
     costs: [
-      ...(worse.length === 0
-        ? []
-        : [`In the worst runs, this raises ${formatList(worse.map(({ text }) => text))}.`]),
+      ...costSentences(worse),
       ...new Set(edits.flatMap(({ move, cost }) => (move ? describeTradeOff(move) : (cost ?? [])))),
       ...result.newFindings.map(({ rule, message }) => `check then also reports ${rule.id}: ${message}`),
     ],
