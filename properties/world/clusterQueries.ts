@@ -8,13 +8,10 @@ import type { Cluster } from '../../src/simulation/run/cluster.ts';
 
 /** The Sentinel that emitted an event, with its record of the master that the event refers to. */
 export interface EmittingSentinel {
-  readonly node: string;
   readonly state: SentinelState;
   readonly master: Instance;
   /** The Sentinel's wall clock, in microseconds. */
   readonly wallUs: number;
-  /** Identifies the process and its incarnation; a restart loses most in-memory state. */
-  readonly incarnationId: number;
 }
 
 /** Upper bound on process indexes. Redis servers have the first indexes, followed by the Sentinels. */
@@ -70,13 +67,7 @@ export function emittingSentinelFor(
   const state = sentinelStateOf(cluster, simEvent);
   const master = state === null ? null : masterByName(state, name);
   if (state === null || master === null) return null;
-  return {
-    node: simEvent.node,
-    state,
-    master,
-    wallUs: eventWallUs(cluster, simEvent),
-    incarnationId: incarnationIdOf(cluster, simEvent),
-  };
+  return { state, master, wallUs: eventWallUs(cluster, simEvent) };
 }
 
 function runningProcesses<State>({ world }: Cluster, from: number, until: number) {

@@ -132,13 +132,13 @@ export function createWarnOnce({ err }: Output): (text: string) => void {
   };
 }
 
-/** Formats the simulation speed: `60 s simulated in 2.1 ms (median of 9), 28,000 × real time`. */
-export function speedText(simulatedMs: number, wallMs: number, note: string): string {
+/** Formats the simulation speed: `60 s simulated in 2.1 ms, 28,000 × real time`. */
+export function speedText(simulatedMs: number, wallMs: number): string {
   const times = Math.round(simulatedMs / Math.max(wallMs, 0.001));
   const digits = Math.max(0, String(times).length - 2);
   const rounded = Math.round(times / 10 ** digits) * 10 ** digits;
   const wall = wallMs < 10 ? `${wallMs.toFixed(1)} ms` : formatMs(wallMs);
-  return `${formatNumber(Math.round(simulatedMs / 1000))} s simulated in ${wall}${note}, ${formatNumber(rounded)} × real time`;
+  return `${formatNumber(Math.round(simulatedMs / 1000))} s simulated in ${wall}, ${formatNumber(rounded)} × real time`;
 }
 
 const BAR_WIDTH = 30;

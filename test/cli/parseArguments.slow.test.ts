@@ -106,7 +106,5 @@ it.each([
 );
 
 it('speedText rounds the speed-up to two significant digits', () => {
-  expect(speedText(60_000, 2.13, ' (median of 9)')).toBe(
-    '60 s simulated in 2.1 ms (median of 9), 28,000 × real time',
-  );
+  expect(speedText(60_000, 2.13)).toBe('60 s simulated in 2.1 ms, 28,000 × real time');
 });

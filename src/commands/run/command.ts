@@ -161,7 +161,7 @@ async function runOnce(
   const requested = request.fault === undefined ? requestedApplications(request, prepared) : [];
   const startedAt = performance.now();
   const simulated = simulate(prepared, request.seed);
-  const speed = speedText(simulated.simulatedMs, performance.now() - startedAt, '');
+  const speed = speedText(simulated.simulatedMs, performance.now() - startedAt);
   const result = withNamedRuns((await withNamedProperty(prepared, simulated)) ?? simulated, namedRuns);
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
@@ -355,7 +355,7 @@ async function runMany(
   }
   // After an interruption the file has the runs that finished, each on a complete line.
   if (runs.length > 0) file?.commit();
-  const speed = speedText(simulatedMs, performance.now() - startedAt, '');
+  const speed = speedText(simulatedMs, performance.now() - startedAt);
   for (const { seed, unmet } of uniqBy(runs, (run) => run.unmet.map(({ text }) => text).join())) {
     const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);
     context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };

@@ -77,10 +77,6 @@ export class Trials {
     for (const { index, verdicts } of outcomes) known.set(`${index} 0`, failedNamesOf(plan, verdicts));
   }
 
-  get isStopped(): boolean {
-    return this.#setup.stop.aborted;
-  }
-
   /** Whether further repairs may be tried on single runs. */
   canSearch(share: number): boolean {
     return this.hasBudget(share) && this.#replayedEvents < this.#maxReplayedEvents;

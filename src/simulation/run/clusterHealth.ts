@@ -178,14 +178,11 @@ export function hasPartition(cluster: Cluster): boolean {
 }
 
 /** True if writes succeed, and no group has a second master. Nodes may still be down or out of sync. */
-export function isServing(cluster: Cluster, clients?: readonly ClientPlan[]): boolean {
-  return (
-    isWritable(cluster, clients) &&
-    !hasExtraMaster({ final: finalViews(cluster) }, cluster.scenario.deployment)
-  );
+export function isServing(cluster: Cluster): boolean {
+  return isWritable(cluster) && !hasExtraMaster({ final: finalViews(cluster) }, cluster.scenario.deployment);
 }
 
 /** True if writes succeed, and the cluster is healthy. */
-export function isRecovered(cluster: Cluster, clients?: readonly ClientPlan[]): boolean {
-  return isWritable(cluster, clients) && isHealthy(cluster);
+export function isRecovered(cluster: Cluster): boolean {
+  return isWritable(cluster) && isHealthy(cluster);
 }

@@ -4,8 +4,6 @@
  */
 
 export interface Lookalike {
-  /** Index in the text. */
-  readonly index: number;
   /** Such as `a non-breaking space (U+00A0)`. */
   readonly name: string;
   readonly fix: string;
@@ -49,11 +47,11 @@ function codeOf(character: string): string {
 export function findLookalike(text: string): Lookalike | null {
   // Decoded verbatim, UTF-16 starts with its mark or has a NUL byte beside each character.
   if (/^(?:\udcff\udcfe|\udcfe\udcff|\0?(?:[^\0]\0){2})/.test(text)) {
-    return { index: 0, name: 'the encoding UTF-16', fix: SAVE_AS_UTF8 };
+    return { name: 'the encoding UTF-16', fix: SAVE_AS_UTF8 };
   }
-  for (const { 0: character, index } of text.matchAll(NOT_PLAIN_ASCII)) {
+  for (const [character] of text.matchAll(NOT_PLAIN_ASCII)) {
     const kind = KINDS.find(([characters]) => characters.test(character));
-    if (kind !== undefined) return { index, name: `${kind[1]} (${codeOf(character)})`, fix: kind[2] };
+    if (kind !== undefined) return { name: `${kind[1]} (${codeOf(character)})`, fix: kind[2] };
   }
   return null;
 }

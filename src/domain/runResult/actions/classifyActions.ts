@@ -67,15 +67,10 @@ export function isPartition(action: RecordedAction): boolean {
   return endedBy === 'rejoin' || endedBy === 'heal';
 }
 
-/**
- * Describes an action as a phrase that follows a node name. For a partition it adds both sides, labelled by
- * `nameOf`.
- */
-export function describeAction(action: RecordedAction, nameOf = (node: string) => node): string {
+/** Describes an action as a phrase that follows a node name. For a partition it adds both sides. */
+export function describeAction(action: RecordedAction): string {
   const groups = action.args.filter((arg): arg is readonly string[] => Array.isArray(arg));
-  const where = groups
-    .map((group) => formatList(group.map(nameOf)))
-    .join(action.do === 'cut-one-way' ? ' → ' : ' | ');
+  const where = groups.map((group) => formatList(group)).join(action.do === 'cut-one-way' ? ' → ' : ' | ');
   return `${meaningOf(action)?.description ?? action.do}${where === '' ? '' : `: ${where}`}`;
 }
 

@@ -14,9 +14,10 @@ interface ImageDefaults {
   readonly command: readonly string[];
 }
 
-function officialDefaults(product: ServerVersion['product'], command = `${product}-server`): ImageDefaults {
+function officialDefaults(product: ServerVersion['product']): ImageDefaults {
+  const command = [`${product}-server`];
   const entrypoint = ['docker-entrypoint.sh'];
-  return { vendor: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
+  return { vendor: 'official', product, workingFolder: '/data', user: '', entrypoint, command };
 }
 
 /** Redis Stack has a default command but no entry point, and declares no volume. */
