@@ -1,5 +1,6 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
 
+import { maxBy } from 'es-toolkit';
 import { majority } from '../../models/sentinel/quorum.ts';
 import type { Cause } from '../domain/causes/cause.ts';
 import { slowDns } from '../domain/causes/sentinelCauses.ts';
@@ -166,17 +167,13 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
         observation.node === sentinel && observation.t > from && observation.view.subjectivelyDown,
     ),
   );
-  const [first, ...rest] = observations;
-  if (first === undefined) {
+  const mostAgreed = maxBy(observations, agreeingCount);
+  if (mostAgreed === undefined) {
     const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
     const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
     const summary = `only ${formatList(sdownSentinels)} marked the master as down${needed}`;
     return { summary, steps: [] };
   }
-  const mostAgreed = rest.reduce(
-    (best, observation) => (agreeingCount(observation) > agreeingCount(best) ? observation : best),
-    first,
-  );
   // After the fault has ended, the views no longer show what was in the way.
   const during = observations.filter(({ t }) => t < (incident.faultUntil ?? Infinity));
   const last = new Map((during.length > 0 ? during : observations).map((each) => [each.node, each]));

@@ -1,5 +1,6 @@
 /** Explains why Sentinels did not mark an unavailable master as down. */
 
+import { maxBy } from 'es-toolkit';
 import { isFault } from '../domain/runResult/actions/classifyActions.ts';
 import { formatExactMs, formatList, formatMs, formatRoughTime } from '../util/text/format.ts';
 import { downAfterOf, observationsIn, type RunEvidence } from './evidence.ts';
@@ -64,10 +65,7 @@ function whyUndetected(evidence: RunEvidence, incident: Incident, node: string):
   const observations = observationsIn(evidence, master, from, end + RECONNECT_DELAY_MS).filter(
     (observation) => observation.node === node,
   );
-  const longest = observations.reduce(
-    (best, observation) => (observation.view.silenceMs > best.view.silenceMs ? observation : best),
-    observations[0]!,
-  );
+  const longest = maxBy(observations, ({ view }) => view.silenceMs);
   const faultEnd = faultUntil ?? end;
   const last = observations.findLast(({ t }) => t < faultEnd)?.t ?? from;
   const defaults = { because: '', rule: null, numbers: {} };

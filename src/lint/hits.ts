@@ -3,6 +3,7 @@
  * them, and locate text in the deployment's files.
  */
 
+import { uniqBy } from 'es-toolkit';
 import type { Diagnostic, Position } from '../util/parsing/diagnostic.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { capitalize, capitalizeAdvice } from '../util/text/format.ts';
@@ -48,11 +49,7 @@ export function attachFault(hits: readonly Hit[], fault: FindingFault | null): r
 
 /** Keeps only the first hit of each source line, since several nodes may share a line. */
 export function oncePerLine<Each extends Hit>(hits: readonly Each[]): readonly Each[] {
-  const seen = new Set<string>();
-  return hits.filter(({ at: { file, line } }) => {
-    const key = `${file}:${line}`;
-    return !seen.has(key) && seen.add(key);
-  });
+  return uniqBy(hits, ({ at: { file, line } }) => `${file}:${line}`);
 }
 
 function userFilesOf({ compose, draft }: LintContext, at: Position): readonly string[] {

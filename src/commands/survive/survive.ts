@@ -2,6 +2,7 @@
  * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
  */
 
+import { sumBy } from 'es-toolkit';
 import { diagnoseCause } from '../../diagnosis/cause.ts';
 import { causeText } from '../../diagnosis/causeText.ts';
 import { defectsFixText } from '../../diagnosis/defects/defect.ts';
@@ -257,10 +258,7 @@ async function survivalOf(
     scenario: base,
     assumptions: assumptionsOf({ ...base, deployment: scenario.deployment }),
     runs,
-    doubleRuns: results.reduce(
-      (sum, { failure, summary }) => sum + (isSingle(failure) ? 0 : summary.runs),
-      0,
-    ),
+    doubleRuns: sumBy(results, ({ failure, summary }) => (isSingle(failure) ? 0 : summary.runs)),
     seed,
     ...scores,
     lines: options.stop.aborted

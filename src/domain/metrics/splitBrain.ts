@@ -3,6 +3,7 @@
  * one of them are lost.
  */
 
+import { sumBy } from 'es-toolkit';
 import { isPodEvent } from '../../../models/events.ts';
 import { isOverBeforeZero, meaningOf } from '../runResult/actions/classifyActions.ts';
 import { parseInstance } from '../runResult/eventPayloads.ts';
@@ -42,10 +43,7 @@ function withoutReplacedMasters(events: readonly RunEvent[]): readonly RunEvent[
 
 /** Returns the split-brain time in ms, summed over all master names. */
 export function splitBrainMs(run: SplitBrainRun, fromMs = 0): number {
-  return oldMasterSpans(run).reduce(
-    (sum, { from, until }) => sum + Math.max(0, until - Math.max(from, fromMs)),
-    0,
-  );
+  return sumBy(oldMasterSpans(run), ({ from, until }) => Math.max(0, until - Math.max(from, fromMs)));
 }
 
 /** The parts of `spans` in which their server was the old master of a split brain. */

@@ -2,6 +2,8 @@
  * Write outage, computed from a client's gaps: the spans without an acknowledged write. Every variant of the
  * measure is defined here. Times are in ms after time zero, when the first fault begins.
  */
+
+import { maxBy, sumBy } from 'es-toolkit';
 import { maxOf } from '../../util/extremes.ts';
 import type { RunClient, RunDocument } from '../runResult/runDocument.ts';
 
@@ -26,10 +28,7 @@ export function gapsEndingAfter(gaps: readonly Gap[], atMs: number): Gap[] {
 
 /** Returns the first of the longest gaps, or null if there are none. */
 export function longestGap(gaps: readonly Gap[]): Gap | null {
-  return gaps.reduce<Gap | null>(
-    (most, gap) => (most === null || lengthMs(gap) > lengthMs(most) ? gap : most),
-    null,
-  );
+  return maxBy(gaps, lengthMs) ?? null;
 }
 
 /** Variants of the longest outage, in ms. */
@@ -75,10 +74,7 @@ export const totalOutageMs = {
 
   /** Counts only the time between two instants. */
   within(gaps: readonly Gap[], fromMs: number, toMs: number): number {
-    return gaps.reduce(
-      (sum, [from, to]) => sum + Math.max(0, Math.min(to, toMs) - Math.max(from, fromMs)),
-      0,
-    );
+    return sumBy(gaps, ([from, to]) => Math.max(0, Math.min(to, toMs) - Math.max(from, fromMs)));
   },
 } as const;
 

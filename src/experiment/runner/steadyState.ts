@@ -3,6 +3,7 @@
  * write downtime or lost write. Where that is in doubt, the answer is no and the run goes on.
  */
 
+import { sumBy } from 'es-toolkit';
 import { writeKey } from '../../../models/client/state.ts';
 import { tcpBytesPerSecond } from '../../../models/network/throughput.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
@@ -175,10 +176,8 @@ function areConnectionsSteady({ connections }: WorldState): boolean {
 }
 
 function remainingWritesOf({ cluster, nowUs, endUs }: Simulation): number {
-  return cluster.scenario.clients.reduce(
-    (sum, { writeUs, connections = 1 }) =>
-      sum + (writeUs === null ? 0 : (connections * (endUs - nowUs)) / writeUs),
-    0,
+  return sumBy(cluster.scenario.clients, ({ writeUs, connections = 1 }) =>
+    writeUs === null ? 0 : (connections * (endUs - nowUs)) / writeUs,
   );
 }
 

@@ -1,5 +1,6 @@
 /** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 
+import { uniqBy } from 'es-toolkit';
 import { withoutFullStop } from '../text/format.ts';
 import { isShownValue } from '../text/shownWords.ts';
 import { type Diagnostic, type DiagnosticCode, InputError, type Position } from './diagnostic.ts';
@@ -179,11 +180,7 @@ export function hasErrors(problems: Problems): boolean {
  * node.
  */
 export function uniqueDiagnostics(problems: readonly Diagnostic[]): readonly Diagnostic[] {
-  const seen = new Set<string>();
-  return problems.filter((problem) => {
-    const key = JSON.stringify(problem);
-    return !seen.has(key) && seen.add(key);
-  });
+  return uniqBy(problems, (problem) => JSON.stringify(problem));
 }
 
 /** The warnings of {@link LOOKALIKE_RULE}, except on lines where an error already names the character. */

@@ -3,6 +3,7 @@
  * options. Values are integer microseconds.
  */
 
+import { sumBy } from 'es-toolkit';
 import type { Range } from '../../../models/random.ts';
 import { shownValue } from './shownWords.ts';
 
@@ -59,10 +60,7 @@ export function withShortUnits(text: string): string {
 /** The sum of the parts of an unsigned duration in the short spelling, not rounded and of any length. Null if the text is invalid. */
 export function sumDurationUs(text: string): number | null {
   if (!DURATION_PATTERN.test(text)) return null;
-  return [...text.matchAll(PARTS)].reduce(
-    (sum, [, number, unit]) => sum + Number(number) * UNIT_US[unit!]!,
-    0,
-  );
+  return sumBy([...text.matchAll(PARTS)], ([, number, unit]) => Number(number) * UNIT_US[unit!]!);
 }
 
 const magnitudeUs = (text: string): number | null =>

@@ -1,5 +1,6 @@
 /** Detects clock skew between logs from replies that were logged before their requests. */
 
+import { minBy } from 'es-toolkit';
 import { parseInstance, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../../util/sorted.ts';
@@ -122,10 +123,7 @@ function addPromotionBounds(
 
 function nearestPromotion(log: readonly LogTimelineEntry[], atMs: number): LogTimelineEntry | null {
   const promotions = log.filter(({ event, message }) => event === 'role-changed' && message === 'master');
-  return promotions.reduce<LogTimelineEntry | null>(
-    (best, each) => (best === null || Math.abs(each.atMs - atMs) < Math.abs(best.atMs - atMs) ? each : best),
-    null,
-  );
+  return minBy(promotions, (each) => Math.abs(each.atMs - atMs)) ?? null;
 }
 
 function isSkewed({ minMs, maxMs }: SkewBounds): boolean {

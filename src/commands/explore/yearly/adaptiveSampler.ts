@@ -4,6 +4,7 @@
  * timing or order.
  */
 
+import { sumBy } from 'es-toolkit';
 import type { Job, JobResult } from '../jobs/jobs.ts';
 import { type FaultCase, serializeFaultCase } from '../jobs/runJob.ts';
 import { createJob } from '../jobs/storedJobs.ts';
@@ -284,10 +285,7 @@ function neymanAllocation(
   roundSizes: readonly number[],
   runs: number,
 ): number[] {
-  const total = deviations.reduce(
-    (sum, deviation, index) => sum + deviation * Math.sqrt(roundSizes[index]!),
-    0,
-  );
+  const total = sumBy(deviations, (deviation, index) => deviation * Math.sqrt(roundSizes[index]!));
   return deviations.map((deviation, index) =>
     total === 0 ? 0 : (runs * deviation) / Math.sqrt(roundSizes[index]!) / total,
   );

@@ -1,5 +1,6 @@
 /** Builds the result of a study ({@link Answer}) from its statistics. */
 
+import { sumBy } from 'es-toolkit';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import { isTimeThreshold, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { describeDistribution } from '../../../experiment/faults/durationDistributions.ts';
@@ -100,9 +101,8 @@ function outagesOf(stats: StudyStatistics, candidate: SampledVariant): Outages |
 function sharesOf(stats: StudyStatistics, candidate: SampledVariant): FaultShare[] {
   return stats.study.faults.map(({ name }) => ({
     fault: name,
-    runs: stats.faultCases.reduce(
-      (sum, faultCase, index) => sum + (faultCase.name === name ? (candidate.samples[index]?.runs ?? 0) : 0),
-      0,
+    runs: sumBy(stats.faultCases, (faultCase, index) =>
+      faultCase.name === name ? (candidate.samples[index]?.runs ?? 0) : 0,
     ),
     year: estimateFigures((figure) =>
       stats.yearly(candidate, figure, (faultCase) => faultCase.name === name),
@@ -113,9 +113,8 @@ function sharesOf(stats: StudyStatistics, candidate: SampledVariant): FaultShare
 function describeFault(stats: StudyStatistics, fault: YearlyFault): StudyFault {
   const { name, label = name, about, per, perYear, length, source, basis, isApart = false } = fault;
   const current = stats.current ?? stats.candidates[0]!;
-  const inAll = stats.faultCases.reduce(
-    (sum, faultCase) => sum + (faultCase.name === name ? yearlyRate(faultCase, [fault], current.variant) : 0),
-    0,
+  const inAll = sumBy(stats.faultCases, (faultCase) =>
+    faultCase.name === name ? yearlyRate(faultCase, [fault], current.variant) : 0,
   );
   return {
     name,
