@@ -21,9 +21,3 @@ export function startConsoleSimulation(
     ...mode,
   });
 }
-
-export function createConsoleSimulation(prepared: PreparedRun, seed: number): Simulation {
-  const simulation = startConsoleSimulation(prepared, seed);
-  simulation.runTo(0);
-  return simulation;
-}

@@ -18,7 +18,7 @@ export function nodeLogOf(simulation: Simulation, node: string): string[] {
 /** Returns the lines of these processes in order. `from` and `to` are indexes in the world's log. */
 export function logOf({ cluster }: Simulation, names: readonly string[], from = 0, to?: number): string[] {
   const { logs, state } = cluster.world;
-  if (logs === null) throw new Error('this simulation keeps no logs; use createConsoleSimulation');
+  if (logs === null) throw new Error('this simulation keeps no logs; use startConsoleSimulation');
   const processes = names.map((name) => cluster.processByName.get(name));
   const sentinels = cluster.scenario.deployment.sentinels.map(({ name }) => cluster.processByName.get(name));
   return logs.slice(from, to).flatMap((entry) => {

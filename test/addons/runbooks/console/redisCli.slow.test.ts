@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { createConsoleSimulation } from '../../../../src/addons/runbooks/console/consoleSimulation.ts';
 import { nodeLogOf } from '../../../../src/addons/runbooks/console/nodeLog.ts';
 import { type CliEnvironment, runRedisCli } from '../../../../src/addons/runbooks/console/redisCli.ts';
 import { parseScenario } from '../../../../src/load/loadScenario.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
 import { Simulation } from '../../../../src/simulation/run/simulation.ts';
+import { createConsoleSimulation } from '../../../support/consoleSimulation.ts';
 
 const example = prepare('examples/redis-ha');
 const REDISCLI_AUTH = example.scenario.deployment.redis[0]!.config.requirepass;

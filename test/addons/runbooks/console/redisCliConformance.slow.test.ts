@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createConsoleSimulation } from '../../../../src/addons/runbooks/console/consoleSimulation.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
+import { createConsoleSimulation } from '../../../support/consoleSimulation.ts';
 import {
   hasRedis,
   normalizeOutput,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createConsoleSimulation } from '../../../../src/addons/runbooks/console/consoleSimulation.ts';
 import { prepare } from '../../../../src/load/prepare.ts';
+import { createConsoleSimulation } from '../../../support/consoleSimulation.ts';
 import { smallCluster } from '../../applications/serve/servedTestCluster.ts';
 import { runSimulatedCli } from './realRedisHarness.ts';
 
