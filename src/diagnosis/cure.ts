@@ -6,7 +6,7 @@ import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import { MINOR_LOSS_WRITES } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
-import { promptFailoverMs } from '../domain/scenario/timeSpans.ts';
+import { hasDerivedDuration, promptFailoverMs } from '../domain/scenario/timeSpans.ts';
 import type { Effect, Figure, FigureName } from '../explain/figures.ts';
 import {
   clearlyImproves,
@@ -224,6 +224,15 @@ export class CureTrials {
       .every((each) => !isStillDown(shortReplay(each, document.seed)));
   }
 
+  /** A change can outlast a stated duration. It must then also cure the run that goes on for as long. */
+  #beatsWaiting(changed: ReplayedRun, change: ChangedRun): boolean {
+    const { prepared, document } = this.#original;
+    const { durationMs } = changed.document;
+    if (hasDerivedDuration(prepared.scenario) || durationMs <= document.durationMs) return true;
+    const scenario = { ...prepared.scenario, durationUs: Math.round(1000 * durationMs) };
+    return this.#isCured(replay({ ...prepared, scenario }, document.seed), changed, change);
+  }
+
   /** Only against a loss, or a run that does not recover, may a change leave the cluster weaker in the next crash. */
   #leavesClusterNoWorse(changed: ReplayedRun): boolean {
     const difference = endDifferenceOf(this.#original, changed);
@@ -246,6 +255,7 @@ export class CureTrials {
     if (counts === null) return null;
     const changed = replay(prepared, original.document.seed);
     if (!this.#isCured(original, changed, change) || !this.#leavesClusterNoWorse(changed)) return null;
+    if (!this.#beatsWaiting(changed, change)) return null;
     const changesDeployment = prepared.scenario.deployment !== original.prepared.scenario.deployment;
     if (changesDeployment && !(this.#holdsWithShortFaults(change) && this.#holdsForNextMaster(change)))
       return null;

@@ -38,7 +38,7 @@ const FIGURES = {
   failoverMs: { label: 'failover time', unit: 'ms', format: formatDowntime },
   falseFailovers: { label: 'false failovers', unit: 'count', format: formatNumber },
   unsyncedReplicas: { label: 'replicas that stay out of sync', unit: 'count', format: formatNumber },
-  unhealthyNodes: { label: 'nodes that do not recover', unit: 'count', format: formatNumber },
+  unhealthyNodes: { label: 'nodes that have not recovered', unit: 'count', format: formatNumber },
   undoneFailovers: { label: 'undone planned failovers', unit: 'count', format: formatNumber },
   totalDowntimeMs: { label: 'downtime in total', unit: 'ms', format: formatDowntime },
   spoiltFailover: {
