@@ -1,9 +1,10 @@
 /** Why writes do not resume in a trial, or resume late, from the state of that trial. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { gapsEndingAfter, longestGap } from '../../domain/metrics/writeOutage.ts';
 import type { CrashTrial, NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { mostHarmedClientOf } from '../../domain/runResult/trialHarm.ts';
-import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { promptFailoverMs, recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { injectFaults, trialPlanOf } from '../run/faultTrial.ts';
 import { masterGroupOf } from '../run/masterGroups.ts';
 import { advanceTo } from '../run/settling.ts';
@@ -17,6 +18,15 @@ export interface JudgedTrial {
   readonly masterName: string;
   readonly trial: CrashTrial;
   readonly reference?: CrashTrial | undefined;
+}
+
+/** The wait for a late promotion is not why the new master gets no write, unless it leaves that master no time. */
+function latePromotionAt(trial: CrashTrial, faultAtMs: number, deployment: Deployment): number | undefined {
+  if (trial.failoverMs === null) return undefined;
+  const promotedAt = trial.atMs + trial.failoverMs;
+  const marginMs = promptFailoverMs(deployment);
+  const isLate = promotedAt > faultAtMs + marginMs;
+  return isLate && promotedAt + marginMs < faultAtMs + trial.waitedMs ? promotedAt : undefined;
 }
 
 /**
@@ -40,13 +50,15 @@ export function obstacleOfTrial(
   const atMs = injection.entry.atUs / 1000;
   // What keeps writes from ever resuming shows in the first attempt, and the retries take many minutes.
   const firstAttemptMs = recoveryMs(cluster.scenario, 'failoverAndRepair');
-  const endMs =
-    atMs + (harmed.downtimeMs === null ? Math.min(trial.waitedMs, firstAttemptMs) : trial.waitedMs);
+  const fromMs = latePromotionAt(trial, atMs, cluster.scenario.deployment) ?? atMs;
+  const lastMs = atMs + trial.waitedMs;
+  const endMs = harmed.downtimeMs === null ? Math.min(lastMs, fromMs + firstAttemptMs) : lastMs;
   const rewind = simulation.checkpoint();
   advanceTo(simulation, 1000 * endMs);
   const document = simulation.document();
   rewind();
-  const client = document.clients.find(({ name }) => name === harmed.name)!;
+  let client = document.clients.find(({ name }) => name === harmed.name)!;
+  if (fromMs > atMs && client.hasOpenOutage) client = { ...client, gaps: [[fromMs, endMs]] };
   let gap = longestGap(gapsEndingAfter(client.gaps, atMs));
   // A stand-in that never finds the master has no gap on record.
   if (harmed.downtimeMs === null) gap ??= [atMs, endMs];

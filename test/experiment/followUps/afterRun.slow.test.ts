@@ -179,3 +179,12 @@ test.each(['@replicas', '@master,@replicas'])(
     expect(nextCrash.trial.obstacle).toBe(conditionNamed('no-eligible-replica').text);
   },
 );
+
+test('after a late promotion, the obstacle is that of the new master, and not the wait for it', () => {
+  const slower = 'command @sentinels SENTINEL SET mymaster down-after-milliseconds 100000';
+  const { trial } = after(['crash redis-3', slower]).nextCrash;
+  expect(trial).toMatchObject({
+    promoted: 'redis-2',
+    obstacle: expect.stringContaining('min-replicas-to-write'),
+  });
+});
