@@ -202,6 +202,16 @@ describe('a git revision', () => {
     expect([status, out]).toEqual([0, expect.stringMatching(/^PASS .* nothing was simulated/)]);
   });
 
+  test('a threshold that the change removes is named', async () => {
+    const folder = editedExample('ci', String);
+    const file = join(folder, 'docker-compose.yml');
+    appendFileSync(file, 'x-sentinelsim: { require: [downtime within 25s, failover within 20s] }\n');
+    repositoryOf(folder);
+    edit(file, 'downtime within 25s, ', '');
+    const { out } = await compared(folder, 'main', '--runs', '1');
+    expect(unwrapped(out)).toContain('The files no longer require "downtime within 25s".');
+  });
+
   test('an ignored .env comes from the working tree, and a new error of check fails', async () => {
     const folder = soundProject({
       edit({ services }) {

@@ -1,6 +1,7 @@
 /** Loads the two sides of `--baseline`: the target, and a folder, file or git revision. */
 
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { difference } from 'es-toolkit';
 import { UsageError } from '../../../cli/usageError.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -17,6 +18,7 @@ import {
   setFileOverrides,
   startRecordingPaths,
 } from '../../../util/parsing/readFiles.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf } from './changedLines.ts';
@@ -36,7 +38,7 @@ export interface Baseline {
   readonly formerPathOf: (file: string) => string;
   /** Those of the baseline and the target, if the deployment has moved to another folder within them. */
   readonly roots?: readonly [string, string];
-  /** A sentence about how it was found, or nothing. */
+  /** Sentences about how it was found and about its thresholds, or nothing. */
   readonly note: string;
   /** Replaces the temporary folder of a revision in a path or message. */
   readonly withoutTemporaryPath: (text: string) => string;
@@ -75,6 +77,15 @@ export const loadTarget = (request: TestRequest): LoadedTarget => loadWithFiles(
 export function withoutThresholds(loaded: PreparedRun): PreparedRun {
   const { require: _, ...deployment } = loaded.scenario.deployment;
   return { ...loaded, scenario: { ...loaded.scenario, deployment } };
+}
+
+/** Only the target's thresholds are checked, so a reviewer must learn of those that the change takes away. */
+function removedThresholdsNote(old: PreparedRun, target: PreparedRun): string {
+  const textsOf = ({ scenario }: PreparedRun): string[] =>
+    (scenario.deployment.require ?? []).map(({ text }) => `"${text}"`);
+  const removed = difference(textsOf(old), textsOf(target));
+  if (removed.length === 0) return '';
+  return ` The files no longer require ${formatList(removed)}.`;
 }
 
 /** A saved rollout refers to the commit, because the checkout does not last. */
@@ -179,7 +190,7 @@ function baselineAt(
     files: loaded.files,
     formerPathOf,
     ...(hasMoved && { roots }),
-    note: '',
+    note: removedThresholdsNote(loaded.base, target.base),
     withoutTemporaryPath: String,
   };
 }
@@ -245,7 +256,7 @@ export async function withBaseline<Result>(
         : ` This clone lacks the merge base, so the baseline is ${name} itself.`;
     return await use(
       'old' in found
-        ? { ...found, note, withoutTemporaryPath }
+        ? { ...found, note: found.note + note, withoutTemporaryPath }
         : { ...found, reason: withoutTemporaryPath(found.reason) },
     );
   } finally {

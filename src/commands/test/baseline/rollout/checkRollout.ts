@@ -124,17 +124,16 @@ function effectNotesOf(
   const bySettings = groupBy([...unapplied], ([, settings]) =>
     formatList([...new Set(settings.map((name) => name.split(' ', 2).join(' ')))]),
   );
-  return [
-    ...[...bySettings].map(
-      ([settings, nodes]) =>
-        `The edit of ${settings} does not take effect on ${formatList(nodes.map(([node]) => node))}, because each keeps its own copy of the config.`,
-    ),
-    ...(waiting.length === 0
-      ? []
-      : [
-          `Nothing re-creates ${formatList(waiting)}, because ${why}. The edit does not take effect before a restart${waiting[0]! in replacements ? ', which was simulated one node at a time' : ''}.`,
-        ]),
-  ];
+  const notes = [...bySettings].map(
+    ([settings, nodes]) =>
+      `The edit of ${settings} does not take effect on ${formatList(nodes.map(([node]) => node))}, because each keeps its own copy of the config.`,
+  );
+  if (waiting.length === 0) return notes;
+  const restart =
+    waiting[0]! in replacements
+      ? 'Their restart was simulated, one node at a time.'
+      : 'The edit does not take effect before a restart.';
+  return [...notes, `Nothing re-creates ${formatList(waiting)}, because ${why}. ${restart}`];
 }
 
 function adviceOf({ causes, fix, failed, isSlow, run }: SimulatedRollout): CauseAndFix {
