@@ -22,7 +22,14 @@ import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
 import { runNotesOf } from './runNotes.ts';
-import { fitSections, fixedSection, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
+import {
+  fitSections,
+  fixedSection,
+  moreLineFor,
+  RANK,
+  type ScreenSection,
+  sectionOf,
+} from './screenLayout.ts';
 import { storySection } from './story.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
 import { asideTexts, runVerdictSection } from './verdict.ts';
@@ -62,7 +69,7 @@ function noteTexts(document: RunDocument, context: ReportContext): string[] {
     : [`The files have ${pluralize(count, 'more warning')} (--verbose, or sentinelsim check).`];
 }
 
-/** The screen in at most `maxLines` lines, without a trailing newline. */
+/** The screen without a trailing newline. Only a long Cause and its events make it exceed `maxLines`. */
 export function runScreenText(
   document: RunDocument,
   context: ReportContext,
@@ -85,7 +92,8 @@ export function runScreenText(
       advice.harm?.needsFix === true,
       doesLossLead(advice) ? advice.losses[0] : undefined,
     ),
-    fixedSection(notableFigureLines(document, context)),
+    // On a full screen, these make room for the events that the Cause names.
+    sectionOf(notableFigureLines(document, context), RANK.failure),
     failedChecksSection(document, context, paint),
     partsSection(advice, steps, hidesCause),
     fixedSection([...afterRowOf(context), ...causeAndFixLines(rows), ...otherSeedsLines(context)]),
