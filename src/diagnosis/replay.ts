@@ -2,7 +2,6 @@
 
 import { majority } from '../../models/sentinel/quorum.ts';
 import type { SourcedSetting } from '../domain/deployment/config/settingOrigin.ts';
-import type { Deployment } from '../domain/deployment/deployment.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import { type LostWrite, summarizeLostWrites } from '../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
@@ -156,8 +155,10 @@ function countedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument)
     .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? []);
 }
 
-function unhealthyNodesOf(document: RunDocument, deployment: Deployment): string[] {
-  const nodes = healthProblemsOf(document, deployment).flatMap(({ code, nodes }) =>
+/** From the cluster, because a plain run result does not show a replica that lags. */
+function unhealthyNodesOf({ cluster }: Simulation, document: RunDocument): string[] {
+  const { deployment } = cluster.scenario;
+  const nodes = healthProblemsOf(clusterStateOf(cluster), deployment).flatMap(({ code, nodes }) =>
     code === 'not-running' ? nodes.filter((each) => !isLeftDown(each, document, deployment)) : nodes,
   );
   return [...new Set(nodes)];
@@ -200,7 +201,7 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
     tests: simulation.test?.verdicts(document) ?? [],
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
     strandedWrites: stranded.length,
-    unhealthyNodes: unhealthyNodesOf(document, cluster.scenario.deployment).length,
+    unhealthyNodes: unhealthyNodesOf(simulation, document).length,
     evictedKeys: lazy(() => addedEvictionsOf(simulation.prepared, document)),
     finalSetting: (server, name) => serverSettingOf(cluster, server, name),
     nextCrash: () => nextCrashOfRun(prepared, document.seed),

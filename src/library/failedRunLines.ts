@@ -6,6 +6,7 @@ import { harmsOf } from '../diagnosis/harms.ts';
 import { harmText } from '../diagnosis/harmText.ts';
 import { type ReplayedRun, replayOf } from '../diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
+import { noPromotionText } from '../domain/metrics/runMetrics.ts';
 import { isRepair } from '../domain/runResult/actions/classifyActions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
@@ -26,9 +27,9 @@ interface FailureScope {
 /** Runs `simulation` to its end. */
 function replayAfter(setUp: SetUp | null, simulation: Simulation, prepared: PreparedRun): ReplayedRun {
   simulation.runTo();
-  if (setUp === null) return replayOf(prepared, simulation, simulation.document());
   const document = documentAfter(setUp, simulation);
   const run = replayOf(prepared, simulation, document);
+  if (setUp === null) return run;
   const lost = clientsWithCountedLoss(document.clients).flatMap((client) =>
     lostAfter(setUp, simulation, document, client),
   );
@@ -87,7 +88,7 @@ function describeRun(
   const rows = [
     [
       'Run',
-      `${capitalizeWord(since + cost)}. ${failovers === 0 ? 'No failover' : pluralize(failovers, 'failover')}`,
+      `${capitalizeWord(since + cost)}. ${failovers === 0 ? noPromotionText(run.document) : pluralize(failovers, 'failover')}`,
     ],
     [
       'State',

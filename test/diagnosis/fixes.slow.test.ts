@@ -269,6 +269,27 @@ test.each([
   expect(await screenOf(command, ...args, '--verbose')).toMatch(answer);
 });
 
+test('no action is advised for a second master that the Sentinels demote after the stated duration', async () => {
+  const file = fileOf({
+    clients: [{ name: 'app', write: '100ms' }],
+    duration: '11s',
+    timeline: [{ at: '0s', crash: 'redis-1', for: '10s' }],
+  });
+  const screen = await screenOf('run', file);
+  expect(screen).toMatch(/there are 2 masters/);
+  expect(screen).not.toMatch(/REPLICAOF| Now /);
+});
+
+test('a run that ends between a promotion and its confirmation does not deny the failover', async () => {
+  const scenario = { clients: [{ name: 'app', write: '100ms' }], timeline: [{ at: '0s', crash: 'redis-1' }] };
+  const { failovers } = JSON.parse((await runCli(['run', fileOf(scenario), '--json'])).out);
+  const screen = await screenOf(
+    'run',
+    fileOf({ ...scenario, duration: `${Math.floor(failovers[0].promotedAt - 50)}ms` }),
+  );
+  expect(screen).toMatch(/No failover has finished\..* is promoted/);
+});
+
 test('a replica that never rejoins gets the cause, and not the time of the failover', async () => {
   const screen = await screenOf(
     'run',
@@ -279,7 +300,7 @@ test('a replica that never rejoins gets the cause, and not the time of the failo
       'crash redis-1 at 15s for 20s',
     ).concat('--change', 'min-replicas-to-write=0'),
   );
-  expect(screen).toMatch(/Cause At 0.0 s, redis-2 receives CONFIG SET masterauth.*do not recover 1 → 0/);
+  expect(screen).toMatch(/Cause At 0.0 s, redis-2 receives CONFIG SET masterauth.*have not recovered 1 → 0/);
   expect(screen).not.toContain('Lower down-after');
 });
 

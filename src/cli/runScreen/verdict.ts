@@ -4,7 +4,7 @@ import { harmText } from '../../diagnosis/harmText.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
-import { failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { failoverTimeMs, noPromotionText, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import {
   applicationClientsOf,
   gapsEndingAfter,
@@ -379,7 +379,8 @@ function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[
   const hasEarlyFailover = document.startUp.some(({ event }) => event === '+switch-master');
   if (first === undefined && hasEarlyFailover && reasons.some(({ because }) => because === ''))
     return { text: 'No failover after time zero, but one before it.', details: [] };
-  if (first === undefined) return { text: texts[0] ?? 'No failover.', details: texts.slice(1) };
+  if (first === undefined)
+    return { text: texts[0] ?? `${noPromotionText(document)}.`, details: texts.slice(1) };
   const slowest = formatDowntime(Math.max(...promotions.map((each) => failoverTimeMs(each, document))));
   const text =
     promotions.length === 1

@@ -110,6 +110,12 @@ export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): Run
   return failovers.filter(({ promotedAt }) => promotedAt !== null);
 }
 
+/** For a run without promotions. A selected replica can be the master before the leader has confirmed it. */
+export function noPromotionText({ failovers }: Pick<RunDocument, 'failovers'>): string {
+  const isPending = failovers.some(({ selectedAt, abortedAt }) => selectedAt !== null && abortedAt === null);
+  return isPending ? 'No failover has finished' : 'No failover';
+}
+
 /** The lost writes of `clientsWithCountedLoss`. Null if the writes of any client cannot be counted. */
 export function lostWritesOf(clients: readonly RunClient[]): number | null {
   // Pub/sub messages are not stored, so they cannot be lost.
