@@ -202,14 +202,16 @@ describe('a git revision', () => {
     expect([status, out]).toEqual([0, expect.stringMatching(/^PASS .* nothing was simulated/)]);
   });
 
-  test('a threshold that the change removes is named', async () => {
+  test('a threshold that the change removes is counted, and its text is not shown', async () => {
     const folder = editedExample('ci', String);
     const file = join(folder, 'docker-compose.yml');
-    appendFileSync(file, 'x-sentinelsim: { require: [downtime within 25s, failover within 20s] }\n');
+    const removed = '"downtime within 25s when command @master CONFIG SET requirepass hunter2", ';
+    appendFileSync(file, `x-sentinelsim: { require: [${removed}failover within 20s] }\n`);
     repositoryOf(folder);
-    edit(file, 'downtime within 25s, ', '');
-    const { out } = await compared(folder, 'main', '--runs', '1');
-    expect(unwrapped(out)).toContain('The files no longer require "downtime within 25s".');
+    edit(file, removed, '');
+    const { out, err } = await compared(folder, 'main', '--runs', '1');
+    expect(unwrapped(out)).toContain('The change removes or edits 1 threshold.');
+    expect(out + err).not.toContain('hunter2');
   });
 
   test('an ignored .env comes from the working tree, and a new error of check fails', async () => {

@@ -18,7 +18,7 @@ import {
   setFileOverrides,
   startRecordingPaths,
 } from '../../../util/parsing/readFiles.ts';
-import { formatList } from '../../../util/text/format.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { prepareDespiteFailedStarts } from '../../../verdict/check/failedStarts.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf } from './changedLines.ts';
@@ -79,13 +79,13 @@ export function withoutThresholds(loaded: PreparedRun): PreparedRun {
   return { ...loaded, scenario: { ...loaded.scenario, deployment } };
 }
 
-/** Only the target's thresholds are checked, so a reviewer must learn of those that the change takes away. */
+/** Only the target's thresholds are checked. Those of the baseline are not parsed, so they may hold a password. */
 function removedThresholdsNote(old: PreparedRun, target: PreparedRun): string {
   const textsOf = ({ scenario }: PreparedRun): string[] =>
-    (scenario.deployment.require ?? []).map(({ text }) => `"${text}"`);
+    (scenario.deployment.require ?? []).map(({ text }) => text);
   const removed = difference(textsOf(old), textsOf(target));
   if (removed.length === 0) return '';
-  return ` The files no longer require ${formatList(removed)}.`;
+  return ` The change removes or edits ${pluralize(removed.length, 'threshold')}.`;
 }
 
 /** A saved rollout refers to the commit, because the checkout does not last. */

@@ -131,7 +131,7 @@ function effectNotesOf(
   if (waiting.length === 0) return notes;
   const restart =
     waiting[0]! in replacements
-      ? 'Their restart was simulated, one node at a time.'
+      ? 'A later restart was simulated, one node at a time.'
       : 'The edit does not take effect before a restart.';
   return [...notes, `Nothing re-creates ${formatList(waiting)}, because ${why}. ${restart}`];
 }
