@@ -22,14 +22,7 @@ import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
 import { runNotesOf } from './runNotes.ts';
-import {
-  fitSections,
-  fixedSection,
-  moreLineFor,
-  RANK,
-  type ScreenSection,
-  sectionOf,
-} from './screenLayout.ts';
+import { fitSections, fixedSection, moreLineFor, RANK, type ScreenSection } from './screenLayout.ts';
 import { storySection } from './story.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
 import { asideTexts, runVerdictSection } from './verdict.ts';
@@ -92,8 +85,7 @@ export function runScreenText(
       advice.harm?.needsFix === true,
       doesLossLead(advice) ? advice.losses[0] : undefined,
     ),
-    // On a full screen, these make room for the events that the Cause names.
-    sectionOf(notableFigureLines(document, context), RANK.failure),
+    fixedSection(notableFigureLines(document, context)),
     failedChecksSection(document, context, paint),
     partsSection(advice, steps, hidesCause),
     fixedSection([...afterRowOf(context), ...causeAndFixLines(rows), ...otherSeedsLines(context)]),

@@ -27,13 +27,10 @@ export interface ScreenSection {
   readonly moreLine?: (count: number, isAnyShown: boolean) => string;
 }
 
-/** A section that is shown in full, or not at all. */
-export function sectionOf(lines: readonly string[], rank: number): ScreenSection {
-  return { entries: lines.length === 0 ? [] : [{ lines, rank }] };
-}
-
 /** A section that is always shown in full. */
-export const fixedSection = (lines: readonly string[]): ScreenSection => sectionOf(lines, RANK.always);
+export function fixedSection(lines: readonly string[]): ScreenSection {
+  return { entries: lines.length === 0 ? [] : [{ lines, rank: RANK.always }] };
+}
 
 /** Returns a `moreLine` such as `2 more warnings (--verbose)`. */
 export function moreLineFor(noun: string, indent = 2): NonNullable<ScreenSection['moreLine']> {
