@@ -78,18 +78,17 @@ export interface SimulatedHit extends Hit {
   readonly alternativeOf?: object;
 }
 
-/** The reasons why a rule's cost is not simulated. A rule's `notSimulated` field names one of them. */
-export const NOT_SIMULATED_REASONS = {
-  harmless: 'It causes no write downtime and no lost writes.',
-  'other-rule': 'Another rule reports the effect of the missing setting.',
-  'depends-on-the-line': 'It depends on the line, and other rules report the effect.',
-  'not-simulated': 'The simulator has no model of it.',
-  'needs-attacker': 'It requires an attacker.',
-  'needs-manual-recovery': 'It lasts until manual recovery.',
-  'at-the-start': 'It ends about a minute after startup.',
-  'depends-on-load': 'It depends on the write volume.',
-  'outside-of-redis': 'It occurs in Docker, a registry or an external network.',
-} as const;
+/** Why a rule's cost is not simulated. */
+type NotSimulatedReason =
+  | 'harmless'
+  | 'other-rule'
+  | 'depends-on-the-line'
+  | 'not-simulated'
+  | 'needs-attacker'
+  | 'needs-manual-recovery'
+  | 'at-the-start'
+  | 'depends-on-load'
+  | 'outside-of-redis';
 
 /** Where the general fix stands. A rule cannot reword that of a known cause. */
 type GeneralFix =
@@ -128,7 +127,7 @@ export type SimulatedRule = RuleMetadata &
 
 export type StaticRule = RuleMetadata &
   GeneralFix & {
-    readonly notSimulated: keyof typeof NOT_SIMULATED_REASONS;
+    readonly notSimulated: NotSimulatedReason;
     readonly find: (context: LintContext) => readonly Hit[];
   };
 

@@ -67,11 +67,11 @@ function downtimeOf(
 }
 
 /** Evaluates rule groups on a simulated run. */
-export function evaluateRun(
+function evaluateRun(
   groups: readonly RuleGroup[],
   { monitoring, run: { application, isHealthy }, seed, isFirst }: SimulatedAlertRun,
   everyMs: number,
-  phaseCount = 1,
+  phaseCount: number,
 ): AlertRunResult {
   const evaluatePhase = (phase: number) =>
     evaluateRules(monitoring, groups, everyMs, seed * phaseCount + phase);
@@ -87,7 +87,7 @@ export function evaluateRun(
   };
 }
 
-export interface SimulatedAlertRun {
+interface SimulatedAlertRun {
   readonly monitoring: MonitoredRun;
   readonly run: AlertRun;
   readonly seed: number;
@@ -96,8 +96,8 @@ export interface SimulatedAlertRun {
 }
 
 /** Returns a function that simulates task k: run `k % runs.length`, with a new seed for each round. */
-export function createRunSimulator(
-  { runs, installation, seed }: Pick<AlertJob, 'runs' | 'installation' | 'seed'>,
+function createRunSimulator(
+  { runs, installation, seed }: AlertJob,
   wanted: ReadonlySet<string>,
 ): (task: number) => SimulatedAlertRun {
   const monitor =
