@@ -47,7 +47,7 @@ test.each(shardOf(shareOf(planted, 12)))(
   (_, { size, plant }) => {
     const layout = soundLayout(size);
     plant?.(targetsOf(layout, 0));
-    const path = FORMS['config folder'](layout) ?? FORMS.Compose(layout);
+    const path = FORMS['config folder'](layout) ?? FORMS.Compose(layout) ?? FORMS.manifests(layout);
     const args = [path, '--fault', 'crash @master for 40s', '--fault', 'pause sentinel-0 at 50s for 1s'];
     const observed = observe(args, { comparesEntryPoints: false });
     const laws = [LAWS.meetsTheStandard, LAWS.namesItsEdit, LAWS.omissionsAreTrue];
