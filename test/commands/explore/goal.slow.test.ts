@@ -47,7 +47,7 @@ test('limits lost writes with min-replicas-to-write, and not by never failing ov
     '--change',
     'min-replicas-to-write=0',
   );
-  expect(out).toMatch(/^PASS {2}Set min-replicas-to-write to 1 to meet/);
+  expect(out).toMatch(/^PASS .* does not meet .*\n +Set min-replicas-to-write to 1 to meet/);
 });
 
 test('advises a down-after of 1 s or less only as a last resort, and with the warning of check', async () => {
@@ -85,7 +85,7 @@ test('lowers a failover-timeout with which a split vote costs many times the goa
     'failover-timeout=3m',
     '--md',
   );
-  expect(out).toMatch(/^\*\*PASS: Set failover-timeout to 10 s.*split vote takes at least 6 min/s);
+  expect(out).toMatch(/^\*\*PASS: .*\*\* Set failover-timeout to 10 s.*split vote takes at least 6 min/s);
 });
 
 test('the nearest result meets the first threshold, whichever that is', async () => {
@@ -94,7 +94,7 @@ test('the nearest result meets the first threshold, whichever that is', async ()
     [fast, calm],
     [calm, fast],
   ]) {
-    const { out } = await explored(thresholds, '--md');
+    const { out } = await explored(thresholds);
     expect(out).toContain(`✓ ${thresholds[0]}`);
     expect(out).toContain(`✗ ${thresholds[1]}`);
   }
