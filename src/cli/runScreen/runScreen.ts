@@ -62,7 +62,7 @@ function noteTexts(document: RunDocument, context: ReportContext): string[] {
     : [`The files have ${pluralize(count, 'more warning')} (--verbose, or sentinelsim check).`];
 }
 
-/** The screen without a trailing newline. Only a long Cause and its events make it exceed `maxLines`. */
+/** The screen in at most `maxLines` lines, without a trailing newline. */
 export function runScreenText(
   document: RunDocument,
   context: ReportContext,

@@ -88,7 +88,7 @@ export function storySection(
   const lastChange = events.findLast(({ step }) => step === 'change');
 
   const rankOf = (event: StoryEvent): number => {
-    if (namedMs.includes(event.at)) return RANK.always;
+    if (namedMs.includes(event.at)) return RANK.failure;
     if (firstSteps.includes(event) || event === lastFault || event === lastChange)
       return event.rank === RANK.high ? RANK.mainStep : RANK.step;
     return event.rank;
