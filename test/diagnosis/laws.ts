@@ -393,7 +393,7 @@ function storyHasItsEvents({ run, advice, screen }) {
   const cause = rowOf(screen, 'Cause');
   if (cause === '') return null;
   const timesIn = (text, pattern) => [...text.matchAll(pattern)].map(([, time]) => time);
-  const told = timesIn(screen.split(/\n\n(?:Downtime|Lost|Cause) /)[0], /^ +(-?[\d.]+) s {2}/gm);
+  const told = timesIn(screen.split(/\n(?:Downtime|Lost|Cause) /)[0], /^ +(-?[\d.]+) s {2}/gm);
   const pattern = /\b(?:[Aa]t|since) (-?[\d.]+) s\b/g;
   // A defect precedes the trigger.
   const leadsWithDefect = advice.defects.some((each) => each.cause !== undefined && each.atMs === undefined);

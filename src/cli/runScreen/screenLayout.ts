@@ -55,17 +55,28 @@ export function sectionLines(
   return [...(shown.length === 0 ? [] : heading), ...shown.flatMap(({ lines }) => lines), ...more];
 }
 
-function pageLines(sections: readonly ScreenSection[], isShown: (entry: ScreenEntry) => boolean): string[] {
-  return sections
-    .map((section) => sectionLines(section, isShown))
-    .filter((lines) => lines.length > 0)
-    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
+/** Leaves out the last `joinedCount` blank lines between sections, but never the first. */
+function pageLines(
+  sections: readonly ScreenSection[],
+  isShown: (entry: ScreenEntry) => boolean,
+  joinedCount = 0,
+): string[] {
+  const blocks = sections.map((section) => sectionLines(section, isShown)).filter(({ length }) => length > 0);
+  const firstJoined = Math.max(2, blocks.length - joinedCount);
+  return blocks.flatMap((lines, index) => (index === 0 || index >= firstJoined ? lines : ['', ...lines]));
 }
 
-/** Joins the sections with blank lines. Entries are added by rank for as long as they fit in `maxLines`. */
+/**
+ * Joins the sections with blank lines. Entries are added by rank for as long as they fit in `maxLines`. Blank lines are
+ * left out if that makes room for all failures.
+ */
 export function fitSections(sections: readonly ScreenSection[], maxLines: number): string {
   const whole = pageLines(sections, ({ rank }) => rank < RANK.verbose);
   if (whole.length <= maxLines) return whole.join('\n');
+  const isEssential = ({ rank }: ScreenEntry): boolean => rank <= RANK.failure;
+  const excess = pageLines(sections, isEssential).length - maxLines;
+  const joined = pageLines(sections, isEssential, excess);
+  if (excess > 0 && joined.length <= maxLines) return joined.join('\n');
   const ranked = sections
     .flatMap((section) => section.entries.map((entry) => ({ entry, section })))
     .sort((a, b) => a.entry.rank - b.entry.rank);
