@@ -27,6 +27,9 @@ test('a screen with room for its failures and one blank line shows them all, and
       const lines = fitSections(sections, maxLines).split('\n');
       expect(lines).toEqual(expect.arrayContaining(essential));
       expect(lines.length).toBeLessThanOrEqual(maxLines);
+      // The first section, which is the headline, stays apart.
+      const [first] = lines.join('\n').split('\n\n');
+      expect(new Set(first.split('\n').map((line) => line.split('.')[0])).size).toBe(1);
     }),
     { numRuns: 1000 },
   );

@@ -30,7 +30,7 @@ import { figureOfCheck } from '../../src/verdict/search/checkAdvice.ts';
 import { runCli } from '../support/cli.ts';
 import { diagnosisOf, preparedRunOf } from '../support/diagnosis.ts';
 import { searchTest } from '../support/judging.ts';
-import { blockOf, rowOf, screenOf, unwrapped } from './screenRows.ts';
+import { blockOf, rowOf, screenOf, unwrapped, withoutHeadline } from './screenRows.ts';
 
 /** To ask the other entry points for their Cause takes longer than all the rest. */
 export function observe(args, { comparesEntryPoints }) {
@@ -393,7 +393,10 @@ function storyHasItsEvents({ run, advice, screen }) {
   const cause = rowOf(screen, 'Cause');
   if (cause === '') return null;
   const timesIn = (text, pattern) => [...text.matchAll(pattern)].map(([, time]) => time);
-  const told = timesIn(screen.split(/\n(?:Downtime|Lost|Cause) /)[0], /^ +(-?[\d.]+) s {2}/gm);
+  const told = timesIn(
+    withoutHeadline(screen).split(/\n(?:Downtime|Lost|Cause) /)[0],
+    /^ +(-?[\d.]+) s {2}/gm,
+  );
   const pattern = /\b(?:[Aa]t|since) (-?[\d.]+) s\b/g;
   // A defect precedes the trigger.
   const leadsWithDefect = advice.defects.some((each) => each.cause !== undefined && each.atMs === undefined);

@@ -8,9 +8,11 @@ export function screenOf({ otherEndings: _, ...diagnosis }) {
   return runScreenText(document, context, { colour: false }, 27);
 }
 
+export const withoutHeadline = (screen) => screen.slice(screen.indexOf('\n\n'));
+
 /** The lines under a label, without it. */
 export const blockOf = (screen, label) =>
-  new RegExp(`^${label} +(.*(?:\\n +.*)*)`, 'm').exec(screen.slice(screen.indexOf('\n\n')))?.[1] ?? '';
+  new RegExp(`^${label} +(.*(?:\\n +.*)*)`, 'm').exec(withoutHeadline(screen))?.[1] ?? '';
 
 export const unwrapped = (text) => text.replace(/\s+/g, ' ');
 export const rowOf = (screen, label) => unwrapped(blockOf(screen, label));
