@@ -1,6 +1,7 @@
 /** Draws, predicts, records and compares a batch. Each step stores its result once, so a batch can be resumed. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { writeFile } from '../../../src/util/files/writeFiles.ts';
 import type { RedisBinaries } from '../../record/redisBinaries.ts';
@@ -33,6 +34,9 @@ export async function predict(trial: Trial): Promise<unknown> {
   return stored(trial, 'prediction', () => generator.predict(file, input));
 }
 
+/** Clusters that start together can saturate the processors, which puts their Sentinels into TILT. */
+const START_INTERVAL_MS = 4000;
+
 /** Starts no further cluster after `timeMs`. */
 export async function record(
   trials: readonly Trial[],
@@ -42,6 +46,13 @@ export async function record(
 ): Promise<void> {
   const deadline = performance.now() + timeMs;
   const pending = trials.filter((trial) => !existsSync(observationFileOf(trial)));
+  let nextStartMs = 0;
+  const waitForTurn = (): Promise<void> => {
+    const nowMs = performance.now();
+    const startMs = Math.max(nowMs, nextStartMs);
+    nextStartMs = startMs + START_INTERVAL_MS;
+    return sleep(startMs - nowMs, undefined, { signal: interrupted });
+  };
   const work = async (slot: number): Promise<void> => {
     for (
       let trial = pending.shift();
@@ -52,6 +63,7 @@ export async function record(
       const log = (_: number, text: string): void =>
         appendFileSync(join(folder, 'recorder.log'), `${text}\n`);
       const [file, input] = [scenarioFileOf(trial), await inputOf(trial)];
+      await waitForTurn();
       await stored(trial, 'observation', () =>
         GENERATORS[kind].observe(file, input, { programs, hasNamespaces: true, interrupted, slot, log }),
       );
