@@ -64,6 +64,7 @@ export async function record(
         appendFileSync(join(folder, 'recorder.log'), `${text}\n`);
       const [file, input] = [scenarioFileOf(trial), await inputOf(trial)];
       await waitForTurn();
+      if (performance.now() >= deadline) return;
       await stored(trial, 'observation', () =>
         GENERATORS[kind].observe(file, input, { programs, hasNamespaces: true, interrupted, slot, log }),
       );
