@@ -84,6 +84,7 @@ export default defineConfig({
           ...TIER,
           name: 'slow',
           globalSetup: ['test/support/globalSetup.ts'],
+          tags: [{ name: 'long', description: 'In .ci/run, these tests are a group of their own.' }],
           include: ['test/**/*.slow.test.ts'],
         },
       },

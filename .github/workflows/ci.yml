@@ -18,8 +18,8 @@ jobs:
         # Only a release runs the groups whose inputs vary.
         group: >-
           ${{ fromJSON(github.ref_type == 'tag'
-          && '["quick", "slow 1/2", "slow 2/2", "cases", "sweeps", "laws 1/2", "laws 2/2", "rest", "recording"]'
-          || '["quick", "slow 1/2", "slow 2/2", "cases"]') }}
+          && '["quick", "slow 1/2", "slow 2/2", "long", "cases", "sweeps", "laws 1/2", "laws 2/2", "rest", "recording"]'
+          || '["quick", "slow 1/2", "slow 2/2", "long", "cases"]') }}
     container:
       # Debian 12 has Redis 7.0.15, the simulated version. Recording a real cluster needs network namespaces.
       image: node:20-bookworm

@@ -21,6 +21,7 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     setupFiles: ['test/support/setup.ts'],
+    tags: [{ name: 'long' }],
     testTimeout: 300_000,
     isolate: false,
     maxWorkers: 1,

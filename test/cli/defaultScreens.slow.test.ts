@@ -98,7 +98,7 @@ test.each([
     ['load=20mb/s', 'bandwidth=10mb/s'],
     /Cause The load is 20 MB.s, but the link to a replica carries only 10 MB/,
   ],
-])('test gives the reason with %j, and no unrelated advice', async (changes, reason) => {
+])('test gives the reason with %j, and no unrelated advice', { tags: 'long' }, async (changes, reason) => {
   const screen = await screenOf('test', 'example:basic', ...changes.flatMap((each) => ['--change', each]));
   expect(screen).toMatch(reason);
   expect(screen).not.toMatch(/NOREPLICAS|Hint|Replay .* sentinelsim run .* sentinelsim run /);

@@ -139,7 +139,7 @@ test.each([
   expect((await jsonOf('explore', ...args, '--runs', '2')).verdict).toBe(verdict);
 });
 
-test('a runbook is judged by what it leaves', async () => {
+test('a runbook is judged by what it leaves', { tags: 'long' }, async () => {
   const exclude = (node) => `docker compose exec ${node} redis-cli -a secret CONFIG SET replica-priority 0`;
   const rehearse = async (...commands) => {
     const steps = commands.map((text) => `\`\`\`sh\n${text}\n\`\`\`\n`).join('\n');

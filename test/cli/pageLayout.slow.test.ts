@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
       expect(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
     });
 
-    test.each(shareOf(EXERCISES, 2))('%s, with its solution', async (name) => {
+    test.each(shareOf(EXERCISES, 2))('%s, with its solution', { tags: 'long' }, async (name) => {
       await showLesson(page, LESSONS.indexOf(name));
       await page.waitForSelector('.results [data-verdict]');
       await page.click('#reveal');
@@ -144,7 +144,7 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     await expectClearReport();
   });
 
-  test('the report of survive', async () => {
+  test('the report of survive', { tags: 'long' }, async () => {
     await page.goto(pathToFileURL((await exampleSurvival()).pageFile).href);
     await expectClearReport();
   });
@@ -156,7 +156,7 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     ...shareOf([`explore examples/redis-ha --runs 1 ${GRID} --html`], 2),
     'rehearse examples/redis-ha/RUNBOOK.md --html',
     'rehearse examples/redis-ha/test_redis_failover.sh --html',
-  ])('the report of %s', async (command) => {
+  ])('the report of %s', { tags: 'long' }, async (command) => {
     await page.goto(await pageWrittenBy(command));
     await expectClearReport();
   });

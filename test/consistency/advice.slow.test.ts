@@ -87,7 +87,7 @@ async function pushesOf(target: string) {
   ];
 }
 
-test.each(TARGETS)('no two commands contradict each other on %s', async (target) => {
+test.each(TARGETS)('no two commands contradict each other on %s', { tags: 'long' }, async (target) => {
   const pushes = await pushesOf(target);
   expect(contradictionsOf(pushes)).toEqual([]);
   if (target !== 'examples/redis-ha') return;

@@ -97,6 +97,7 @@ law(
 
 test.each(Object.keys(WARNINGS))(
   'propertiesOf fails for %s, and passes like test once the ids of its message are allowed',
+  { tags: 'long' },
   async (change) => {
     const path = writeDeployment({ change, form: 'Compose', turn: 0, downAfterMs: 1000 });
     const errorsOf = (allow) =>
@@ -131,6 +132,7 @@ const withIoredis = () =>
 
 test.each(['p99 downtime within 6s', 'downtime within 6s when pause @master for 20s'])(
   'propertiesOf warns of a library that misses "%s"',
+  { tags: 'long' },
   (threshold) => {
     const path = withIoredis();
     const compose = parse(readFileSync(`${path}/compose.yaml`, 'utf8'));

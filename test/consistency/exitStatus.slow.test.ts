@@ -71,7 +71,7 @@ const SCENARIOS = ['causes', 'kubernetes-incidents', 'lessons', 'scenarios', 'su
   readdirSync(join('examples', folder)).flatMap((file) => (file.endsWith('.yaml') ? join(folder, file) : [])),
 );
 
-test.for(shareOf(SCENARIOS, 20))('run on examples/%s', (file, { skip }) =>
+test.for(shareOf(SCENARIOS, 20))('run on examples/%s', { tags: 'long' }, (file, { skip }) =>
   expectStatusToFollowVerdict(['run', resolve('examples', file)], skip),
 );
 
@@ -84,7 +84,7 @@ test.for(shareOf(withEachCommand(Object.keys(WARNINGS)), 14))('%s with %s', ([co
 // The runs that explain a result simulate all of down-after, so a day takes too long.
 const FATAL = Object.keys(DEFECTS).filter((name) => !name.includes('of a day'));
 
-test.for(shareOf(withEachCommand(FATAL), 150))('%s with %s', ([command, name], { skip }) =>
+test.for(shareOf(withEachCommand(FATAL), 150))('%s with %s', { tags: 'long' }, ([command, name], { skip }) =>
   expectStatusToFollowVerdict(COMMANDS[command](planted(name)), skip),
 );
 
@@ -113,11 +113,15 @@ const SOUND = ['recommended', 'kubernetes', 'ansible'].flatMap((name) =>
   ['run', 'check', 'test', 'survive'].map((command) => [command, name]),
 );
 
-test.for(shareOf(SOUND, 5))('%s passes example:%s, which allows nothing', async ([command, name]) => {
-  const { status, out } = await runCli([command, `example:${name}`], { cwd: writeFiles({}) });
-  expect(status, out).toBe(0);
-  expect(out).not.toContain('allowed');
-});
+test.for(shareOf(SOUND, 5))(
+  '%s passes example:%s, which allows nothing',
+  { tags: 'long' },
+  async ([command, name]) => {
+    const { status, out } = await runCli([command, `example:${name}`], { cwd: writeFiles({}) });
+    expect(status, out).toBe(0);
+    expect(out).not.toContain('allowed');
+  },
+);
 
 test.each([
   ['warning', [0, 1, 1]],

@@ -1,4 +1,7 @@
-/** Follows the first Fix of `test` as a user would, and tests again. */
+/**
+ * Follows the first Fix of `test` as a user would, and tests again.
+ * @module-tag long
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';

@@ -23,6 +23,7 @@ const STUDY = ['--runs', '20', '--workers', '1', ...onlyFaultsArgs('crash'), '--
 
 test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
   '%s names the line, and obeys --fail-on and allow',
+  { tags: 'long' },
   async (command, ...flags) => {
     const args = [command, '.', ...flags];
     const [warned, strict] = await runInFormats(args, [['--fail-on', 'error'], ['--json']], { cwd });
@@ -60,7 +61,7 @@ test('explore and rehearse warn too', async () => {
     expect(JSON.parse((await runCli([...args, '--json'], { cwd })).out)).toMatchObject(expected);
 });
 
-test('explore judges the variant that it recommends, not the files', async () => {
+test('explore judges the variant that it recommends, not the files', { tags: 'long' }, async () => {
   const twoSentinels = FORMS.topology(soundLayout({ sentinels: 2 }));
   const judge = async (path, ...more) =>
     JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures;

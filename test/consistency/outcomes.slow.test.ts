@@ -162,7 +162,9 @@ test('a broken cluster is named after a failover too, and hides no lost data set
   );
 });
 
-test('the cause of an endless load is the probe that fails, not the one that passes', async () => {
+test('the cause of an endless load is the probe that fails, not the one that passes', {
+  tags: 'long',
+}, async () => {
   const manifest = readFileSync('examples/kubernetes/redis.yaml', 'utf8')
     .replace(/storage: \w+/, 'storage: 100Gi')
     .replace(

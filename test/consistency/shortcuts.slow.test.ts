@@ -24,7 +24,9 @@ import { runCli } from '../support/cli.ts';
 import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
-test('survive finds the double failures that only some seeds make fatal, with under half of the runs', async () => {
+test('survive finds the double failures that only some seeds make fatal, with under half of the runs', {
+  tags: 'long',
+}, async () => {
   const { differences, share } = await compareSurvive(prepare('examples/basic'));
   expect(differences).toEqual([]);
   expect(share).toBeLessThan(0.5);
@@ -77,6 +79,7 @@ test.each([
   ['examples/kubernetes', [{ name: 'min-replicas-to-write', value: '3' }]],
 ])(
   'on %s, a run that goes on for more time ends as one that had this time from the start',
+  { tags: 'long' },
   (path, change) => {
     const base = withTestClients(prepare(path, { change }));
     const properties = subjectProperties(base.scenario.deployment);
@@ -119,7 +122,9 @@ const surviveFourRuns = lazy(() =>
   runInFormats([...SURVIVE, '--runs', '4'], [[], ['--json']], { isTerminal: true }),
 );
 
-test('an explicit --runs applies to every failure, and the default only to some', async () => {
+test('an explicit --runs applies to every failure, and the default only to some', {
+  tags: 'long',
+}, async () => {
   const runsPerFailure = ({ out }) => {
     const [{ doubleRuns, two }] = JSON.parse(out).masters;
     return doubleRuns / two.all;

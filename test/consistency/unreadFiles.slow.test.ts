@@ -73,7 +73,7 @@ const CALLS = COMMANDS.flatMap(([args, forms]) =>
   forms.flatMap((form) => CHANGES.map((change) => [args.join(' '), form, change, args])),
 );
 
-test.for(shareOf(CALLS, 9))('%s %s, with %s', async ([, form, change, args]) => {
+test.for(shareOf(CALLS, 9))('%s %s, with %s', { tags: 'long' }, async ([, form, change, args]) => {
   const cwd = project();
   const { status, out, err } = await runCli([...args, '--change', change, ...(form.match(/\S+/g) ?? [])], {
     cwd,

@@ -12,7 +12,7 @@ import { temporaryFolder } from '../support/temporaryFolder.ts';
 import { rowOf, unwrapped } from './screenRows.ts';
 import { configFiles } from './smallDeployments.ts';
 
-test('the loss of a host under a quorum of all Sentinels', async () => {
+test('the loss of a host under a quorum of all Sentinels', { tags: 'long' }, async () => {
   const cwd = temporaryFolder();
   for (const name of ['old', 'new']) cpSync('examples/basic', join(cwd, name), { recursive: true });
   for (const file of readdirSync(join(cwd, 'new')).map((name) => join(cwd, 'new', name)))
@@ -98,6 +98,7 @@ const GATED = ['20s', '1s'].flatMap((limit) => INCIDENTS.map((each) => ({ ...eac
 
 test.each(shareOf(GATED, 12))(
   'the gate gives the Cause of run: $edit, $fault, $limit',
+  { tags: 'long' },
   async ({ edit, fault, limit }) => {
     const question = ['--fault', fault, '--require', `downtime within ${limit}`, '--out', temporaryFolder()];
     const { baseline } = await jsonOf('test', folderWith(edit), '--baseline', folderWith(), ...question);

@@ -46,16 +46,20 @@ test('a swap of roles by hand is explained by its outage, and done through Senti
   });
 });
 
-test.each([1, 2])('a master that keeps %i of four replicas gets the smallest count that stops it', (kept) => {
-  const side = ['redis-1', 'redis-2', 'redis-3'].slice(0, kept + 1);
-  const others = ['redis-3', 'redis-4', 'redis-5'].slice(kept - 1);
-  const fault = `partition ${side},app from ${others},sentinel-1,sentinel-2,sentinel-3 for 60s`;
-  const { fixes } = diagnose([fault], 'replicas=4 min-replicas-to-write=0').advice();
-  const counts = fixes().flatMap(({ options }) =>
-    options.filter((each) => /^min-replicas-to-write=/.test(each)),
-  );
-  expect(counts).toEqual([`min-replicas-to-write=${kept + 1}`]);
-});
+test.each([1, 2])(
+  'a master that keeps %i of four replicas gets the smallest count that stops it',
+  { tags: 'long' },
+  (kept) => {
+    const side = ['redis-1', 'redis-2', 'redis-3'].slice(0, kept + 1);
+    const others = ['redis-3', 'redis-4', 'redis-5'].slice(kept - 1);
+    const fault = `partition ${side},app from ${others},sentinel-1,sentinel-2,sentinel-3 for 60s`;
+    const { fixes } = diagnose([fault], 'replicas=4 min-replicas-to-write=0').advice();
+    const counts = fixes().flatMap(({ options }) =>
+      options.filter((each) => /^min-replicas-to-write=/.test(each)),
+    );
+    expect(counts).toEqual([`min-replicas-to-write=${kept + 1}`]);
+  },
+);
 
 test('of two commands of one kind, the harmless one is not blamed', () => {
   const require = (count, at) => `command redis-1 CONFIG SET min-replicas-to-write ${count} at ${at}`;

@@ -36,13 +36,17 @@ describe('the example', () => {
     expect(await verdictOf({ timeline: without(step) })).toMatch(/WARN|FAIL/);
   });
 
-  test.each(['password', 'sentinelPassword'])('gets no PASS if the application keeps its %s', async (key) => {
-    const timeline = EXAMPLE.timeline.with(loginIndex, {
-      ...login,
-      login: { ...login.login, [key]: undefined },
-    });
-    expect(await verdictOf({ timeline })).toMatch(/WARN|FAIL/);
-  });
+  test.each(['password', 'sentinelPassword'])(
+    'gets no PASS if the application keeps its %s',
+    { tags: 'long' },
+    async (key) => {
+      const timeline = EXAMPLE.timeline.with(loginIndex, {
+        ...login,
+        login: { ...login.login, [key]: undefined },
+      });
+      expect(await verdictOf({ timeline })).toMatch(/WARN|FAIL/);
+    },
+  );
 
   test('gets no PASS if the servers never save', async () => {
     const timeline = EXAMPLE.timeline.filter(({ command, crash }) => !crash && !command?.includes('REWRITE'));

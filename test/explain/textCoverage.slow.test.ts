@@ -178,7 +178,9 @@ function* explanations(): Generator<Explanation> {
   }
 }
 
-it('every sentence in src/explain appears in the output for some scenario or recording', () => {
+it('every sentence in src/explain appears in the output for some scenario or recording', {
+  tags: 'long',
+}, () => {
   const uncovered = new Set(
     readdirSync(SOURCE_FOLDER)
       // These two tell of replayed fixes, which an explanation alone lacks.

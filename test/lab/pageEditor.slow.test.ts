@@ -65,7 +65,7 @@ describeLab('hosts and the editor in Chromium', () => {
     expect(await page.inputValue('#quorum')).toBe('1');
   });
 
-  test('an exercise is solved by keyboard', async () => {
+  test('an exercise is solved by keyboard', { tags: 'long' }, async () => {
     const page = await open();
     await showLesson(page, 16);
     await page.waitForSelector('.results [data-verdict=FAIL]');

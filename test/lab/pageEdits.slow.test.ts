@@ -12,7 +12,7 @@ describeLab('edits and progress in Chromium', () => {
   test.each([
     ['No', '✓ Correct'],
     ['Yes', '✗ Wrong'],
-  ])('the answer %s keeps its mark after an edit and a reload', async (choice, mark) => {
+  ])('the answer %s keeps its mark after an edit and a reload', { tags: 'long' }, async (choice, mark) => {
     const page = await open();
     await showLesson(page, 2);
     await page.click(`.guess button:has-text("${choice}")`);

@@ -8,6 +8,7 @@ import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 test.skipIf(!hasProgram(FIREFOX))(
   'the sandbox, a lesson and an exercise work, and outlast a reload',
+  { tags: 'long' },
   async () => {
     const file = join(temporaryFolder(), 'lab.html');
     await runCli(['lab', '--export', file]);

@@ -54,7 +54,9 @@ describeLab('the live sandbox in Chromium', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test('after 30 minutes and 20 actions, it takes a fault, its repair and Undo, and a link replays it', async () => {
+  test('after 30 minutes and 20 actions, it takes a fault, its repair and Undo, and a link replays it', {
+    tags: 'long',
+  }, async () => {
     const changes = LECTURE.map((entry) => ({ kind: 'entries', entries: [entry] }));
     const hash = await encodeShareLink({ ...sandbox, changes, at: LECTURE_MS });
     const page = await open(hash);

@@ -116,6 +116,7 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
 
   test.each(SCREENS)(
     'at $viewport.width px, no label of any step is clipped, overlapped or crossed, or has a term of a later lesson',
+    { tags: 'long', timeout: 600_000 },
     async (options) => {
       const page = await open('', options);
       for (const [number, name] of shareOf([...LESSONS.entries()], 12)) {
@@ -134,11 +135,11 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
         await expectClearPicture(page, `${name}, at the end`);
       }
     },
-    600_000,
   );
 
   test.each(shareOf(SCREENS, 6))(
     'at $viewport.width px, $colorScheme, axe-core finds nothing',
+    { tags: 'long', timeout: 600_000 },
     async (options) => {
       const page = await openPage('', options);
       const check = async (selector) => {
@@ -167,6 +168,5 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
       await showLesson(page, 16);
       await check('.results [data-verdict]');
     },
-    600_000,
   );
 });

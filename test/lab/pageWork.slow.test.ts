@@ -161,7 +161,10 @@ async function doneLessons(page) {
 }
 
 describeLab('the work of a user in Chromium', () => {
-  test('outlasts any sequence of edits, navigation, reloads and two tabs', async () => {
+  test('outlasts any sequence of edits, navigation, reloads and two tabs', {
+    tags: 'long',
+    timeout: 0,
+  }, async () => {
     const step = fc.constantFrom(
       ...SCREENS.keys(),
       'edit',
@@ -185,7 +188,7 @@ describeLab('the work of a user in Chromium', () => {
     const seed = Number(process.env.SHARE) || 1;
     const numRuns = process.env.SHARE === 'all' ? 12 : 2;
     await fc.assert(property, { seed, numRuns, unbiased: true, endOnFailure: true });
-  }, 0);
+  });
 
   test('a link shows what its sender saw, also in a tab with the lab, and keeps what is done after it', async () => {
     const page = await openPage('', { reducedMotion: 'no-preference' });
@@ -241,7 +244,9 @@ describeLab('the work of a user in Chromium', () => {
     await shows('milliseconds 2 s:');
   });
 
-  test('a setting stays in the sandbox of a deployment, whose actions go with their node, and stand in order', async () => {
+  test('a setting stays in the sandbox of a deployment, whose actions go with their node, and stand in order', {
+    tags: 'long',
+  }, async () => {
     const scenario = deploymentScenarioOf(sandbox.prepared.scenario.deployment);
     const page = await open(
       await encodeShareLink(createLabInput({ scenario, isDeployment: true, path: '' })),

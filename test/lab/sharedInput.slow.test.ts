@@ -49,7 +49,9 @@ test('the scripts of an example are shared, unless an option gives it a password
   expect(stringifyWithMaps(changed)).not.toContain('rosebud');
 });
 
-test('a run result gets its scripts from the files, while they give the same run', async () => {
+test('a run result gets its scripts from the files, while they give the same run', {
+  tags: 'long',
+}, async () => {
   const cwd = project();
   await runCli(['run', '.', '--fault', RESTART, '--out', 'run.json', '--quiet'], { cwd });
   const open = () => loadDocumentInput(join(cwd, 'run.json'), null, { replay });

@@ -38,11 +38,15 @@ function runTests(runner, ...bodies) {
   return { status, output: stdout + stderr };
 }
 
-test.each(Object.entries(CALLS))('a test that drops the result of %s fails', (name, call) => {
-  const { status, output } = runTests('vitest', `const result = ${call};`);
-  expect(output).toContain(`${name}() was not`);
-  expect(status).toBe(1);
-});
+test.each(Object.entries(CALLS))(
+  'a test that drops the result of %s fails',
+  { tags: 'long' },
+  (name, call) => {
+    const { status, output } = runTests('vitest', `const result = ${call};`);
+    expect(output).toContain(`${name}() was not`);
+    expect(status).toBe(1);
+  },
+);
 
 test.each(
   Object.entries({
@@ -98,11 +102,11 @@ describe.each(Object.keys(RUNNERS))('under %s', (runner) => {
     ['withCluster() was not awaited', `kept = ${CALLS.withCluster};`],
     ['cluster.sleep() was not awaited', "await withCluster((cluster) => { kept = cluster.sleep('1s'); });"],
     ['redis-1 rejected the command', "defineCluster().start().inject({ command: ['redis-1', 'AUHT'] });"],
-  ])('the end of the tests tells that %s', (text, body) => {
+  ])('the end of the tests tells that %s', { tags: 'long' }, (text, body) => {
     expect(runTests(runner, body)).toMatchObject({ status: 1, output: expect.stringContaining(text) });
   });
 
-  test('a later test may await a result, and code that its body stops may hold one', () => {
+  test('a later test may await a result, and code that its body stops may hold one', { tags: 'long' }, () => {
     const paced = `await withCluster(async (cluster) => {
       globalThis.cluster = cluster;
       (async () => { const pace = cluster.sleep('1s'); await cluster.sleep('1h'); await pace; })();

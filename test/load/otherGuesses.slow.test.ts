@@ -71,7 +71,7 @@ describe('files that work only with another choice', () => {
     ['run', '--fault', 'crash @master'],
     ['survive', '--runs', '1'],
     ['explore', '--fault', 'crash @master', '--vary', 'protected-mode=no', '--runs', '2', '--workers', '1'],
-  ])('are INCONCLUSIVE in %s', async (command, ...flags) => {
+  ])('are INCONCLUSIVE in %s', { tags: 'long' }, async (command, ...flags) => {
     const { status, out } = await cli(command, boundServers(), ...flags);
     expect([status, out.split(' ')[0]]).toEqual([1, 'INCONCLUSIVE']);
     expect(flat(out)).toContain('--change server=redis:6.2');

@@ -53,6 +53,7 @@ const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefin
 
 test.for(shareOf(defects.filter(isSimulated), 120))(
   'test, check, run and explain name the same line and fix: %s, as %s',
+  { tags: 'long' },
   async ([, , path], { skip }) => {
     const { findings, ...reports } = await adviceOf(path);
     const fatal = findings.filter(({ isFatal }) => isFatal);
@@ -81,6 +82,7 @@ const suitsSurvive = ([name, form]) => isSimulated([name, form]) && !name.starts
 
 test.for(shareOf(defects.filter(suitsSurvive), 120))(
   'survive and explore do not pass: %s, as %s',
+  { tags: 'long' },
   async ([, , path]) => {
     expect(await otherVerdictsOf(path)).not.toContain('PASS');
   },

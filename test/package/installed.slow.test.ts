@@ -100,7 +100,9 @@ describe('installed from a git URL', () => {
   });
 });
 
-test('the package, an exported lab and a report with the lab have the third-party notices', async () => {
+test('the package, an exported lab and a report with the lab have the third-party notices', {
+  tags: 'long',
+}, async () => {
   const project = await installedProject();
   const example = 'node_modules/sentinelsim/examples/redis-ha';
   run(project, `npx --no-install sentinelsim lab ${example} --export lab.html`);
@@ -117,7 +119,9 @@ test('the package, an exported lab and a report with the lab have the third-part
   }
 });
 
-test('the workflow of examples/ci passes, and the replay of a counterexample fails', async () => {
+test('the workflow of examples/ci passes, and the replay of a counterexample fails', {
+  tags: 'long',
+}, async () => {
   const project = await installedProject();
   cpSync('examples/ci', project, { recursive: true });
   tuneVitest(project);

@@ -83,6 +83,7 @@ const operatorRuns = phasedRunOf(prepare(`${FOLDER}/convergence-always.yaml`).sc
 
 test.each(failingProperties)(
   '1 master, 2 replicas: random counterexamples of $name shrink to a median of at most 3 faults, mostly at whole seconds',
+  { tags: 'long' },
   (property) => {
     const runs = property.name === 'convergence-always' ? operatorRuns : faultRuns;
     const timelines = Array.from({ length: SAMPLES }, (_, sample) => {

@@ -14,7 +14,7 @@ import {
 
 const properties = catalogue.filter(({ holds }) => holds);
 
-test('random clusters exercise every property, and violate none', () => {
+test('random clusters exercise every property, and violate none', { tags: 'long' }, () => {
   const { exercised } = assertProperty(properties, clusterOf(), {
     numRuns: 200,
     mustReach: ['second-election', 'split-vote', 'tilt'],

@@ -19,7 +19,7 @@ test.each([
   ['two named zones', 'FAIL', 3, inZones(2, spread())],
   ['a preference', 'WARN', 3, inZones(2, PREFERRED_SPREAD)],
   ['four pods in assumed zones', 'WARN', 4, spread()],
-])('with %s, each command gives %s', async (_, verdict, pods, fields) => {
+])('with %s, each command gives %s', { tags: 'long' }, async (_, verdict, pods, fields) => {
   const prepared = preparedWith(pods, fields);
   const { findings } = lintDeployment(filesOf(prepared));
   const { rule, severity, message } = findings.find((each) => each.rule.id === 'majority-on-one-machine');

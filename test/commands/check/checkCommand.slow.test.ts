@@ -138,7 +138,7 @@ describe('--fix', () => {
     expect(readFileSync(join(folder, 's1/sentinel.conf'), 'utf8')).toContain('m 30000');
   });
 
-  test('--yes writes the fix, keeps the other lines and resolves the finding', async () => {
+  test('--yes writes the fix, keeps the other lines and resolves the finding', { tags: 'long' }, async () => {
     const folder = folderWith([
       ...UNRESOLVED,
       's1/sentinel.conf: sentinel monitor → # who is master\n  sentinel monitor',

@@ -53,7 +53,9 @@ test('a year says that a setting played no part', async () => {
   expect(sentences).toContain(sameRunsText('repl-backlog-ttl'));
 });
 
-test('a variant is not marked for a check that the current configuration fails too', async () => {
+test('a variant is not marked for a check that the current configuration fails too', {
+  tags: 'long',
+}, async () => {
   const answer = await explored(
     'example:redis-ha --vary down-after-milliseconds=30s --runs 100',
     ...onlyFaultsArgs('stall'),
@@ -64,7 +66,9 @@ test('a variant is not marked for a check that the current configuration fails t
   expect(answer.knownFailures.filter(({ variantNames }) => variantNames)).toEqual([]);
 });
 
-test('a change is advised from assumed rates only if other rates do not reverse it', async () => {
+test('a change is advised from assumed rates only if other rates do not reverse it', {
+  tags: 'long',
+}, async () => {
   const question = 'example:basic --vary down-after-milliseconds=10s --runs 100';
   const assumed = await explored(question);
   expect(assumed).toMatchObject({ decision: 'change', dependsOnRates: true });

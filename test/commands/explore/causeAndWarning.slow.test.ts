@@ -52,7 +52,7 @@ const basicWith = (edit) =>
 const withoutCandidates = () =>
   basicWith((text, name) => (/^redis-[23]/.test(name) ? `${text}replica-priority 0\n` : text));
 
-test('the defect of a second target is not charged to the first', async () => {
+test('the defect of a second target is not charged to the first', { tags: 'long' }, async () => {
   const quorum3 = basicWith((text) => text.replace(/^(sentinel monitor .*) 2$/m, '$1 3'));
   const year = onlyFaultsArgs('crash').join(' ');
   const screen = await outOf(`explore ${withoutCandidates()} ${quorum3} ${year} --runs 12 --workers 1`);

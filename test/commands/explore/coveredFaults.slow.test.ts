@@ -40,7 +40,9 @@ async function verdictOfTimelines(...args) {
 const overYear = (...args) =>
   explore(...args, '--faults', 'rates.yaml', '--change', 'data=1mb', '--runs', '1');
 
-test('scenarios run their own timelines, the worse one leads, and the JSON keeps its year', async () => {
+test('scenarios run their own timelines, the worse one leads, and the JSON keeps its year', {
+  tags: 'long',
+}, async () => {
   const { schema, verdict, sentences, variants, timelines } = await explore(
     'gentle.yaml',
     'rough.yaml',
@@ -59,7 +61,7 @@ test('scenarios run their own timelines, the worse one leads, and the JSON keeps
   );
 });
 
-test('a comparison is judged by the later target', async () => {
+test('a comparison is judged by the later target', { tags: 'long' }, async () => {
   const goal = ['--require', 'downtime within 2s', '--runs', '2'];
   expect(await verdictOfTimelines('gentle.yaml', 'rough.yaml', ...goal)).toEqual([1, 'FAIL']);
   expect(await verdictOfTimelines('rough.yaml', 'gentle.yaml', ...goal)).toEqual([0, 'PASS']);
@@ -70,7 +72,7 @@ test('a comparison is judged by the later target', async () => {
   );
 });
 
-test('a variant that test fails gives way to one that it passes', async () => {
+test('a variant that test fails gives way to one that it passes', { tags: 'long' }, async () => {
   const { variants } = await overYear(
     'example:basic',
     '--change',

@@ -45,7 +45,9 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
     answer = await finalAnswer(study, withResultCache(inProcessExecutor, file));
   });
 
-  test('the result is the same for any job order, and after resuming from a truncated cache', async () => {
+  test('the result is the same for any job order, and after resuming from a truncated cache', {
+    tags: 'long',
+  }, async () => {
     const bytes = readFileSync(file, 'utf8');
     writeFileSync(file, bytes.slice(0, bytes.length / 2));
     const resumed = reverseExecutor();

@@ -39,7 +39,9 @@ async function runExplore(args: readonly string[]): Promise<string> {
   return host.printed.out;
 }
 
-test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {
+test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', {
+  tags: 'long',
+}, async () => {
   const [page, faults] = [join(folder, 'report.html'), join(folder, 'faults.yaml')];
   writeFileSync(faults, JSON.stringify(onlyFaults('stall')));
   const vary = ['--vary', 'down-after-milliseconds=5s', '--runs', '8', '--workers', '1'];
@@ -52,7 +54,9 @@ test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a r
   expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab).replaceAll(`${folder}/`, ''));
 });
 
-test('two deployments keep their own worst runs and cached results in one --out folder', async () => {
+test('two deployments keep their own worst runs and cached results in one --out folder', {
+  tags: 'long',
+}, async () => {
   const [other, out, faults] = [join(folder, 'other'), join(folder, 'shared'), join(folder, 'pauses.yaml')];
   cpSync('examples/redis-ha', other, { recursive: true });
   const disabled = PRESETS['cloud-vm']!.filter(({ name }) => name !== 'stall').map(

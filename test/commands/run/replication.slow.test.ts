@@ -77,11 +77,20 @@ test('a resync that starts over fails the test, with its cause and a tried fix',
   );
 });
 
-test.each(['test', 'run'])('%s waits for a server that needs minutes to load', async (command) => {
-  expect(
-    await report(command, ['maxmemory=0', 'data=12gb'], ...(command === 'test' ? FEW_RUNS : []), '--verbose'),
-  ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
-});
+test.each(['test', 'run'])(
+  '%s waits for a server that needs minutes to load',
+  { tags: 'long' },
+  async (command) => {
+    expect(
+      await report(
+        command,
+        ['maxmemory=0', 'data=12gb'],
+        ...(command === 'test' ? FEW_RUNS : []),
+        '--verbose',
+      ),
+    ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
+  },
+);
 
 test('look shows the replication IDs and the backlog of a promoted replica', () => {
   const run = defineCluster({ load: '1mb/s' }).start();

@@ -72,7 +72,9 @@ describe('examples/redis-ha', () => {
   });
 });
 
-test('without a failover, the verdict has the reason and the fix, and --client says that it was skipped', async () => {
+test('without a failover, the verdict has the reason and the fix, and --client says that it was skipped', {
+  tags: 'long',
+}, async () => {
   const command = 'test/deployments/one-sentinel --client ioredis';
   const outcome = await outcomeOf(command);
   expectOneScreen(outcome);
@@ -82,7 +84,7 @@ test('without a failover, the verdict has the reason and the fix, and --client s
   expect((await outcomeOf(`${command} --verbose`)).out).toContain('--client was not simulated');
 });
 
-test('two masters: what is not simulated stays on stderr', async () => {
+test('two masters: what is not simulated stays on stderr', { tags: 'long' }, async () => {
   // The search for a fix awaits many failovers that never come, each for a multiple of these timers.
   const timers = '--change down-after-milliseconds=2s --change failover-timeout=5s';
   const outcome = await outcomeOf(`test/deployments/two-masters ${timers}`);
@@ -90,24 +92,28 @@ test('two masters: what is not simulated stays on stderr', async () => {
   expect(oneLine(outcome.err)).toContain('not simulated');
 });
 
-test.each(['', ' --runs 2'])('many nodes, faults, clients and failed expectations fit%s', async (flags) => {
-  const path = writeScenario('crowded', 7, 7, {
-    clients: Array.from({ length: 6 }, (_, index) => ({
-      name: `app${index}`,
-      discover: 'sentinel',
-      write: '200ms',
-    })),
-    timeline: Array.from({ length: 8 }, (_, index) => ({
-      at: `${6 * index}s`,
-      pause: `r${index + 1}`,
-      for: '5s',
-    })),
-    expect: Array.from({ length: 40 }, (_, index) => ({ failover: { within: `${index + 1}ms` } })),
-  });
-  const outcome = await outcomeOf(path + flags);
-  expectOneScreen(outcome);
-  expect(outcome.out).toMatch(/… \d+ more failed checks \(--verbose\)/);
-});
+test.each(['', ' --runs 2'])(
+  'many nodes, faults, clients and failed expectations fit%s',
+  { tags: 'long' },
+  async (flags) => {
+    const path = writeScenario('crowded', 7, 7, {
+      clients: Array.from({ length: 6 }, (_, index) => ({
+        name: `app${index}`,
+        discover: 'sentinel',
+        write: '200ms',
+      })),
+      timeline: Array.from({ length: 8 }, (_, index) => ({
+        at: `${6 * index}s`,
+        pause: `r${index + 1}`,
+        for: '5s',
+      })),
+      expect: Array.from({ length: 40 }, (_, index) => ({ failover: { within: `${index + 1}ms` } })),
+    });
+    const outcome = await outcomeOf(path + flags);
+    expectOneScreen(outcome);
+    expect(outcome.out).toMatch(/… \d+ more failed checks \(--verbose\)/);
+  },
+);
 
 test('a scenario without clients or expectations says so', async () => {
   const outcome = await outcomeOf(writeScenario('bare', 1, 3, { timeline: [{ at: '0s', kill: 'r1' }] }));

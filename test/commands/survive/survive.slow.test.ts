@@ -85,7 +85,9 @@ test('1 master, 1 replica, 1 Sentinel with quorum 2: no failover happens, and th
   expect(survival.change!.text).toBe('Set the quorum to 1');
 });
 
-test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot rejoin, and setting masterauth is suggested', async () => {
+test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot rejoin, and setting masterauth is suggested', {
+  tags: 'long',
+}, async () => {
   const sentinel = [
     'sentinel resolve-hostnames yes',
     'sentinel monitor mymaster r1 6379 2',

@@ -32,7 +32,9 @@ async function comparisonOf(...args) {
 const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 
-test('leads with the worse figure and its edit, and accepts that change alone', async () => {
+test('leads with the worse figure and its edit, and accepts that change alone', {
+  tags: 'long',
+}, async () => {
   const change = basicWith(['mymaster 20000', 'mymaster 19000'], SLOWER);
   const gate = (baseline, ...args) =>
     compared(change, baseline, '--runs', '1', '--fail-on', 'warning', ...args);
@@ -254,12 +256,16 @@ test('a missing baseline is bad input', async () => {
 test.each([
   ['an untried fix', [QUORUM_3, ['appendonly yes', 'appendonly no']], 'up to 60 min of writes are lost'],
   ['a tried fix', [QUORUM_3], 'requires all 3 Sentinels'],
-])('states an error of check once, and its edit as the Cause, with %s', async (_, edits, defect) => {
-  const args = ['--baseline', 'example:basic', '--runs', '1', '--fault', 'down host-1 for 60s'];
-  const { out } = await runCli(['test', '.', ...args], { cwd: basicWith(...edits) });
-  expect(unwrapped(out).split(defect), out).toHaveLength(2);
-  expect(rowOf(out, 'Cause')).toContain('The edit of');
-});
+])(
+  'states an error of check once, and its edit as the Cause, with %s',
+  { tags: 'long' },
+  async (_, edits, defect) => {
+    const args = ['--baseline', 'example:basic', '--runs', '1', '--fault', 'down host-1 for 60s'];
+    const { out } = await runCli(['test', '.', ...args], { cwd: basicWith(...edits) });
+    expect(unwrapped(out).split(defect), out).toHaveLength(2);
+    expect(rowOf(out, 'Cause')).toContain('The edit of');
+  },
+);
 
 test('a screen of any height has each paragraph whole, or not at all', () => {
   const paragraph = (words) => `Begin ${'word '.repeat(words)}end.`;

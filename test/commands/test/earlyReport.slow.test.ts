@@ -93,7 +93,7 @@ test('a node that cannot start gets its Cause first too', async () => {
   expect(writes.map(({ text }) => ENDS_WITH_CAUSE.test(text))).toEqual([true, false]);
 });
 
-test('the text is the same in a terminal, and in a pipe with two workers', async () => {
+test('the text is the same in a terminal, and in a pipe with two workers', { tags: 'long' }, async () => {
   const out = temporaryFolder();
   const terminal = await writesOf(QUORUM, { isTTY: true, out });
   const piped = await runBuiltCli(['test', ...QUORUM, '--workers', '2', '--out', out]);

@@ -194,7 +194,7 @@ test('a job that sends its settings for as long as a condition holds is named', 
   expect(notCheckedOf(deployment)).toMatchObject([{ code: 'not-checked/job' }]);
 });
 
-test('survive lists the operations', async () => {
+test('survive lists the operations', { tags: 'long' }, async () => {
   const { out } = await runCli(['survive', OVERWRITTEN, '--runs', '1', '--verbose']);
   expect(out).toMatch(
     /^WARN.*^✗ Restart of all containers +after a failover, writes do not resume.*^✓ Rolling restart/ms,

@@ -296,7 +296,9 @@ describe('on hosts', () => {
 });
 
 describe('with pods', () => {
-  test('a downgrade to an older RDB format does not recover, also in the saved run', async () => {
+  test('a downgrade to an older RDB format does not recover, also in the saved run', {
+    tags: 'long',
+  }, async () => {
     const rollout = rolloutOf('kubernetes', [['redis:8.2.1', 'redis:7.0.15']], [], temporaryFolder());
     expect([rollout.difference.status, rollout.text]).toEqual([
       'newly-fails',

@@ -38,7 +38,9 @@ async function outcomeOf(line: string | readonly string[], { environment = {}, .
   return { text: printed.out, err: printed.err, status };
 }
 
-it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and two workers', async () => {
+it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and two workers', {
+  tags: 'long',
+}, async () => {
   const line = `${DEPLOYMENT} --change min-replicas-to-write=0 --faults crash,isolate --max-faults 1 --runs 27 --property odown-needs-quorum --property one-writable-master --json`;
   const one = await outcomeOf(`${line} --workers 1`);
   const [file] = readdirSync(out);

@@ -47,6 +47,7 @@ const cases = INPUTS.flatMap((input) => CALLS.map((calls) => ({ ...input, calls,
 
 test.for(shareOf(cases, 27))(
   '$kind: $call',
+  { tags: 'long', timeout: 0 },
   async ({ files, target, program, calls, kind }, { skip }) => {
     skip(program !== undefined && !hasProgram(program, '', 'version'));
     const given = {
@@ -68,5 +69,4 @@ test.for(shareOf(cases, 27))(
       .map((file) => readFileSync(join(cwd, file), 'utf8'));
     expect([...texts, ...written, ...written.flatMap(unpacked)].join('\n').match(MARKER) ?? []).toEqual([]);
   },
-  0,
 );

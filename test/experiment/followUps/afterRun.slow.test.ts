@@ -105,7 +105,7 @@ test('a spoilt crash is told alone, and to allow it hides no other harm', () => 
   expect(after(faults, ['--set', 'allow=survives-next-crash']).followUp.name).toBe('quick-restart');
 });
 
-test('each id accepts only its own fault, and all of them together leave nothing', () => {
+test('each id accepts only its own fault, and all of them together leave nothing', { tags: 'long' }, () => {
   const faults = [
     NO_AOF,
     'command redis-1 CONFIG SET min-replicas-max-lag 0',

@@ -117,6 +117,7 @@ test.each([
   ['a single fault', ['--change', 'quorum=4', '--runs', '2'], 100_000_000],
 ])(
   'test saves a short run of %s, which fails with as many other seeds as it says',
+  { tags: 'long' },
   async (_, args, maxUs) => {
     const out = mkdtempSync(join(tmpdir(), 'shrinking-'));
     onTestFinished(() => rmSync(out, { recursive: true }));

@@ -61,6 +61,7 @@ function runAnsible(cwd, variables) {
 
 test.runIf(hasProgram(ANSIBLE_PLAYBOOK)).each(shareOf(PROJECTS, 5))(
   '%s has the directives that Ansible writes',
+  { tags: 'long' },
   (name) => {
     const folder = folderOf(name);
     const output = temporaryFolder();

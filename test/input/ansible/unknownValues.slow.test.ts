@@ -241,7 +241,7 @@ test.each([
   ['FAIL', '10s', { ...TIMER, redis: PASSWORDS }],
   ['FAIL', '60s', { redis: `${PASSWORDS}\nmin-replicas-to-write {{ ansible_memtotal_mb }}` }],
   ['INCONCLUSIVE', '60s', { replicaof: 'replicaof {{ ansible_local.master }} 6379' }],
-])('run and test give %s for a failover within %s on %j', async (verdict, limit, parts) => {
+])('run and test give %s for a failover within %s on %j', { tags: 'long' }, async (verdict, limit, parts) => {
   const cwd = project({ ...SHORT_WAIT, ...parts });
   // Shrinking a failure takes seconds. The other verdicts may have the hint only among the warnings of a whole test.
   const run = verdict === 'FAIL' ? runWithoutReplay : runCli;

@@ -146,7 +146,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(`${at.file}:${at.line} ${message} ${hint}`).toMatch(reason);
   });
 
-  test('is refused if helm does not end', () => {
+  test('is refused if helm does not end', { tags: 'long' }, () => {
     // An endless template would keep every core busy up to the limit. Helm goes on rendering after SIGTERM.
     const script = `trap 'touch "$0.survived"; exit' TERM\nfor i in $(seq 60); do sleep 1; done`;
     const bin = writeFiles({ helm: `#!/bin/sh\n${script}\n` });

@@ -41,7 +41,9 @@ describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redi
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
   const study = { ...exampleStudy(['down-after-milliseconds=1s,5s'], { faults }, 100), build };
 
-  test('1 master, 1 replica, 1 Sentinel: the result equals a local run after a worker and the master get SIGKILL', async () => {
+  test('1 master, 1 replica, 1 Sentinel: the result equals a local run after a worker and the master get SIGKILL', {
+    tags: 'long',
+  }, async () => {
     const master = await startServer('redis-server', []);
     const replica = await startServer('redis-server', [`replicaof 127.0.0.1 ${master.port}`]);
     const sentinel = await startServer('redis-sentinel', [
