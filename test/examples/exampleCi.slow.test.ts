@@ -1,5 +1,5 @@
 /**
- * Tests the project in examples/ci as far as possible without installing it. `.ci/run` tests the installed
+ * Tests the project in examples/ci as far as possible without installing it. A long test runs the installed
  * project.
  */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** `.ci/run` installs these projects and runs their tests. */
+/** The slow tier installs these projects and runs their tests. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import slowLibraries from '../support/slow-libraries/package.json' with { type: 'json' };

@@ -32,6 +32,7 @@ export default defineConfig({
     ],
     setupFiles: ['test/support/setup.ts'],
     sequence: { sequencer: FastFirstSequencer },
+    tags: [{ name: 'long' }],
     testTimeout: 300_000,
   },
 });

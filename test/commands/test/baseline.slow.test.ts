@@ -32,9 +32,7 @@ async function comparisonOf(...args) {
 const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 
-test('leads with the worse figure and its edit, and accepts that change alone', {
-  tags: 'long',
-}, async () => {
+test('leads with the worse figure and its edit, and accepts that change alone', async () => {
   const change = basicWith(['mymaster 20000', 'mymaster 19000'], SLOWER);
   const gate = (baseline, ...args) =>
     compared(change, baseline, '--runs', '1', '--fail-on', 'warning', ...args);

@@ -54,7 +54,7 @@ test('plain --fix leaves the AOF alone, and says how to get it', async () => {
   expect(readFileSync(`${cwd}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
 });
 
-test('--unsafe-fixes repairs examples/redis-ha', { tags: 'long' }, async () => {
+test('--unsafe-fixes repairs examples/redis-ha', async () => {
   const { judge } = await chooseFixes(copyOf('redis-ha'), { unsafeFixes: true });
   expect((await judge()).verdict).toBe('PASS');
 });

@@ -25,9 +25,7 @@ const oneRunOf = (fault) => ['--fault', fault, '--runs', '1'];
 
 const beforeReadiness = (lines) => ['          readinessProbe:', `          ${lines}\n$&`];
 
-test('names both limits if neither cures the run alone, and does not ask whether this is a cache', {
-  tags: 'long',
-}, async () => {
+test('names both limits if neither cures the run alone, and does not ask whether this is a cache', async () => {
   const folder = podsWith(
     ['storage: 1Gi', 'storage: 20Mi'],
     beforeReadiness('resources: { limits: { memory: 30Mi } }'),
