@@ -37,7 +37,7 @@ test('the loss of a host under a quorum of all Sentinels', { tags: 'long' }, asy
   );
 });
 
-test('the double failures of survive', async () => {
+test('the double failures of survive', { tags: 'long' }, async () => {
   const table = unwrapped((await runCli(['survive', 'example:basic', '--runs', '1', '--verbose'])).out);
   for (const faults of [
     ['down host-1', 'down host-2'],

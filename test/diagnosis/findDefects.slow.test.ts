@@ -99,7 +99,9 @@ test('a later command that ends the outage is not left out with those that began
   expect(fix).toMatch(/^Leave out CONFIG SET min-replicas-to-write at 0.0 s and 5.0 s\. Replayed/);
 });
 
-test('of many findings whose repairs cure a run together, only the one that it needs is named', () => {
+test('of many findings whose repairs cure a run together, only the one that it needs is named', {
+  tags: 'long',
+}, () => {
   const cause = diagnosisOf(['test/deployments/image-built-by-other-compose-files']).cause();
   expect(cause.defects.map((each) => each.cause)).toEqual([expect.stringContaining('lists r1 twice')]);
   expect(causeText(cause)).toContain('r1 runs as a replica of itself');

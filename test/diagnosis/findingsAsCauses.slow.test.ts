@@ -53,7 +53,7 @@ test.each([
   expect(await textOf('check', `${folder}/s.yaml`, ...flags)).toMatch(expected);
 });
 
-test('test names only the defect that blocks every failover as the cause', async () => {
+test('test names only the defect that blocks every failover as the cause', { tags: 'long' }, async () => {
   const text = await textOf('test', withDefects('replicas without replicaof'), '--runs', '12');
   expect(text).toMatch(/Cause redis-0 has no replica to promote .* there is none\. Fix /);
 });

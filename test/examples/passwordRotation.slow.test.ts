@@ -32,7 +32,7 @@ describe('the example', () => {
     expect(await verdictOf({ clients: [{ ...EXAMPLE.clients[0], like: 'ioredis' }] })).toBe('PASS');
   });
 
-  test.each<object>(steps)('gets no PASS without %j', async (step) => {
+  test.each<object>(steps)('gets no PASS without %j', { tags: 'long' }, async (step) => {
     expect(await verdictOf({ timeline: without(step) })).toMatch(/WARN|FAIL/);
   });
 

@@ -30,7 +30,9 @@ describeLab('hosts and the editor in Chromium', () => {
     expect(await textOf(page, '.results')).toContain(`All ${result.summary.runs} runs`);
   }
 
-  test('the layout with two hosts is built by pointer, fails as test does, and opens its runs and its link', async () => {
+  test('the layout with two hosts is built by pointer, fails as test does, and opens its runs and its link', {
+    tags: 'long',
+  }, async () => {
     const page = await openPage();
     await page.click('#build');
     await pickMenuItem(page, 'text=Start from', 'One empty host');

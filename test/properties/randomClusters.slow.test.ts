@@ -27,7 +27,7 @@ test('most phased runs of random clusters are judged for convergence', () => {
   expect(exercised.convergence).toBeGreaterThan(15);
 });
 
-test('pods violate no property, and exercise the liveness properties', () => {
+test('pods violate no property, and exercise the liveness properties', { tags: 'long' }, () => {
   const runs = fc.sample(runOf('example:kubernetes'), 12);
   const judgements = runs.flatMap(({ prepared, seed }) => evaluateRun(prepared, seed, properties).judgements);
   expect(judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
@@ -44,7 +44,7 @@ test('most runs outlast the limit of convergence with the default timers of Redi
   expect(runs.filter(({ prepared }) => prepared.scenario.durationUs > limitUs).length).toBeGreaterThan(200);
 });
 
-test('a Compose project violates no property that holds with any settings', () => {
+test('a Compose project violates no property that holds with any settings', { tags: 'long' }, () => {
   const unconditional = properties.filter(({ dependsOnSettings }) => !dependsOnSettings);
   const holds = ({ prepared, seed }) => {
     const { judgements } = evaluateRun(prepared, seed, unconditional);

@@ -34,7 +34,7 @@ test('changes one setting to a round value with a margin, and keeps the keys of 
   expect(goalSearch.costs[0]).toContain('write downtime from');
 });
 
-test('names only the thresholds that conflict', async () => {
+test('names only the thresholds that conflict', { tags: 'long' }, async () => {
   const conflict = ['failover within 4s when crash @master', 'no failover when pause @master for 4s'];
   const { status, out } = await explored([...conflict, 'lostWrites atMost 500'], '--md');
   expect(status).toBe(1);

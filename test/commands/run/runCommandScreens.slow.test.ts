@@ -31,6 +31,6 @@ const scenarios = ['examples/scenarios', 'examples/surprises'].flatMap((folder) 
   readdirSync(folder).map((name) => join(folder, name)),
 );
 
-test.each(shareOf([...deployments, ...scenarios], 3))('%s', async (target) => {
+test.each(shareOf([...deployments, ...scenarios], 12))('%s', async (target) => {
   expectOneScreen(await outcomeOf(target));
 });

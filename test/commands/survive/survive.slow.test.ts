@@ -109,7 +109,9 @@ test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot
   expect(change!.text).toBe("Set masterauth to the servers' password on r1");
 });
 
-test('ioredis with default options: a paused master is fatal, and a lost quorum stays fatal', async () => {
+test('ioredis with default options: a paused master is fatal, and a lost quorum stays fatal', {
+  tags: 'long',
+}, async () => {
   const generic = await exampleSurvival();
   const survival = await survivalOf('examples/redis-ha', { library: { like: 'ioredis', options: {} } });
   const fatalOf = ({ lines }: Survival) =>

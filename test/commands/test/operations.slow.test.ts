@@ -87,7 +87,7 @@ test.each([
     resolve('test/conformance/kubernetes/fixtures/manifests/example-min-ready.yaml'),
     /podManagementPolicy: Parallel/,
   ],
-])('the requirement fails %s, with one tried fix', async (target, fix) => {
+])('the requirement fails %s, with one tried fix', { tags: 'long' }, async (target, fix) => {
   expect(await resultOf(target, ...REQUIRED)).toMatchObject({
     status: 1,
     verdict: 'FAIL',

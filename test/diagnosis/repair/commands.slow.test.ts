@@ -96,7 +96,9 @@ test('min-replicas-to-write stays on if a config volume allows another replica',
   expect((await judge()).verdict).toBe('PASS');
 });
 
-test('the command that test suggests writes the repair that test has tried, and no other', async () => {
+test('the command that test suggests writes the repair that test has tried, and no other', {
+  tags: 'long',
+}, async () => {
   const path = passingProject({ options: '', replicas: 1 });
   const before = readFileSync(`${path}/compose.yaml`, 'utf8');
   const { repairs, fixFlags } = await adviceOn(path);

@@ -46,7 +46,9 @@ test('only the worst run is refined', () => {
   expect(refined.map(({ kind, shortMs }) => `${kind} ${shortMs}`)).toEqual(['pause 6000', 'pause 7000']);
 });
 
-test('a partition that ends just before the detection breaks a limit that a failover meets', () => {
+test('a partition that ends just before the detection breaks a limit that a failover meets', {
+  tags: 'long',
+}, () => {
   const { property } = propertiesOf(defineCluster({ downAfter: '30s', sentinels: 5, quorum: 3 }), [
     'downtime within 45s',
   ]).at(-1)!;

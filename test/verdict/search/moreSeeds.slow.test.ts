@@ -22,6 +22,7 @@ const CASES = THRESHOLDS.flatMap((row) => SEEDS.map((seed) => [...row, seed]));
 
 test.each(shareOf(CASES, 11))(
   'on %j, "%s" fails: %s, with seed %i',
+  { tags: 'long' },
   async (target, threshold, fails, seed) => {
     const { verdict } = await resultOf(target, threshold, '--seed', `${seed}`, '--workers', '1');
     expect(verdict === 'FAIL').toBe(fails);
