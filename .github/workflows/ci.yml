@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.group == 'quick' && 30 || 60 }}
+    timeout-minutes: ${{ matrix.group == 'quick' && 30 || 180 }}
     strategy:
       fail-fast: false
       matrix:

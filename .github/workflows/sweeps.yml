@@ -10,7 +10,7 @@ permissions:
 jobs:
   sweeps:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:

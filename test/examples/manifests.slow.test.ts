@@ -1,4 +1,4 @@
-/** The slow tier installs these projects and runs their tests. */
+/** `.ci/run release` installs these projects and runs their tests. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import slowLibraries from '../support/slow-libraries/package.json' with { type: 'json' };

@@ -54,14 +54,12 @@ test('plain --fix leaves the AOF alone, and says how to get it', async () => {
   expect(readFileSync(`${cwd}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
 });
 
-test('--unsafe-fixes repairs examples/redis-ha', async () => {
+test('--unsafe-fixes repairs examples/redis-ha', { tags: 'long' }, async () => {
   const { judge } = await chooseFixes(copyOf('redis-ha'), { unsafeFixes: true });
   expect((await judge()).verdict).toBe('PASS');
 });
 
-test('--unsafe-fixes repairs a project with one read-only Sentinel and no AOF, once', {
-  tags: 'long',
-}, async () => {
+test('--unsafe-fixes repairs a project with one read-only Sentinel and no AOF, once', async () => {
   const cwd = commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' });
   const args = ['check', '.', '--unsafe-fixes', '--yes'];
   expectScreen('check-unsafe-fixes', args, await runCli(args, { cwd }));
