@@ -49,7 +49,8 @@ export const errorsOfCheck = (path: string) =>
 /** Lines wrap anywhere in a long path, and the commands end their sentences differently. */
 const squeezed = (text: string) => text.replace(/[\s.]/g, '').toLowerCase();
 
-const CAUSE_AND_FIX = /^Cause .*?^Fix .*?\n(?! )/ms;
+/** The Cause, and each Fix after it. */
+const CAUSE_AND_FIX = /^Cause .*?^Fix .*?\n(?! |Fix )/ms;
 
 const CITED_SETTING = new RegExp(
   String.raw`(${Object.keys(SETTINGS).join('|')}) ?([\w-]+) ?\(([^()]+):(\d+)\)`,
