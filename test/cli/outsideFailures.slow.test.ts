@@ -130,8 +130,9 @@ test('--from says that a part is of an earlier build', () => {
 test('a killed worker is a failure of the machine', async () => {
   const file = join(temporaryFolder(), 'worker.mjs');
   writeFileSync(file, "process.kill(process.pid, 'SIGKILL');");
-  const pool = new ProcessPool(pathToFileURL(file), { name: '', data: null }, 1);
-  const outcomes = await Promise.allSettled([pool.run(1), pool.run(2)]);
+  const pool = new ProcessPool(pathToFileURL(file), 1);
+  const setup = { name: '', data: null };
+  const outcomes = await Promise.allSettled([pool.run(setup, 1), pool.run(setup, 2)]);
   expect(outcomes).toMatchObject(Array(2).fill({ reason: { name: 'EnvironmentError' } }));
 });
 

@@ -34,8 +34,6 @@ import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
 /** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;
 const MIN_TESTS = 5;
-/** Each test would start and warm up new workers, so they pay off later than in a single test. */
-const IN_PROCESS_FACTOR = 4;
 
 export const failedChecksOf = ({ summary }: RecordedSearch): string[] =>
   summary.findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? check.name : []));
@@ -98,13 +96,11 @@ export class Trials {
     const [stopped, prepared] = [this.#stopped.get(revision), revision.prepared()];
     const known = this.#results.get(revision) ?? (stopsAtFirstFailure ? stopped : undefined);
     if (known !== undefined || prepared === null) return known ?? null;
-    const { planOf, optionsOf, progress } = this.#setup;
+    const { planOf, progress } = this.#setup;
     const plan = stopped?.plan ?? planOf(prepared);
     this.#setBudget(plan);
-    const { inProcessMs } = optionsOf(plan);
     const options = {
       maxFailingEvents: maxFailingEventsOf(plan),
-      ...(inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * inProcessMs }),
       stopsAtFirstFailure,
       plan,
       omitsWorstRuns: false,

@@ -8,19 +8,33 @@ import { fileURLToPath } from 'node:url';
 import { EnvironmentError } from '../../util/environmentError.ts';
 import { receivedError, type SentError } from './sentError.ts';
 
-/** The first message to a worker process. It selects and configures the task handler. */
+/** Selects and configures the task handler of a worker process. */
 export interface WorkerSetup<Name = string, Data = unknown> {
   readonly name: Name;
   readonly data: Data;
 }
 
-/** A worker's reply to one task. */
-export type WorkerReply<Result = unknown> = { readonly result: Result } | SentError;
+/** A task for a worker. Without `setup`, that of the worker's previous task applies. */
+export interface WorkerRequest {
+  readonly setup?: WorkerSetup | undefined;
+  readonly task: unknown;
+}
 
-interface PendingTask<Task, Result> {
-  readonly task: Task;
-  readonly resolve: (result: Result) => void;
+/** A worker's reply to one task. */
+export type WorkerReply = { readonly result: unknown } | SentError;
+
+interface PendingTask {
+  readonly setup: WorkerSetup;
+  readonly task: unknown;
+  readonly resolve: (result: never) => void;
   readonly reject: (error: unknown) => void;
+}
+
+interface WorkerProcess {
+  readonly child: ChildProcess;
+  setup: WorkerSetup | null;
+  /** Null if the process is idle. */
+  pending: PendingTask | null;
 }
 
 /**
@@ -36,64 +50,80 @@ function exitError(code: number | null, signal: string | null): Error {
   );
 }
 
-export class ProcessPool<Task, Result> {
-  readonly #module: URL;
-  readonly #setup: WorkerSetup;
-  readonly #maxProcesses: number;
-  readonly #queue: PendingTask<Task, Result>[] = [];
-  /** Maps each process to its current task, or to null if the process is idle. */
-  readonly #processes = new Map<ChildProcess, PendingTask<Task, Result> | null>();
+export class ProcessPool {
+  readonly module: URL;
+  readonly maxProcesses: number;
+  readonly #queue: PendingTask[] = [];
+  readonly #workers = new Set<WorkerProcess>();
 
   /** @param module of the worker processes (the bundle of `src/worker.ts`) */
-  constructor(module: URL, setup: WorkerSetup, maxProcesses: number) {
-    this.#module = module;
-    this.#setup = setup;
-    this.#maxProcesses = maxProcesses;
+  constructor(module: URL, maxProcesses: number) {
+    this.module = module;
+    this.maxProcesses = maxProcesses;
   }
 
-  run(task: Task): Promise<Result> {
+  run<Result>(setup: WorkerSetup, task: unknown): Promise<Result> {
     return new Promise((resolve, reject) => {
-      this.#queue.push({ task, resolve, reject });
+      this.#queue.push({ setup, task, resolve, reject });
       this.#dispatch();
     });
+  }
+
+  /** Drops the tasks that have not begun. Until `ref`, the processes do not keep this one running. */
+  unref(): void {
+    this.#queue.length = 0;
+    for (const { child } of this.#workers) {
+      child.unref();
+      child.channel?.unref();
+    }
+  }
+
+  ref(): void {
+    for (const { child } of this.#workers) {
+      child.ref();
+      child.channel?.ref();
+    }
   }
 
   close(): void {
     this.#queue.length = 0;
-    for (const child of this.#processes.keys()) child.kill('SIGKILL');
-    this.#processes.clear();
+    for (const { child } of this.#workers) child.kill('SIGKILL');
+    this.#workers.clear();
   }
 
   #dispatch(): void {
-    const idle = [...this.#processes].find(([, pending]) => pending === null)?.[0];
-    if (this.#queue.length === 0 || (idle === undefined && this.#processes.size >= this.#maxProcesses))
-      return;
-    const child = idle ?? this.#start();
+    const idle = [...this.#workers].find(({ pending }) => pending === null);
+    if (this.#queue.length === 0 || (idle === undefined && this.#workers.size >= this.maxProcesses)) return;
+    const worker = idle ?? this.#start();
     const pending = this.#queue.shift()!;
-    this.#processes.set(child, pending);
+    const { setup, task } = pending;
+    const request: WorkerRequest = setup === worker.setup ? { task } : { setup, task };
+    worker.setup = setup;
+    worker.pending = pending;
     // `send` is missing if the process could not be started.
-    child.send?.(pending.task as object);
+    worker.child.send?.(request);
   }
 
-  #start(): ChildProcess {
+  #start(): WorkerProcess {
     const { fork } = process.getBuiltinModule('node:child_process');
-    const child = fork(fileURLToPath(this.#module), {
+    const child = fork(fileURLToPath(this.module), {
       serialization: 'advanced',
       execArgv: [SEMI_SPACE_FLAG],
     });
+    const worker: WorkerProcess = { child, setup: null, pending: null };
+    this.#workers.add(worker);
     const onFailure = (error: unknown) => {
-      const pending = this.#processes.get(child);
-      this.#processes.delete(child);
-      pending?.reject(error);
-      if (pending != null) this.#dispatch();
+      if (!this.#workers.delete(worker)) return;
+      worker.pending?.reject(error);
+      this.#dispatch();
     };
-    child.on('message', (reply: WorkerReply<Result>) => {
-      const pending = this.#processes.get(child);
-      if (pending == null) return;
-      this.#processes.set(child, null);
+    child.on('message', (reply: WorkerReply) => {
+      const { pending } = worker;
+      if (pending === null || !this.#workers.has(worker)) return;
+      worker.pending = null;
       this.#dispatch();
       if ('error' in reply) pending.reject(receivedError(reply));
-      else pending.resolve(reply.result);
+      else pending.resolve(reply.result as never);
     });
     child.on('error', ({ message }) => {
       // For a process that has started, the error is a failed send, and its exit tells the cause.
@@ -101,7 +131,6 @@ export class ProcessPool<Task, Result> {
         onFailure(new EnvironmentError(`error: cannot start a worker process: ${message}`));
     });
     child.on('exit', (code, signal) => onFailure(exitError(code, signal)));
-    child.send?.(this.#setup);
-    return child;
+    return worker;
   }
 }

@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
+import { keepIdlePool, takeIdlePool } from './idlePool.ts';
 import { ProcessPool, type WorkerSetup } from './processPool.ts';
 
 /** Tasks run in this process for this long first, in case the work ends early. */
@@ -29,21 +30,19 @@ export function inProcessMsFor(estimatedCpuMs: number, cores = availableParallel
 }
 
 export class Workers<Task, Result> {
-  /** Number of processes in use. 1 means that tasks run in this process. */
-  count = 1;
   readonly #handler: (task: Task) => Result;
   readonly #setup: WorkerSetup;
   readonly #module: URL;
-  readonly #maxProcesses: number | null;
+  readonly #maxProcesses: number;
   readonly #inProcessUntil: number;
-  #pool: ProcessPool<Task, Result> | null = null;
+  #pool: ProcessPool | null = null;
 
   /**
    * @param handler executes a task in this process, exactly as a worker would
    * @param module of the worker processes; if the file does not exist, all tasks run in this process
    * @param maxProcesses null for one process per core
    * @param inProcessMs how long tasks run in this process before workers start; pass 0 for a workload known
-   * to be large
+   * to be large. Idle workers are used at once.
    */
   constructor(
     handler: (task: Task) => Result,
@@ -56,12 +55,18 @@ export class Workers<Task, Result> {
     this.#handler = handler;
     this.#setup = setup;
     this.#module = module;
-    this.#maxProcesses = maxProcesses;
+    this.#maxProcesses = existsSync(module) ? (maxProcesses ?? availableParallelism()) : 1;
+  }
+
+  /** Number of processes in use. 1 means that tasks run in this process. */
+  get count(): number {
+    return this.#pool?.maxProcesses ?? 1;
   }
 
   /** Executes the tasks. Ends early without an error when `stop` is aborted. */
   async *results(tasks: Iterable<Task>, stop: AbortSignal): AsyncGenerator<Result> {
     const queue = tasks[Symbol.iterator]();
+    this.#pool ??= takeIdlePool(this.#module, this.#maxProcesses);
     let yieldedAt = performance.now();
     while (!this.#shouldUsePool()) {
       const { done, value } = stop.aborted ? { done: true } : queue.next();
@@ -72,7 +77,7 @@ export class Workers<Task, Result> {
       await new Promise((resolve) => setImmediate(resolve));
       yieldedAt = performance.now();
     }
-    this.#pool ??= new ProcessPool(this.#module, this.#setup, this.count);
+    this.#pool ??= new ProcessPool(this.#module, this.#maxProcesses);
     yield* this.#poolResults(queue, this.#pool, stop);
   }
 
@@ -81,22 +86,22 @@ export class Workers<Task, Result> {
     return this.#handler(task);
   }
 
+  /** Leaves the processes to the next `Workers`. */
+  release(): void {
+    if (this.#pool !== null) keepIdlePool(this.#pool);
+    this.#pool = null;
+  }
+
   close(): void {
     this.#pool?.close();
   }
 
   #shouldUsePool(): boolean {
     if (this.#pool !== null) return true;
-    if (performance.now() < this.#inProcessUntil) return false;
-    this.count = existsSync(this.#module) ? (this.#maxProcesses ?? availableParallelism()) : 1;
-    return this.count > 1;
+    return this.#maxProcesses > 1 && performance.now() >= this.#inProcessUntil;
   }
 
-  async *#poolResults(
-    queue: Iterator<Task>,
-    pool: ProcessPool<Task, Result>,
-    stop: AbortSignal,
-  ): AsyncGenerator<Result> {
+  async *#poolResults(queue: Iterator<Task>, pool: ProcessPool, stop: AbortSignal): AsyncGenerator<Result> {
     let cancelWait = () => {};
     const onAbort = () => cancelWait();
     stop.addEventListener('abort', onAbort, { once: true });
@@ -112,7 +117,7 @@ export class Workers<Task, Result> {
   /** `onStop` registers the callback that cancels the current wait when `stop` is aborted. */
   async *#dispatchInOrder(
     queue: Iterator<Task>,
-    pool: ProcessPool<Task, Result>,
+    pool: ProcessPool,
     stop: AbortSignal,
     onStop: (cancel: () => void) => void,
   ): AsyncGenerator<Result> {
@@ -121,7 +126,7 @@ export class Workers<Task, Result> {
       while (pending.length < MAX_PENDING_PER_PROCESS * this.count) {
         const { done, value } = queue.next();
         if (done === true) break;
-        const reply = pool.run(value as Task);
+        const reply = pool.run<Result>(this.#setup, value);
         // Avoid an unhandled rejection if iteration ends early. Errors still reach the consumer below.
         reply.catch(() => {});
         pending.push(reply);

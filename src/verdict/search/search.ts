@@ -332,7 +332,7 @@ export async function search(
       ...(isOverLimit() && { isStoppedByFailures: true }),
     };
   } finally {
-    workers.close();
+    workers.release();
   }
 }
 

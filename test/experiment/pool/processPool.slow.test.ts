@@ -5,7 +5,6 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Job, JobResult } from '../../../src/commands/explore/jobs/jobs.ts';
 import { runJob } from '../../../src/commands/explore/jobs/runJob.ts';
 import { fixedJobsOf } from '../../../src/commands/explore/yearly/shards.ts';
 import { ProcessPool } from '../../../src/experiment/pool/processPool.ts';
@@ -64,11 +63,30 @@ describe.skipIf(!existsSync(childrenFile(process.pid)))('a study in two processe
   });
 });
 
+test.skipIf(!existsSync(childrenFile(process.pid)))(
+  'the tests of a search for a setting share two processes, which end with the command (needs /proc)',
+  async () => {
+    const args = ['explore', 'example:basic', '--require', 'no failover when pause @master for 8s'];
+    const options = ['--workers', '2', '--out', temporaryFolder()];
+    const command = spawn(process.execPath, ['dist/cli.js', ...args, ...options], { stdio: 'ignore' });
+    const children = new Set<string>();
+    await waitUntil(() => {
+      if (command.exitCode !== null) return true;
+      for (const pid of childrenOf(command.pid!)) children.add(pid);
+      return false;
+    });
+    expect(command.exitCode).toBe(0);
+    expect(children.size).toBe(2);
+    await waitUntil(() => ![...children].some(isRunning));
+  },
+);
+
 test('an error in a worker process reaches the caller, and the next task still runs', async () => {
   const worker = pathToFileURL(resolve('dist/worker.js'));
-  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'explore', data: null }, 1);
+  const pool = new ProcessPool(worker, 1);
+  const setup = { name: 'explore', data: null };
   const [job] = fixedJobsOf(exampleStudy(['down-after-milliseconds=5s'], {}, 1));
-  await expect(pool.run({ ...job!, cluster: '{' })).rejects.toThrow('JSON');
-  expect(await pool.run(job!)).toEqual(runJob(job!));
+  await expect(pool.run(setup, { ...job!, cluster: '{' })).rejects.toThrow('JSON');
+  expect(await pool.run(setup, job!)).toEqual(runJob(job!));
   pool.close();
 });

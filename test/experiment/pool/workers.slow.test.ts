@@ -69,6 +69,23 @@ test('the results of run and compare do not depend on the number of workers', as
   await expectSameResults('compare', createCompareTask, scenario, [1, 2, 3]);
 });
 
+test('released workers serve other data at once, and no abandoned task reaches the next caller', async () => {
+  const stop = new AbortController().signal;
+  const seeds = [1, 2, 3, 4, 5, 6];
+  let inProcessMs = 0;
+  for (const name of ['master-kill', 'master-pause', 'master-kill']) {
+    const data = prepare(`examples/scenarios/${name}.yaml`);
+    const handler = createCompareTask(data);
+    const workers = new Workers(handler, { name: 'compare', data }, WORKER, 2, inProcessMs);
+    const results = [];
+    for await (const result of workers.results(seeds, stop)) if (results.push(result) === 3) break;
+    expect(workers.count).toBe(2);
+    workers.release();
+    expect(results).toEqual([1, 2, 3].map(handler));
+    inProcessMs = Number.POSITIVE_INFINITY;
+  }
+});
+
 test('work stays in this process unless more cores would repay the warm-up of workers', () => {
   const finishesHere = (cpuMs, cores) => inProcessMsFor(cpuMs, cores) >= cpuMs;
   expect(finishesHere(2000, 64)).toBe(true);

@@ -122,8 +122,6 @@ export async function runTrial(
       ...(results.length === 0 && {
         namedFaultSeeds: isTimeline ? seeds : defaultNamedFaultSeeds(plan.requirements) + newSeeds,
       }),
-      // Workers would have to start again for each value.
-      ...(isTimeline && purpose === 'search' && { processes: 1 }),
       stopsAtFirstFailure: stopsAtFirstFailure && ((check: Check) => decides(plan, check)),
     };
     results.push(await testDeployment(prepared, setup, options));

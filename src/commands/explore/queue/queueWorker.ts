@@ -39,11 +39,12 @@ export async function runQueueWorker(
 ): Promise<number> {
   const { worker, processes, stop, onReady, log } = options;
   const { bullmq, name, connection, close } = await connectToQueue('worker', address, build, log, stop);
-  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'explore', data: null }, processes);
+  const pool = new ProcessPool(worker, processes);
+  const setup = { name: 'explore', data: null };
   let runs = 0;
   const execute = async (job: Job): Promise<JobResult> => {
     try {
-      const result = await pool.run(job);
+      const result = await pool.run<JobResult>(setup, job);
       runs += job.count;
       return result;
     } catch (error) {
