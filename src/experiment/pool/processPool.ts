@@ -62,6 +62,10 @@ export class ProcessPool {
     this.maxProcesses = maxProcesses;
   }
 
+  get hasProcesses(): boolean {
+    return this.#workers.size > 0;
+  }
+
   run<Result>(setup: WorkerSetup, task: unknown): Promise<Result> {
     return new Promise((resolve, reject) => {
       this.#queue.push({ setup, task, resolve, reject });
@@ -69,9 +73,13 @@ export class ProcessPool {
     });
   }
 
-  /** Drops the tasks that have not begun. Until `ref`, the processes do not keep this one running. */
-  unref(): void {
+  /** The promises of these tasks never settle. */
+  dropQueuedTasks(): void {
     this.#queue.length = 0;
+  }
+
+  /** Until `ref`, the processes do not keep this one running. */
+  unref(): void {
     for (const { child } of this.#workers) {
       child.unref();
       child.channel?.unref();
@@ -86,7 +94,7 @@ export class ProcessPool {
   }
 
   close(): void {
-    this.#queue.length = 0;
+    this.dropQueuedTasks();
     for (const { child } of this.#workers) child.kill('SIGKILL');
     this.#workers.clear();
   }

@@ -86,9 +86,9 @@ export class Workers<Task, Result> {
     return this.#handler(task);
   }
 
-  /** Leaves the processes to the next `Workers`. */
+  /** Leaves the processes to the next `Workers`, so that `close` does not end them. */
   release(): void {
-    if (this.#pool !== null) keepIdlePool(this.#pool);
+    if (this.#pool?.hasProcesses) keepIdlePool(this.#pool);
     this.#pool = null;
   }
 

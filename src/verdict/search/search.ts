@@ -91,7 +91,7 @@ export interface SearchOptions {
   readonly timeMs: number | null;
   /** Number of worker processes. Null: one per core. */
   readonly processes: number | null;
-  /** How long runs stay in this process before workers start. */
+  /** How long runs stay in this process before workers start. Idle workers are used at once. */
   readonly inProcessMs?: number;
   /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
@@ -294,6 +294,9 @@ export async function search(
       if ('found' in result) counterexamples.set(result.found.checkIndex, result.found);
       progress(coveredRuns, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
     }
+    const usedProcesses = workers.count;
+    // After an abort or an error, the workers may be in long tasks.
+    if (!stop.aborted) workers.release();
     for (const task of tasks.filter(({ checkIndex }) => !counterexamples.has(checkIndex))) {
       const result = workers.runInProcess({ ...task, tries: 0 });
       if ('found' in result) counterexamples.set(task.checkIndex, result.found);
@@ -304,7 +307,7 @@ export async function search(
       simulatedMs: tallies.simulatedMs,
       runsMs: runsEndedAt - startedAt,
       shrinkingMs: performance.now() - runsEndedAt,
-      processes: workers.count,
+      processes: usedProcesses,
       findings: verdicts
         .map((verdict, checkIndex) => ({
           ...verdict,
@@ -332,7 +335,7 @@ export async function search(
       ...(isOverLimit() && { isStoppedByFailures: true }),
     };
   } finally {
-    workers.release();
+    workers.close();
   }
 }
 

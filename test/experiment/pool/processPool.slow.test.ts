@@ -77,7 +77,7 @@ test.skipIf(!existsSync(childrenFile(process.pid)))(
     });
     expect(command.exitCode).toBe(0);
     expect(children.size).toBe(2);
-    await waitUntil(() => ![...children].some(isRunning));
+    expect([...children].filter((pid) => existsSync(`/proc/${pid}`))).toEqual([]);
   },
 );
 
