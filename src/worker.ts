@@ -3,7 +3,7 @@
 import './platforms/install.ts';
 import { on } from 'node:events';
 import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
-import type { WorkerReply, WorkerRequest, WorkerSetup } from './experiment/pool/processPool.ts';
+import type { TaskRequest, WorkerReply, WorkerSetup } from './experiment/pool/processPool.ts';
 import { sentError } from './experiment/pool/sentError.ts';
 import { COMMANDS } from './main.ts';
 
@@ -27,7 +27,7 @@ tuneV8ForManyRuns();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => {});
 let perform: TaskHandler;
 for await (const [request] of on(process, 'message', { close: ['disconnect'] })) {
-  const { setup, task } = request as WorkerRequest;
+  const { setup, task } = request as TaskRequest;
   if (setup !== undefined) perform = await handlerOf(setup);
   // Send errors are ignored, because the parent may already have exited.
   process.send!(replyTo(task, perform!), undefined, undefined, () => {});

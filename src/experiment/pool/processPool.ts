@@ -15,7 +15,7 @@ export interface WorkerSetup<Name = string, Data = unknown> {
 }
 
 /** A task for a worker. Without `setup`, that of the worker's previous task applies. */
-export interface WorkerRequest {
+export interface TaskRequest {
   readonly setup?: WorkerSetup | undefined;
   readonly task: unknown;
 }
@@ -105,7 +105,7 @@ export class ProcessPool {
     const worker = idle ?? this.#start();
     const pending = this.#queue.shift()!;
     const { setup, task } = pending;
-    const request: WorkerRequest = setup === worker.setup ? { task } : { setup, task };
+    const request: TaskRequest = setup === worker.setup ? { task } : { setup, task };
     worker.setup = setup;
     worker.pending = pending;
     // `send` is missing if the process could not be started.
