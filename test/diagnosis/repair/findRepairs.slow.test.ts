@@ -3,6 +3,7 @@ import { DEFAULT_TEST, testSetupOf } from '../../../src/cli/testSetup.ts';
 import { findRepairs } from '../../../src/diagnosis/repair/findRepairs.ts';
 import { Trials } from '../../../src/diagnosis/repair/trials.ts';
 import { tableRepairs } from '../../../src/lint/repairs/table.ts';
+import { NO_WORKER } from '../../support/commandHost.ts';
 import { commandProject } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 
@@ -15,7 +16,7 @@ async function keepRoles(path, spentRuns = 0) {
   );
   const settings = { ...DEFAULT_TEST, runs: 6, workers: 1 };
   const trials = new Trials(
-    testSetupOf(settings, null, () => {}, new AbortController().signal),
+    testSetupOf(settings, NO_WORKER, () => {}, new AbortController().signal),
     base,
   );
   trials.runs = spentRuns;
