@@ -90,6 +90,8 @@ export class MasterRecord {
   selected = '';
   /** The last attempt or vote for another Sentinel, from which the election timeout and the retry delay count. */
   timersFromMs = NEVER;
+  /** The master's last INFO, on the Sentinel's own clock. A switch keeps that of the old master (S-PERIOD-4). */
+  infoClockMs = NEVER;
   /** The master's last `+reboot` with a master-reboot-down-after-period above 0. */
   rebootMs?: number;
 

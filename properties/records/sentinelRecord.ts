@@ -434,6 +434,9 @@ export class SentinelRecord extends ProcessRecord {
     const hello = reply.kind === 'integer' ? helloIn(request) : null;
     const greeted = hello && this.masters.get(hello.masterName)?.nodes.get(node);
     if (greeted) greeted.helloMs = atMs;
+    if (reply.kind === 'info')
+      for (const { master } of this.views)
+        if (master.node === node) master.infoClockMs = atMs + this.clockOffsetMs;
     if (end === link.end && pending.length < MANY_PENDING)
       link.congestedUntilMs = Math.min(link.congestedUntilMs, atMs);
     if (node === '') this.suspend();

@@ -340,6 +340,27 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   ],
   'switch-within': [{ change: 'no switch', intercept: drop('+switch-master') }],
   'switch-followed': [{ change: 'peers that keep the old master', intercept: drop('+switch-master') }],
+  'role-change-has-cause': [
+    {
+      change: 'a repair without a recent INFO, after a clock jump',
+      scenario: 'clock-jump',
+      intercept: changeMaster({ infoRefreshUs: Number.MAX_SAFE_INTEGER }, '+switch-master'),
+    },
+  ],
+  'sentinel-keeps-periods': [
+    {
+      change: 'no hellos to peers, after a clock jump',
+      scenario: 'clock-jump',
+      intercept: on('+switch-master', (simEvent, context, forward) => {
+        const { state, master } = recordOf(context, simEvent);
+        if (simEvent.node === 's2')
+          context.lookAt(simEvent.atUs + 5_000_000, () => {
+            for (const id of master.sentinelIds) state.instances[id]!.lastPubUs = Number.MAX_SAFE_INTEGER;
+          });
+        forward(simEvent);
+      }),
+    },
+  ],
   'acknowledged-with-good-replicas': [
     {
       change: 'a write accepted while writes are refused',
@@ -541,6 +562,7 @@ const SCENARIOS = {
   'isolated-master': prepare('test/properties/mutationScenarios/isolated-master.yaml'),
   'paused-replica': prepare('test/properties/mutationScenarios/paused-replica.yaml'),
   'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),
+  'clock-jump': prepare('test/properties/mutationScenarios/clock-jump.yaml'),
 };
 
 const NEED_A_CRASH = [

@@ -13,7 +13,6 @@ import {
   trackedSentinel,
   workingLink,
 } from '../../records/preconditions.ts';
-import { NEVER } from '../../records/processRecord.ts';
 import type { View } from '../../records/sentinelRecord.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { TICK_MS } from '../../records/tickTolerance.ts';
@@ -39,13 +38,11 @@ function objectionToRepair(
     sentinel.nodeAt(replica.master_host, replica.master_port) === master.node
   )
     return 'that was its master already';
+  if (isHandingOver) return null;
+  const infoAgeMs = atMs + sentinel.clockOffsetMs - master.infoClockMs;
+  if (infoAgeMs > 2 * INFO_PERIOD_MS + TICK_MS) return 'it has no recent INFO of its master';
   const sinceMs = Math.max(link.replicaofChangedMs, downMs);
-  const infoMs = Math.max(own.link.infoMs, own.knownSinceMs);
-  if (sameClock.sinceMs(sentinel) >= Math.min(sinceMs, infoMs) || isHandingOver) return null;
-  // A switch keeps the time of the old master's INFO, which an earlier jump of the clock can make look recent.
-  const mayLookRecent = own.link.infoMs < own.knownSinceMs && sameClock.sinceMs(sentinel) > NEVER;
-  if (!mayLookRecent && atMs - infoMs > 2 * INFO_PERIOD_MS + TICK_MS)
-    return 'it has no recent INFO of its master';
+  if (sameClock.sinceMs(sentinel) >= sinceMs) return null;
   const waitMs = replica === null ? 4 * HELLO_PERIOD_MS : master.config.failoverTimeoutMs;
   return atMs - sinceMs < waitMs ? `it has not waited ${waitMs} ms for a newer configuration` : null;
 }

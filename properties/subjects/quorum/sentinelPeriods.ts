@@ -38,8 +38,8 @@ function checkRequests(sentinels: SentinelObserver, view: View, known: NodeRecor
   const { node, role, link, helloMs, knownSinceMs } = known;
   if (link.pendingCount > 0 || !link.isConnected || (role !== 'sentinel' && !link.isSubscribed)) return;
   // After a switch, the master's entry keeps the times of the old one (S-PERIOD-4).
-  if (sameClock.sinceMs(sentinel) !== NEVER && (helloMs === knownSinceMs || link.infoMs < knownSinceMs))
-    return;
+  const hasOldTimes = role === 'master' && (helloMs === knownSinceMs || link.infoMs < knownSinceMs);
+  if (hasOldTimes && sameClock.sinceMs(sentinel) !== NEVER) return;
   const readyMs = Math.max(link.connectedMs, link.subscribedMs, link.congestedUntilMs, link.errorReplyMs);
   // S-COORD-6: a server that is handing over gets no hello.
   const isHandingOver =
@@ -82,7 +82,7 @@ function checkReconnection(
   // After a clock jump, Sentinel measures the silence from a time of the old clock.
   if (sameClock.sinceMs(sentinel) > link.pongMs) return;
   // After a switch, the master's entry keeps the last reconnection time of the old one (S-SWITCH-3).
-  if (sameClock.sinceMs(sentinel) !== NEVER && link.connectedMs < knownSinceMs) return;
+  if (role === 'master' && link.connectedMs < knownSinceMs && sameClock.sinceMs(sentinel) !== NEVER) return;
   if (
     sameClock.sinceMs(sentinel) <
     (role === 'sentinel' ? link.connectedMs : Math.min(link.connectedMs, link.subscribedMs))
