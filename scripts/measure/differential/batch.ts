@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { writeFile } from '../../../src/util/files/writeFiles.ts';
+import { groupBy } from '../../../src/util/sorted.ts';
 import type { RedisBinaries } from '../../record/redisBinaries.ts';
 import { GENERATORS, type Kind, type StoredTrial } from './storedBatch.ts';
 
@@ -45,7 +46,7 @@ export async function record(
   interrupted: AbortSignal,
 ): Promise<void> {
   const deadline = performance.now() + timeMs;
-  const pending = trials.filter((trial) => !existsSync(observationFileOf(trial)));
+  const unrecorded = trials.filter((trial) => !existsSync(observationFileOf(trial)));
   let nextStartMs = 0;
   const waitForTurn = (): Promise<void> => {
     const nowMs = performance.now();
@@ -53,7 +54,7 @@ export async function record(
     nextStartMs = startMs + START_INTERVAL_MS;
     return sleep(startMs - nowMs, undefined, { signal: interrupted });
   };
-  const work = async (slot: number): Promise<void> => {
+  const work = async (pending: Trial[], slot: number): Promise<void> => {
     for (
       let trial = pending.shift();
       trial !== undefined && performance.now() < deadline;
@@ -70,9 +71,15 @@ export async function record(
       );
     }
   };
-  const outcomes = await Promise.allSettled(Array.from({ length: parallel }, (_, slot) => work(slot)));
-  for (const outcome of outcomes)
-    if (outcome.status === 'rejected' && !interrupted.aborted) throw outcome.reason;
+  // One kind at a time: a wrong configuration can saturate the processors, as when a refused replica
+  // reconnects without a pause. That would distort the times of a scenario beside it.
+  for (const pending of groupBy(unrecorded, ({ kind }) => kind).values()) {
+    const outcomes = await Promise.allSettled(
+      Array.from({ length: parallel }, (_, slot) => work(pending, slot)),
+    );
+    if (interrupted.aborted) return;
+    for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  }
 }
 
 /** Null if the trial has not been recorded. Its events and logs are large, and stay in its folder. */
