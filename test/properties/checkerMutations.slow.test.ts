@@ -346,6 +346,17 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       scenario: 'clock-jump',
       intercept: changeMaster({ infoRefreshUs: Number.MAX_SAFE_INTEGER }, '+switch-master'),
     },
+    {
+      change: 'a stuck handover repaired without a recent INFO',
+      scenario: 'stuck-handover',
+      intercept: on('+switch-master', (simEvent, context, forward) => {
+        const { master } = recordOf(context, simEvent);
+        context.lookAt(simEvent.atUs + 30_000_000, () => {
+          master.infoRefreshUs = Number.MAX_SAFE_INTEGER;
+        });
+        forward(simEvent);
+      }),
+    },
   ],
   'sentinel-keeps-periods': [
     {
@@ -563,6 +574,7 @@ const SCENARIOS = {
   'paused-replica': prepare('test/properties/mutationScenarios/paused-replica.yaml'),
   'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),
   'clock-jump': prepare('test/properties/mutationScenarios/clock-jump.yaml'),
+  'stuck-handover': prepare('test/properties/mutationScenarios/stuck-handover.yaml'),
 };
 
 const NEED_A_CRASH = [

@@ -38,11 +38,10 @@ function objectionToRepair(
     sentinel.nodeAt(replica.master_host, replica.master_port) === master.node
   )
     return 'that was its master already';
-  if (isHandingOver) return null;
   const infoAgeMs = atMs + sentinel.clockOffsetMs - master.infoClockMs;
   if (infoAgeMs > 2 * INFO_PERIOD_MS + TICK_MS) return 'it has no recent INFO of its master';
   const sinceMs = Math.max(link.replicaofChangedMs, downMs);
-  if (sameClock.sinceMs(sentinel) >= sinceMs) return null;
+  if (isHandingOver || sameClock.sinceMs(sentinel) >= sinceMs) return null;
   const waitMs = replica === null ? 4 * HELLO_PERIOD_MS : master.config.failoverTimeoutMs;
   return atMs - sinceMs < waitMs ? `it has not waited ${waitMs} ms for a newer configuration` : null;
 }
