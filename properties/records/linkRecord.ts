@@ -34,6 +34,8 @@ export class LinkRecord {
   infoMs = NEVER;
   /** When INFO last showed another role or master than before, or any for the first time. */
   replicaofChangedMs = NEVER;
+  /** Since when INFO has shown a running FAILOVER command. */
+  handoverSinceMs: number | null = null;
   /** Set if the messages do not show the state of the link, as when the Sentinel has two entries for the node. */
   isAmbiguous = false;
   private address: string | null = null;
@@ -92,6 +94,8 @@ export class LinkRecord {
       before?.master_port !== after?.master_port
     )
       this.replicaofChangedMs = atMs;
+    if (info.master_failover_state === 'no-failover') this.handoverSinceMs = null;
+    else this.handoverSinceMs ??= atMs;
     this.info = info;
     this.infoMs = atMs;
     if ((info.role === 'slave') !== (this.replicaSinceMs === null)) return;
@@ -103,6 +107,7 @@ export class LinkRecord {
   reset(atMs: number): void {
     this.unansweredSinceMs = null;
     this.replicaSinceMs = null;
+    this.handoverSinceMs = null;
     this.info = null;
     this.silentFromMs = atMs;
   }

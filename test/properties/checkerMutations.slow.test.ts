@@ -357,6 +357,11 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
         forward(simEvent);
       }),
     },
+    {
+      change: 'a stuck handover repaired before failover-timeout',
+      scenario: 'stuck-handover',
+      intercept: changeMaster({ failoverTimeoutMs: 1000 }, '+switch-master'),
+    },
   ],
   'sentinel-keeps-periods': [
     {

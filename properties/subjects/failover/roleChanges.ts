@@ -30,18 +30,17 @@ function objectionToRepair(
   const { replica } = link.info;
   if (replica === null && master.step.value === '+selected-slave' && master.selected === node)
     return 'it has selected that server';
-  const isHandingOver = link.info.master_failover_state !== 'no-failover';
   if (
     replica !== null &&
-    !isHandingOver &&
+    link.handoverSinceMs === null &&
     replica.master_host === master.address.split(' ')[0] &&
     sentinel.nodeAt(replica.master_host, replica.master_port) === master.node
   )
     return 'that was its master already';
   const infoAgeMs = atMs + sentinel.clockOffsetMs - master.infoClockMs;
   if (infoAgeMs > 2 * INFO_PERIOD_MS + TICK_MS) return 'it has no recent INFO of its master';
-  const sinceMs = Math.max(link.replicaofChangedMs, downMs);
-  if (isHandingOver || sameClock.sinceMs(sentinel) >= sinceMs) return null;
+  const sinceMs = Math.max(Math.min(link.replicaofChangedMs, link.handoverSinceMs ?? Infinity), downMs);
+  if (sameClock.sinceMs(sentinel) >= sinceMs) return null;
   const waitMs = replica === null ? 4 * HELLO_PERIOD_MS : master.config.failoverTimeoutMs;
   return atMs - sinceMs < waitMs ? `it has not waited ${waitMs} ms for a newer configuration` : null;
 }
