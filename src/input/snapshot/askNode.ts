@@ -131,15 +131,32 @@ async function askLogs(
   };
 }
 
+/** No ACL refuses or logs HELLO. INFO is for a node that lacks it, as before Redis 6. */
+const PROBES: readonly (readonly [command: string[], isReplyOfRedis: (reply: unknown) => boolean])[] = [
+  [['HELLO', '2'], (reply) => pairsOf(reply).some(([key]) => key === 'server')],
+  [['INFO'], (reply) => infoOf(reply).redis_version !== undefined],
+];
+
+/** Sentinel remembers addresses that other programs may have taken. Those can say `+OK` or `-ERR` too, as POP3 does. */
+async function answersAsRedis(send: Send): Promise<boolean> {
+  for (const [command, isReplyOfRedis] of PROBES) {
+    const result = await send(...command);
+    if ('reply' in result) return isReplyOfRedis(result.reply);
+    if (/^(?:NOAUTH|NOPERM)\b/.test(result.error)) return true;
+    // Redis then closes the connection.
+    if (/^DENIED|max number of clients/.test(result.error)) throw new Error(result.error);
+  }
+  return false;
+}
+
 /** A node without a password refuses AUTH and still answers, so a failed login counts only if INFO fails too. */
 async function readInfo(
   send: Send,
   { user, password }: SnapshotConnectionOptions['logins']['server'],
 ): Promise<Record<string, string>> {
-  const login =
-    user === '' && password === '' ? null : await send('AUTH', ...(user === '' ? [] : [user]), password);
+  const logsIn = (user !== '' || password !== '') && (await answersAsRedis(send));
+  const login = logsIn ? await send('AUTH', ...(user === '' ? [] : [user]), password) : null;
   const loginError = login !== null && 'error' in login ? login.error : null;
-  if (loginError !== null && /^DENIED|max number of clients/.test(loginError)) throw new Error(loginError);
   const info = await send('INFO');
   if ('error' in info) throw new Error(loginError ?? info.error);
   const fields = infoOf(info.reply);

@@ -33,7 +33,7 @@ export async function withConnection(
   } as const;
   const client = createClient({
     socket: tls === null ? socket : { ...socket, ...tls, tls: true },
-    // Otherwise the library sends HELLO, CLIENT SETINFO and CLIENT MAINT_NOTIFICATIONS, which an ACL would log.
+    // Otherwise the library sends commands of its own, such as CLIENT SETINFO, which an ACL would log.
     RESP: 2,
     disableClientInfo: true,
     maintNotifications: 'disabled',

@@ -7,6 +7,7 @@ import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { prepare } from '../../../../src/index.ts';
+import { askNode } from '../../../../src/input/snapshot/askNode.ts';
 import { runBuiltCli, runCli } from '../../../support/cli.ts';
 import { hasProgram } from '../../../support/programs.ts';
 import {
@@ -204,6 +205,23 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('other clusters', () => {
     expect(prepare(folder).scenario.workload.loadBytesPerSecond).toBe(saved.workload.loadBytesPerSecond);
   });
 
+  test.each([
+    ['the default user is off', 'user default off'],
+    ['the default user may do nothing', 'user default on nopass -@all'],
+    ['HELLO is unknown', `requirepass ${ADMIN}\nrename-command HELLO ""`],
+    [
+      'HELLO is unknown, and the default user may only read INFO',
+      'user default on nopass +info\nrename-command HELLO ""',
+    ],
+  ])('a server gets the login if %s', IN_EVERY_SHARE, async (_, lines) => {
+    const server = await startNode(`${lines}\nuser ${SERVER_RULE.replace('PASSWORD', SERVER_PASSWORD)}`);
+    const login = { user: 'sentinelsim', password: SERVER_PASSWORD };
+    const options = { logins: { server: login }, tls: null, timeoutMs: 60_000 };
+    const answer = await askNode({ host: '127.0.0.1', port: server.port }, 'server', options);
+    expect(answer).toMatchObject({ errors: [], config: { appendonly: 'no' } });
+    expect(answer.info.errorstat_NOPERM).toBeUndefined();
+  });
+
   test('a Sentinel that is down and a paused replica give a partial snapshot that runs', async () => {
     const { replicas, sentinels } = await startCluster();
     await stopNode(sentinels[2]);
@@ -266,6 +284,28 @@ test.each([
 ])('%s is refused', async (_, reply, reason) => {
   const address = await listen((socket) => socket.once('data', () => socket.write(reply)));
   expect(await snapshot(urlOf(address))).toMatchObject({ status: 2, err: expect.stringContaining(reason) });
+});
+
+test.each(
+  Object.entries({
+    'an echo server': (data) => data,
+    'a web server': () => 'HTTP/1.1 400 Bad Request\r\n\r\n',
+    'a peer that agrees to everything': () => '+OK\r\n',
+    'a mail server': () => '-ERR Unknown command.\r\n',
+    'a peer that sends other text': () => '$5\r\nhello\r\n',
+    'a silent peer': () => '',
+  }),
+)('%s gets no login', IN_EVERY_SHARE, async (_, replyTo) => {
+  let heard = '';
+  const address = await listen((socket) =>
+    socket.on('data', (data) => {
+      heard += data;
+      socket.write(replyTo(data));
+    }),
+  );
+  expect((await snapshot(urlOf(address), ['--timeout', '3s'], LOGINS)).status).toBe(2);
+  expect(heard).toContain('HELLO');
+  expect(heard).not.toContain('AUTH');
 });
 
 test(
